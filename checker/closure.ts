@@ -16,7 +16,7 @@
 import { budget, type Model } from './model.ts';
 import { isClosed } from './monitors.ts';
 import { describeView, type Invariant, type View } from './safety.ts';
-import { duty, type Party } from './steps.ts';
+import { duty, type CheckedParty } from './steps.ts';
 
 interface Vertex {
   readonly view: View;
@@ -27,7 +27,7 @@ interface Vertex {
 /** Returns the steps that are possible in the witness's view, and that a fair run must take in the end. */
 function duties({ features }: Model, { shared, child }: View): string[] {
   const { head, operator, store } = shared;
-  const timersAndAccess = (party: Party): string[] => [
+  const timersAndAccess = (party: CheckedParty): string[] => [
     ...party.timers.map((timer) => duty(party, `TIMER.${timer}`)),
     ...(party.access ? [duty(party, 'access')] : []),
   ];

@@ -1,10 +1,10 @@
 // Merges the states of a table that behave alike, such as those that differ only in the reason for an abort.
 // This only saves time. It is the usual minimization of a Mealy machine, by partition refinement.
 import { isWatched } from './monitors.ts';
-import type { State, Table } from './tables.ts';
+import type { TableState, Table } from './tables.ts';
 
 /** Numbers the states so that two get the same number if and only if they have the same signature. */
-function partition(table: Table, signature: (state: State) => unknown): number[] {
+function partition(table: Table, signature: (state: TableState) => unknown): number[] {
   const blocks = new Map<string, number>();
   return table.states.map((state) => {
     const key = JSON.stringify(signature(state));
@@ -15,7 +15,7 @@ function partition(table: Table, signature: (state: State) => unknown): number[]
 }
 
 /** Returns the tags of a state, and its outputs for each event, without the observations that no claim mentions. */
-function appearance({ tags, on }: State): unknown {
+function appearance({ tags, on }: TableState): unknown {
   const reactions = [...on].map(([event, { outputs }]) => [
     event,
     outputs.filter((output) => output.type !== 'observe' || isWatched(output.observation)),

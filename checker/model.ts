@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { minimize } from './minimize.ts';
 import { isAboutPhase } from './monitors.ts';
-import { DamagedFile, type Machine, type Output, type State, type Table, type Tables, type Typed } from './tables.ts';
+import { DamagedFile, type Machine, type TableOutput, type TableState, type Table, type ParsedTables, type Typed } from './tables.ts';
 
 /** The checker has no proof, for the reason in the message. */
 export class NoProof extends Error {}
@@ -31,15 +31,15 @@ type Feature = keyof typeof FEATURES;
 /** This is a set of messages, with one bit for each. */
 export type Messages = bigint;
 
-export interface Model extends Tables {
+export interface Model extends ParsedTables {
   readonly features: readonly Feature[];
   /** This maps each output `send` to the bit of its message. */
-  readonly bits: ReadonlyMap<Output, Messages>;
+  readonly bits: ReadonlyMap<TableOutput, Messages>;
   /** For each receiver and message, these are the events as which the message may arrive. */
   readonly arrivals: Readonly<Record<'child' | 'leg', ReadonlyMap<Messages, readonly Typed[]>>>;
 }
 
-const ALLOWED_OUTPUTS: Readonly<Record<Machine, readonly Output['type'][]>> = {
+const ALLOWED_OUTPUTS: Readonly<Record<Machine, readonly TableOutput['type'][]>> = {
   head: ['call', 'arm', 'disarm', 'tell', 'observe'],
   leg: ['send', 'observe'],
   child: ['send', 'call', 'arm', 'disarm', 'observe'],
@@ -47,7 +47,7 @@ const ALLOWED_OUTPUTS: Readonly<Record<Machine, readonly Output['type'][]>> = {
   operator: ['call', 'observe'],
 };
 
-export function stateOf(table: Table, index: number): State {
+export function stateOf(table: Table, index: number): TableState {
   const state = table.states[index];
   if (!state) throw new RangeError(`The table has no state ${index}.`);
   return state;
@@ -62,7 +62,7 @@ export function eventsLike(table: Table, pattern: Typed): Typed[] {
 }
 
 /** Says why an output has no meaning, if it has none. */
-function flawOf(tables: Tables, machine: Machine, event: Typed, output: Output): string | undefined {
+function flawOf(tables: ParsedTables, machine: Machine, event: Typed, output: TableOutput): string | undefined {
   if (output.type === 'unknown') return `the output "${output.name}"`;
   if (!ALLOWED_OUTPUTS[machine].includes(output.type)) return `the output "${output.type}" in this machine`;
   if (event.type === 'CRASH' && ['arm', 'call'].includes(output.type)) return `"${output.type}" in a crash`;
@@ -82,7 +82,7 @@ function flawOf(tables: Tables, machine: Machine, event: Typed, output: Output):
   return isCertificate && !hasValue ? 'a certificate whose value is neither COMMIT nor ABORT' : undefined;
 }
 
-function demandMeaning(tables: Tables, machine: Machine): void {
+function demandMeaning(tables: ParsedTables, machine: Machine): void {
   for (const state of tables.machines[machine].states) {
     for (const [event, { where, outputs }] of state.on) {
       const flaws = outputs.flatMap((output) => flawOf(tables, machine, event, output) ?? []);
@@ -93,7 +93,7 @@ function demandMeaning(tables: Tables, machine: Machine): void {
 }
 
 /** Gives each message of `sender` a bit, from `firstBit` on, enters it in `bits`, and returns how it can arrive. */
-function route(sender: Table, receiver: Table, firstBit: number, bits: Map<Output, Messages>): Map<Messages, Typed[]> {
+function route(sender: Table, receiver: Table, firstBit: number, bits: Map<TableOutput, Messages>): Map<Messages, Typed[]> {
   const countMessage = budget(200, 'different messages');
   const known = new Map<string, Messages>();
   const arrivals = new Map<Messages, Typed[]>();
@@ -121,14 +121,14 @@ function coveredFeature(feature: string): Feature {
   throw new NoProof(`Not covered: the feature "${feature}".`);
 }
 
-export function modelOf(tables: Tables): Model {
+export function modelOf(tables: ParsedTables): Model {
   const features = tables.features.map(coveredFeature);
   if (tables.hasStarts) throw new NoProof('Not covered: the field "starts".');
   for (const machine of ['head', 'leg', 'child', 'log'] as const) demandMeaning(tables, machine);
   // Without a sweeper the operator never runs, so its table does not matter.
   if (features.includes('sweeper')) demandMeaning(tables, 'operator');
 
-  const bits = new Map<Output, Messages>();
+  const bits = new Map<TableOutput, Messages>();
   const toChild = route(tables.machines.leg, tables.machines.child, 0, bits);
   const toLeg = route(tables.machines.child, tables.machines.leg, toChild.size, bits);
   // Only the head has enough equivalent states to repay their merging.

@@ -11,15 +11,15 @@
 // closed under these moves, so it covers the next state. No case depends on the number of children.
 import { budget, type Messages, type Model, stateOf } from './model.ts';
 import { type ChildMemory, type SafetyClaim, violations } from './monitors.ts';
-import { type LegStep, legSteps, obey, type Party, partySteps, type Step, type Store } from './steps.ts';
+import { type LegStep, legSteps, obey, type CheckedParty, partySteps, type PartyStep, type Store } from './steps.ts';
 import type { Fold } from './tables.ts';
 
 interface Shared {
-  readonly head: Party;
-  readonly operator: Party;
+  readonly head: CheckedParty;
+  readonly operator: CheckedParty;
   readonly store: Store;
   /** These are the views with this shared part, by their child and their leg. */
-  readonly views: Map<Party, Map<number, View>>;
+  readonly views: Map<CheckedParty, Map<number, View>>;
   /** Some required child has each of these tags in one of these views. */
   readonly tags: Set<string>;
   /** A step of the child in one of these views leads to each of these shared parts. */
@@ -28,7 +28,7 @@ interface Shared {
 
 export interface View {
   readonly shared: Shared;
-  readonly child: Party;
+  readonly child: CheckedParty;
   readonly leg: number;
   /** These are all messages that may have been sent. A message only ever enables steps, so a larger set loses no run. */
   sent: Messages;
@@ -40,7 +40,7 @@ interface Move {
   readonly sends: Messages;
   readonly isFault: boolean;
   /** This is the step itself, if the view's child, the head or the operator takes it. */
-  readonly step: Step | null;
+  readonly step: PartyStep | null;
 }
 
 /** Returns the entry of a map, which is made on first use. */
@@ -88,10 +88,10 @@ export class Invariant {
   /** The moves of these views may still lead out of the set. When none is left, the set is closed under all moves. */
   private readonly pending = new Set<View>();
   // Equal parties, stores and shared parts are one object each, so that maps can find them by identity.
-  private readonly parties = new Map<string, Party>();
+  private readonly parties = new Map<string, CheckedParty>();
   private readonly stores = new Map<string, Store>();
-  private readonly sharedParts = new Map<Party, Map<Party, Map<Store, Shared>>>();
-  private readonly knownSteps = new Map<Party, Map<Store, Step[]>>();
+  private readonly sharedParts = new Map<CheckedParty, Map<CheckedParty, Map<Store, Shared>>>();
+  private readonly knownSteps = new Map<CheckedParty, Map<Store, PartyStep[]>>();
   private readonly knownLegSteps = new Map<number, LegStep[]>();
   private readonly countViews = budget(500_000, 'views');
   private readonly countSteps = budget(1_000_000, 'steps');
@@ -99,7 +99,7 @@ export class Invariant {
 
   constructor(model: Model) {
     this.model = model;
-    const initial = (machine: Party['machine'], memory: ChildMemory | null): Party =>
+    const initial = (machine: CheckedParty['machine'], memory: ChildMemory | null): CheckedParty =>
       this.party({ machine, state: 0, up: true, started: false, timers: [], access: null, memory });
     const store = this.store({ log: 0, writes: [], decision: null, someChildPosted: false });
     const shared = this.shared(initial('head', null), initial('operator', null), store);
@@ -183,7 +183,7 @@ export class Invariant {
     for (const byLeg of shared.views.values()) for (const view of byLeg.values()) this.pending.add(view);
   }
 
-  private view(shared: Shared, child: Party, leg: number): View {
+  private view(shared: Shared, child: CheckedParty, leg: number): View {
     return entry(entry(shared.views, child, newMap<number, View>), leg, () => {
       const view = { shared, child, leg, sent: 0n };
       this.countViews(1);
@@ -196,15 +196,15 @@ export class Invariant {
     });
   }
 
-  private shared(head: Party, operator: Party, store: Store): Shared {
-    const byOperator = entry(this.sharedParts, head, newMap<Party, Map<Store, Shared>>);
+  private shared(head: CheckedParty, operator: CheckedParty, store: Store): Shared {
+    const byOperator = entry(this.sharedParts, head, newMap<CheckedParty, Map<Store, Shared>>);
     const byStore = entry(byOperator, operator, newMap<Store, Shared>);
     return entry(byStore, store, () => {
       return { head, operator, store, views: new Map(), tags: new Set(), afterChildSteps: new Set() };
     });
   }
 
-  private party(party: Party): Party {
+  private party(party: CheckedParty): CheckedParty {
     return entry(this.parties, JSON.stringify(party), () => party);
   }
 
@@ -212,8 +212,8 @@ export class Invariant {
     return entry(this.stores, JSON.stringify(store), () => store);
   }
 
-  private stepsOf(party: Party, store: Store): Step[] {
-    return entry(entry(this.knownSteps, party, newMap<Store, Step[]>), store, () => {
+  private stepsOf(party: CheckedParty, store: Store): PartyStep[] {
+    return entry(entry(this.knownSteps, party, newMap<Store, PartyStep[]>), store, () => {
       const steps = partySteps(this.model, party, store);
       this.countSteps(steps.length);
       return steps.map((step) => ({ ...step, party: this.party(step.party), store: this.store(step.store) }));
@@ -234,7 +234,7 @@ export function describeView({ machines }: Model, { shared, child, leg }: View):
     const { name } = stateOf(machines[machine], index);
     return `${index} (${name.length > 40 ? `${name.slice(0, 40)}...` : name})`;
   };
-  const party = ({ up, machine, state: index }: Party): string =>
+  const party = ({ up, machine, state: index }: CheckedParty): string =>
     `${up ? 'up' : 'down'} in state ${state(machine, index)}`;
   const whichChild = child.memory ? `a required child in the phase "${child.memory.phase}"` : 'an optional child';
   return (

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { eventsLike, type Messages, type Model, NoProof, stateOf } from './model.ts';
 import type { ChildMemory, SafetyClaim, SharedMemory } from './monitors.ts';
 import { noteDecision, noteLearning, noteObservation, noteTimeout } from './monitors.ts';
-import type { Fold, Output, Typed, Value } from './tables.ts';
+import type { Fold, TableOutput, Typed, Value } from './tables.ts';
 
 interface Access {
   readonly request: 'read' | Value;
@@ -17,7 +17,7 @@ interface Access {
   readonly isLie: boolean;
 }
 
-export interface Party {
+export interface CheckedParty {
   readonly machine: 'head' | 'child' | 'operator';
   state: number;
   up: boolean;
@@ -39,9 +39,9 @@ export interface Store extends SharedMemory {
   writes: readonly string[];
 }
 
-export interface Step {
+export interface PartyStep {
   /** These are the party and the store after the step. */
-  party: Party;
+  party: CheckedParty;
   store: Store;
   /** The step is possible only if this message has been sent, and only if this fold holds. */
   readonly receives: Messages;
@@ -55,7 +55,7 @@ export interface Step {
 }
 
 /** Names a step that a fair run may have to take. */
-export function duty(party: Party, step: 'START' | 'RESTART' | 'INTERVENE' | 'access' | `TIMER.${string}`): string {
+export function duty(party: CheckedParty, step: 'START' | 'RESTART' | 'INTERVENE' | 'access' | `TIMER.${string}`): string {
   return `${party.machine} ${step}`;
 }
 
@@ -63,7 +63,7 @@ const DISTURBANCES = ['IMPATIENT', 'UNDO', 'EFFECT.changed', 'COMPENSATE.unverif
 
 const union = (items: readonly string[], more: readonly string[]): string[] => [...new Set([...items, ...more])].sort();
 
-function logEvents(caller: Party, request: Access['request']): string[] {
+function logEvents(caller: CheckedParty, request: Access['request']): string[] {
   if (request === 'read') return ['READ'];
   if (request === 'ABORT') return ['CAS.ABORT'];
   return caller.machine === 'child' ? ['CAS.COMMIT.participant'] : ['CAS.COMMIT', 'CAS.COMMIT.unproven'];
@@ -83,13 +83,13 @@ function rogueEvents(model: Model, machine: 'head' | 'leg'): Typed[] {
 }
 
 /** Copies a step, so that the copy can be continued in a way of its own. */
-function copy(step: Step, changes: Partial<Party> = {}): Step {
+function copy(step: PartyStep, changes: Partial<CheckedParty> = {}): PartyStep {
   const party = { ...step.party, memory: step.party.memory && { ...step.party.memory }, ...changes };
   const lists = { orders: [...step.orders], violated: [...step.violated], settles: [...step.settles] };
   return { ...step, party, store: { ...step.store }, ...lists };
 }
 
-function perform(model: Model, step: Step, output: Output, isLie = false): void {
+function perform(model: Model, step: PartyStep, output: TableOutput, isLie = false): void {
   const { party, store } = step;
   switch (output.type) {
     case 'send':
@@ -119,7 +119,7 @@ function perform(model: Model, step: Step, output: Output, isLie = false): void 
 }
 
 /** Returns the ways to finish a step with the party's reaction to one of the events. Without any event, nothing reacts. */
-function react(model: Model, begun: Step, events: readonly Typed[]): Step[] {
+function react(model: Model, begun: PartyStep, events: readonly Typed[]): PartyStep[] {
   if (events.length === 0) return [copy(begun)];
   const state = stateOf(model.machines[begun.party.machine], begun.party.state);
   return events.map((event) => {
@@ -130,12 +130,12 @@ function react(model: Model, begun: Step, events: readonly Typed[]): Step[] {
   });
 }
 
-function reactToType(model: Model, begun: Step, type: string): Step[] {
+function reactToType(model: Model, begun: PartyStep, type: string): PartyStep[] {
   return react(model, begun, eventsLike(model.machines[begun.party.machine], { type }));
 }
 
 /** Returns the ways in which the log reacts to an event of this type, each with its reply. */
-function askLog(model: Model, begun: Step, type: string): { step: Step; reply: string }[] {
+function askLog(model: Model, begun: PartyStep, type: string): { step: PartyStep; reply: string }[] {
   const { log } = model.machines;
   const undefinedReaction = (): never => {
     throw new NoProof(`Not covered: the log's state ${begun.store.log} must have exactly one answer to ${type}.`);
@@ -158,9 +158,9 @@ function askLog(model: Model, begun: Step, type: string): { step: Step; reply: s
   });
 }
 
-function accessSteps(model: Model, idle: Step, { request, reply, isLie }: Access): Step[] {
+function accessSteps(model: Model, idle: PartyStep, { request, reply, isLie }: Access): PartyStep[] {
   const begun = { ...idle, settles: [duty(idle.party, 'access')] };
-  const close = (finalReply: string, isFault: boolean): Step[] => {
+  const close = (finalReply: string, isFault: boolean): PartyStep[] => {
     const step = copy({ ...begun, isFault }, { access: null });
     const value = learnedValue({ request, reply: finalReply });
     if (value) noteLearning(step, value);
@@ -181,13 +181,13 @@ function accessSteps(model: Model, idle: Step, { request, reply, isLie }: Access
 }
 
 /** Returns the steps of a party that is up. */
-function stepsWhileUp(model: Model, idle: Step): Step[] {
+function stepsWhileUp(model: Model, idle: PartyStep): PartyStep[] {
   const { party } = idle;
   const table = model.machines[party.machine];
   const fault = { ...idle, isFault: true };
-  const choices: Step[][] = [];
+  const choices: PartyStep[][] = [];
   // If no duty depends on an event and the party ignores it, then nothing changes, and the step is left out.
-  const offer = (begun: Step, events: readonly Typed[]): void => {
+  const offer = (begun: PartyStep, events: readonly Typed[]): void => {
     const heeded = events.filter((event) => stateOf(table, party.state).on.has(event));
     if (heeded.length > 0) choices.push(react(model, begun, heeded));
   };
@@ -219,10 +219,10 @@ function stepsWhileUp(model: Model, idle: Step): Step[] {
 }
 
 /** Returns all steps of a party. The late writes belong to no party, and are listed with the head, whether that is up or down. */
-export function partySteps(model: Model, party: Party, store: Store): Step[] {
+export function partySteps(model: Model, party: CheckedParty, store: Store): PartyStep[] {
   if (party.machine === 'operator' && !model.features.includes('sweeper')) return [];
   const noEffects = { sends: 0n, orders: [], violated: [], settles: [] };
-  const idle: Step = { party, store, receives: 0n, fold: null, isFault: false, ...noEffects };
+  const idle: PartyStep = { party, store, receives: 0n, fold: null, isFault: false, ...noEffects };
   const restarting = copy({ ...idle, settles: [duty(party, 'RESTART')] }, { up: true });
   const ownSteps = party.up ? stepsWhileUp(model, idle) : reactToType(model, restarting, 'RESTART');
   const lateWrites = party.machine === 'head' ? store.writes.flatMap((type) => askLog(model, idle, type)) : [];
@@ -235,7 +235,7 @@ interface LegReaction {
   readonly sends: Messages;
 }
 
-export type LegStep = LegReaction & Pick<Step, 'receives' | 'isFault'>;
+export type LegStep = LegReaction & Pick<PartyStep, 'receives' | 'isFault'>;
 
 function legReacts(model: Model, before: LegReaction, event: Typed): LegReaction {
   const transition = stateOf(model.machines.leg, before.leg).on.get(event);

@@ -16,7 +16,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export type Typed = Fields & { readonly type: string };
 export type Value = 'COMMIT' | 'ABORT';
 
-export type Output =
+export type TableOutput =
   | { readonly type: 'send'; readonly message: Typed }
   | { readonly type: 'call'; readonly request: 'read' | Value }
   | { readonly type: 'arm'; readonly timer: string; readonly mode: 'start' | 'resume' }
@@ -30,10 +30,10 @@ interface Transition {
   /** This is the path of the transition in the file. */
   readonly where: string;
   readonly to: number;
-  readonly outputs: readonly Output[];
+  readonly outputs: readonly TableOutput[];
 }
 
-export interface State {
+export interface TableState {
   readonly index: number;
   readonly name: string;
   readonly tags: readonly string[];
@@ -43,7 +43,7 @@ export interface State {
 
 export interface Table {
   readonly events: readonly Typed[];
-  readonly states: readonly State[];
+  readonly states: readonly TableState[];
 }
 
 /**
@@ -64,7 +64,7 @@ export interface Fold {
 
 export type Machine = 'head' | 'leg' | 'child' | 'log' | 'operator';
 
-export interface Tables {
+export interface ParsedTables {
   readonly draft: string;
   readonly features: readonly string[];
   readonly hasStarts: boolean;
@@ -115,7 +115,7 @@ function itemAt<T>(items: readonly T[], index: unknown, where: string): T {
   return items[number(index, where)] ?? expected(`an index below ${items.length}`, index, where);
 }
 
-function readOutput(value: unknown, where: string): Output {
+function readOutput(value: unknown, where: string): TableOutput {
   const output = typed(value, where);
   const { type } = output;
   const field = <T>(name: string, read: Reader<T>): T => read(output[name], `${where}.${name}`);
@@ -142,7 +142,7 @@ function readOutput(value: unknown, where: string): Output {
   }
 }
 
-function readState(value: unknown, where: string, index: number): State {
+function readState(value: unknown, where: string, index: number): TableState {
   const state = object(value, where, ['name', 'tags']);
   return { index, name: text(state.name, `${where}.name`), tags: texts(state.tags, `${where}.tags`), on: new Map() };
 }
@@ -193,7 +193,7 @@ function readFold(value: unknown, where: string): Fold {
   };
 }
 
-export function readTables(value: unknown): Tables {
+export function readTables(value: unknown): ParsedTables {
   const file = object(value, 'The file');
   oneOf(['composite-finality/tables'], file.format, 'format');
   oneOf([1], file.version, 'version');

@@ -160,4 +160,4 @@ export const TIMERS = [
   /** The provider lets a reservation expire by itself. */
   'provider',
 ] as const;
-export type Timer = (typeof TIMERS)[number];
+export type CompositeTimerName = (typeof TIMERS)[number];

@@ -19,7 +19,7 @@ import {
   TESTED_SIDES,
   WIRE_OBSERVATIONS,
 } from './delegation/wire-observations.ts';
-import { APPROVAL_FLAWS, OBLIGATION_STATES, TERMINAL_STATUSES, TESTIMONIES } from './delegation/words.ts';
+import { APPROVAL_FLAWS, OBLIGATION_STATES, TERMINAL_STATUSES, TESTIMONIES } from './delegation/vocabulary.ts';
 import { BOUNDS, CHILD_STATES, COMPOSITE_STATES, REJECTION_CODES, TIMERS, VERIFICATIONS } from './names.ts';
 import { type envelope, id, kind } from './observation-envelope.ts';
 import { SAGA_OBSERVATIONS } from './saga/observations.ts';

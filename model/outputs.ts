@@ -5,7 +5,7 @@
  * The coordinator consists of several machines. Its head decides, and gives orders to its legs. There is one leg for
  * each child, and it exchanges the messages with that child.
  */
-import type { ChildState, CompositeState, Decision, RejectionCode, Timer } from './names.ts';
+import type { ChildState, CompositeState, Decision, RejectionCode, CompositeTimerName } from './names.ts';
 import type { ObservationBody } from './observation.ts';
 
 /**
@@ -13,7 +13,7 @@ import type { ObservationBody } from './observation.ts';
  * the message again, so its volatile fields (time, number, nonce) differ from the first one. A repeat by the network is
  * identical to the last byte.
  */
-export type Message =
+export type CompositeMessage =
   | { readonly type: 'PREPARE'; readonly retry?: true }
   /** `evidence`: the sender attaches the log's signed answer; only a child that trusts certificates reads it. */
   | { readonly type: 'DECISION'; readonly value: Decision; readonly evidence: boolean; readonly retry?: true }
@@ -100,12 +100,12 @@ export type Output =
    * Sends a message to the other side: from a child to the coordinator, or from a leg to its child. In a draft file,
    * `to` may name another receiver.
    */
-  | { readonly type: 'send'; readonly message: Message; readonly to?: string }
+  | { readonly type: 'send'; readonly message: CompositeMessage; readonly to?: string }
   /** Reads or writes the decision log. */
   | { readonly type: 'call'; readonly access: LogAccess }
   /** Starts a timer. `resume` keeps the deadline of the first start, so that a crash does not extend it (AMB-31). */
-  | { readonly type: 'arm'; readonly timer: Timer; readonly mode: 'start' | 'resume' }
-  | { readonly type: 'disarm'; readonly timer: Timer }
+  | { readonly type: 'arm'; readonly timer: CompositeTimerName; readonly mode: 'start' | 'resume' }
+  | { readonly type: 'disarm'; readonly timer: CompositeTimerName }
   /** The head gives an order to its legs. */
   | { readonly type: 'tell'; readonly order: LegOrder }
   /** The log responds to a `call`. */

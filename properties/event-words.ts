@@ -12,7 +12,7 @@ import type { StepForm } from './results/step-grammar.ts';
 import { sagaWords } from './saga/words.ts';
 
 /** Returns whether the observation is about the run as a whole. Its phrase is then a full sentence that names no party. */
-export const isOfAll = ({ type, role }: Observation): boolean =>
+export const isAboutEntireRun = ({ type, role }: Observation): boolean =>
   ENDS.has(type) || (type === 'stepped' && role === 'engine');
 const ENDS: ReadonlySet<ObservationType> = new Set(['run.ended', 'task.ended', 'protocol.ended']);
 

@@ -7,12 +7,12 @@
 import { childOf, type Observation, type ObservationOf, type ObservationType } from '../model/observation.ts';
 import {
   isInScope,
-  type Judgement,
+  type MonitorSettings,
   looksAt,
   type Monitor,
   type Property,
   type PropertyId,
-  type Standing,
+  type ChildMembership,
 } from './property.ts';
 import type { Reason } from './results/reasons/index.ts';
 import type { PropertyTally } from './results/verdict.ts';
@@ -20,7 +20,7 @@ import type { PropertyTally } from './results/verdict.ts';
 type ListedChild = ObservationOf<'composite.issued'>['children'][number];
 
 /** Returns how a listed child belongs to the composite. An `unprepared` child is required, but cannot reserve. */
-const membershipIn = ({ required, unprepared }: ListedChild): Standing =>
+const membershipIn = ({ required, unprepared }: ListedChild): ChildMembership =>
   !required ? 'optional' : unprepared === true ? 'unprepared' : 'required';
 
 /**
@@ -49,10 +49,10 @@ interface PropertyProgress {
 type ReadersByType = Readonly<Partial<Record<ObservationType, readonly number[]>>>;
 
 const cachedReaders = new WeakMap<readonly Property[], ReadersByType>();
-const cachedMonitors = new WeakMap<Judgement, WeakMap<readonly Property[], readonly Monitor<unknown, unknown>[]>>();
+const cachedMonitors = new WeakMap<MonitorSettings, WeakMap<readonly Property[], readonly Monitor<unknown, unknown>[]>>();
 
 /** Monitors have no state of their own, so composites with the same settings share them. */
-function monitorsOf(properties: readonly Property[], settings: Judgement): readonly Monitor<unknown, unknown>[] {
+function monitorsOf(properties: readonly Property[], settings: MonitorSettings): readonly Monitor<unknown, unknown>[] {
   const byList =
     cachedMonitors.get(settings) ?? new WeakMap<readonly Property[], readonly Monitor<unknown, unknown>[]>();
   cachedMonitors.set(settings, byList);
@@ -88,10 +88,10 @@ export class CompositeJudge {
   private readonly readers: ReadersByType;
   private readonly progresses: (PropertyProgress | undefined)[] = [];
   /** This says how each listed child belongs to the composite. It is undefined until the composite has been issued. */
-  private listed: ReadonlyMap<string, Standing> | undefined;
+  private listed: ReadonlyMap<string, ChildMembership> | undefined;
 
   /** The settings say who has written the trace, and which reading of the protocol applies. */
-  constructor(properties: readonly Property[], settings: Judgement) {
+  constructor(properties: readonly Property[], settings: MonitorSettings) {
     this.readers = readersAmong(properties);
     this.properties = properties;
     this.monitors = monitorsOf(properties, settings);
@@ -148,7 +148,7 @@ export class CompositeJudge {
   }
 
   /** Until the composite has been issued, every child counts as required. */
-  private membershipOf(child: string | undefined): Standing {
+  private membershipOf(child: string | undefined): ChildMembership {
     if (child === undefined) return 'none';
     return this.listed === undefined ? 'required' : (this.listed.get(child) ?? 'unlisted');
   }

@@ -78,7 +78,7 @@ export type AssumptionId =
   | 'a log decides';
 
 /** This says how the child that an observation is about belongs to the composite. */
-export type Standing =
+export type ChildMembership =
   /** The composite needs the child's effect, and the child can prepare. */
   | 'required'
   /** The composite needs its effect, but it is post-only: it cannot prepare (CEF-PRE-12). */
@@ -90,7 +90,7 @@ export type Standing =
   | 'none';
 
 /** The source of a trace decides what the trace may leave out. */
-export type Witness =
+export type TraceSource =
   /** Our own state machines have written the trace. They show everything, and report their real state. */
   | 'model'
   /** Our test harness has written the trace around a real program. It sees all real effects, but the program's reports may be false. */
@@ -99,8 +99,8 @@ export type Witness =
   | 'recorder';
 
 /** These settings tell a monitor about the trace, and about the variant of the protocol that it checks. */
-export interface Judgement {
-  readonly witness: Witness;
+export interface MonitorSettings {
+  readonly witness: TraceSource;
   /** The trace omits nothing, so a missing alert or answer is a violation. A trace file states this in its header. */
   readonly isComplete: boolean;
   /** An empty log counts as ABORT, so aborts are not recorded: two-phase commit with presumed abort. */
@@ -109,12 +109,12 @@ export interface Judgement {
   readonly readings: Switches;
 }
 
-export function judgementFor(readings: Switches, witness: Witness = 'model'): Judgement {
+export function monitorSettingsFor(readings: Switches, witness: TraceSource = 'model'): MonitorSettings {
   return { witness, isComplete: witness === 'model', presumedAbort: false, readings };
 }
 
 /** One step of a monitor returns the next global and local states, and what the observation means for the verdict. */
-export interface Step<GlobalState, LocalState> {
+export interface MonitorStep<GlobalState, LocalState> {
   readonly whole: GlobalState;
   readonly child: LocalState;
   /** The situation came up in which a wrong implementation would have been noticed. */
@@ -135,7 +135,7 @@ export interface Monitor<GlobalState, LocalState> {
   /** Returns a string that is equal only for equal global states. A monitor has this only if such a string is much shorter than the state's JSON. */
   keyOfWhole?(whole: GlobalState): string;
   /** `child` is the state of the child that the observation is about, or the initial state if there is none. */
-  step(whole: GlobalState, child: LocalState, observation: Observation, membership: Standing): Step<GlobalState, LocalState>;
+  step(whole: GlobalState, child: LocalState, observation: Observation, membership: ChildMembership): MonitorStep<GlobalState, LocalState>;
   /**
    * This is called at the end of a recorded trace. If the verdict is still open, for example because a party's report was never confirmed,
    * it returns the line that would settle the verdict.
@@ -157,7 +157,7 @@ export interface Property {
   /** This says in words when the property counts as exercised. */
   readonly exercisedWhen: string;
   readonly observes: readonly ObservationType[];
-  readonly monitor: (judgement: Judgement) => Monitor<unknown, unknown>;
+  readonly monitor: (judgement: MonitorSettings) => Monitor<unknown, unknown>;
   /** A report shows two observations: the violating one, and an earlier one that it contradicts. This returns whether `earlier` can be that one. */
   readonly counterpart: (violating: Observation, earlier: Observation) => boolean;
   /** Returns whether such a counterpart is still in force after the `later` observations. If this is absent, it always is. */
@@ -175,13 +175,13 @@ const ABOUT_THE_LOG: ReadonlySet<ObservationType> = new Set([
  * Returns whether a property's monitor reads an observation. Of a child outside its scope it reads only the accesses to the log, since
  * those show what the log holds.
  */
-export function looksAt(property: Property, type: ObservationType, membership: Standing): boolean {
+export function looksAt(property: Property, type: ObservationType, membership: ChildMembership): boolean {
   if (!property.observes.includes(type)) return false;
   return isInScope(property, membership) || ABOUT_THE_LOG.has(type);
 }
 
 /** Returns whether the property's monitor keeps a local state for such a child. */
-export function isInScope({ scope }: Pick<Property, 'scope'>, membership: Standing): boolean {
+export function isInScope({ scope }: Pick<Property, 'scope'>, membership: ChildMembership): boolean {
   switch (scope) {
     case 'listed':
       return true;
@@ -194,7 +194,7 @@ export function isInScope({ scope }: Pick<Property, 'scope'>, membership: Standi
 
 /** Checks the state types of a monitor at its definition, and erases them for the engines. */
 export function defineProperty<GlobalState, LocalState>(
-  property: Omit<Property, 'monitor'> & { readonly monitor: (judgement: Judgement) => Monitor<GlobalState, LocalState> },
+  property: Omit<Property, 'monitor'> & { readonly monitor: (judgement: MonitorSettings) => Monitor<GlobalState, LocalState> },
 ): Property {
   return property as unknown as Property;
 }

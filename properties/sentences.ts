@@ -1,8 +1,8 @@
 /** Turns a trace into the sentences that a report prints: the steps of the run, and the two that show a violation. */
 
 import { childOf, type Observation } from '../model/observation.ts';
-import { eventWords, formOf, isOfAll, traceWords } from './event-words.ts';
-import { halvesOf } from './other-half.ts';
+import { eventWords, formOf, isAboutEntireRun, traceWords } from './event-words.ts';
+import { observationsOfViolation } from './counterpart.ts';
 import type { Property } from './property.ts';
 import { arrowOf, registrySteps } from './registry-steps.ts';
 import type { ScheduleStep } from './results/result.ts';
@@ -10,7 +10,7 @@ import { stepText } from './results/step-grammar.ts';
 
 /** `isAmongSeveral` says that the run has several composites. The sentence then names the party's composite, as in "pay in C17". */
 export function sentence(observation: Observation, isAmongSeveral = false, words = eventWords(observation)): string {
-  const isAboutWholeRun = isOfAll(observation);
+  const isAboutWholeRun = isAboutEntireRun(observation);
   if (isAboutWholeRun) return words;
   /** What the engine observes, such as an injected fault, is ascribed to the party that it concerns. */
   const party = observation.party === 'engine' ? (childOf(observation) ?? 'coordinator') : observation.party;
@@ -64,13 +64,13 @@ export function scheduleWithOutcomes(trace: readonly Observation[]): readonly Sc
  * Returns the lines "first: …" and "then: …" of a violation. `trace` ends with the violating observation. `when` gives the time of an
  * observation in words, if the run has a clock.
  */
-export function seenIn(
+export function violationLines(
   property: Property,
   trace: readonly Observation[],
   when: (observation: Observation) => string = () => '',
   isAmongSeveral = false,
 ): readonly string[] {
-  return halvesOf(property, trace).map(
+  return observationsOfViolation(property, trace).map(
     (each) => `${each === trace.at(-1) ? 'then' : 'first'}${when(each)}: ${sentence(each, isAmongSeveral)}`,
   );
 }

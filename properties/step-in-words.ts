@@ -26,7 +26,7 @@ export interface StepInWords {
 }
 
 /** Returns the observations of a step that matter to a reader. All of them belong to one party. */
-export function toldOf(observed: readonly Observation[]): readonly Observation[] {
+export function essentialObservations(observed: readonly Observation[]): readonly Observation[] {
   const essential = observed.filter(({ type }) => !DETAILS.has(type));
   const candidates = essential.length > 0 ? essential : observed;
   return candidates.filter(({ party }) => party === candidates[0]?.party);
@@ -37,7 +37,7 @@ export function stepInWords(
   observed: readonly Observation[],
   before: readonly Observation[] = [],
 ): StepInWords | undefined {
-  const essentials = toldOf(observed);
+  const essentials = essentialObservations(observed);
   const [first] = essentials;
   if (first === undefined) return undefined;
   /** A request to the log needs no phrase if its answer follows, since the answer's phrase tells both. */

@@ -7,10 +7,10 @@
 import { isAddedMessage, type Observation, type ObservationType } from '../model/observation.ts';
 import { reasonInTrace } from './composite/reasons.ts';
 import { callEndedBy, isNote, kindOf } from './event-kinds.ts';
-import { formOf, isOfAll, traceWords } from './event-words.ts';
+import { formOf, isAboutEntireRun, traceWords } from './event-words.ts';
 import { CompositeJudge } from './judge.ts';
-import { halvesOf } from './other-half.ts';
-import type { Judgement, Property } from './property.ts';
+import { observationsOfViolation } from './counterpart.ts';
+import type { MonitorSettings, Property } from './property.ts';
 import { arrowOf, registrySteps } from './registry-steps.ts';
 import type { RuleReason } from './results/reasons/index.ts';
 import type { Timeline, TimelineChart, TimelineEvent } from './results/timeline.ts';
@@ -22,7 +22,7 @@ import { partiesOf } from './timeline-parties.ts';
 export interface TimelineOptions {
   readonly properties: readonly Property[];
   /** These settings tell the monitors who has written the trace, and which reading of the protocol applies. */
-  readonly judgement: Judgement;
+  readonly judgement: MonitorSettings;
   readonly clock: Timeline['clock'];
   /** The diagram marks these observations, because they show the violation together. The last one completes the violation. */
   readonly witnesses: readonly Observation[];
@@ -77,7 +77,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
       ...(cause === undefined ? {} : { cause }),
       ...otherPartyOf(observation, partyAt),
       /** Some observations, such as the end of the run, are about no single party. */
-      ...(isOfAll(observation) ? { isOfAll: true } : {}),
+      ...(isAboutEntireRun(observation) ? { isOfAll: true } : {}),
       /** `released` is only what the child says. The real effect is `dropped`. */
       ...(observation.type === 'released' ? { isClaim: true } : {}),
       /** If the observation is the result of a call, this adds what was read, written or done, for the call's arrow. */
@@ -172,7 +172,7 @@ export function violationTimeline(
   { property, ...options }: Omit<TimelineOptions, 'witnesses'> & { readonly property: Property | undefined },
 ): Timeline {
   const shown = trace.filter(({ composite }) => composite === trace.at(-1)?.composite);
-  const timeline = timelineOf(shown, { ...options, witnesses: halvesOf(property, shown) });
+  const timeline = timelineOf(shown, { ...options, witnesses: observationsOfViolation(property, shown) });
   const events = timeline.events.map((event, place) => adjustedForReader(event, shown, place));
   /** An implied event is not printed, because the next event says the same. So its mark moves to that next event. */
   const witnesses = timeline.witnesses.map((place) => (events[place]?.isImplied === true ? place + 1 : place));

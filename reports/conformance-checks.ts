@@ -9,7 +9,7 @@ import type {
   ConformanceResult,
   RandomResult,
 } from '../properties/results/result.ts';
-import type { CheckVerdict, Fault, PropertyVerdict } from '../properties/results/verdict.ts';
+import type { CheckVerdict, CouldNotRunCause, PropertyVerdict } from '../properties/results/verdict.ts';
 import type { Check, Evidence } from './check.ts';
 import { evidenceOfCase, evidenceOfFound } from './evidence.ts';
 
@@ -129,7 +129,7 @@ function randomWhy({ found, stuck, runs, requested, kept: savedSchedules, seed }
 }
 
 /** A limit of the run says nothing about the tested program. */
-const couldNotRunWhy = ({ fault, why }: { readonly fault: Fault; readonly why: string }): string =>
+const couldNotRunWhy = ({ fault, why }: { readonly fault: CouldNotRunCause; readonly why: string }): string =>
   fault === 'limit' ? `not judged: ${why}` : `could not run, by fault of the ${fault}: ${why}`;
 
 function asProperty({ verdict }: CheckVerdict): PropertyVerdict {

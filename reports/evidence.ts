@@ -2,7 +2,7 @@
  * Each command describes a counterexample in its own way. This file converts all of them into `Evidence`, the one form
  * that reports show, and adds the command that repeats the failure.
  */
-import type { Finding } from '../properties/lint/finding.ts';
+import type { LintFinding } from '../properties/lint/finding.ts';
 import type {
   CaseResult,
   ConformanceResult,
@@ -50,7 +50,7 @@ export const commandWith = (command: string, options: string | undefined): strin
   options === undefined ? command : `${command} ${options}`;
 
 /** The evidence of a complaint of the linter about a document. */
-export function evidenceOfFinding({ file, options }: OfFile, finding: Finding): Evidence {
+export function evidenceOfFinding({ file, options }: OfFile, finding: LintFinding): Evidence {
   const { rule, clauses, pointer, message, remedy } = finding;
   return {
     id: null,

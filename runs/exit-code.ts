@@ -1,7 +1,7 @@
 /** The exit code, computed from verdicts in this one place. Zero means that something required was judged, and all of it held. */
 
 import type { Recovery } from '../properties/results/recovery.ts';
-import type { Fault, PropertyVerdict } from '../properties/results/verdict.ts';
+import type { CouldNotRunCause, PropertyVerdict } from '../properties/results/verdict.ts';
 import { checksOf, type Decision, type Difference, type Report } from '../reports/index.ts';
 import { EXIT, type ExitCode } from './exit.ts';
 
@@ -27,7 +27,7 @@ export function exitCodeOfDifference(differences: readonly Difference[]): ExitCo
 export type Outcome =
   /** A property, a mutant, a document, a replay: see `reports/checks.ts`. */
   | { readonly kind: 'check'; readonly required: boolean; readonly verdict: PropertyVerdict }
-  | { readonly kind: 'could not run'; readonly fault: Exclude<Fault, 'limit'> }
+  | { readonly kind: 'could not run'; readonly fault: Exclude<CouldNotRunCause, 'limit'> }
   | { readonly kind: 'usage' }
   | { readonly kind: 'bad input' }
   | { readonly kind: 'interrupted' };
@@ -49,7 +49,7 @@ function outcomesOf(report: Report & { readonly interrupted?: boolean }): readon
 }
 
 /** Whose fault it is that a test of a real program could not run. */
-function faultsIn(report: Report): readonly Fault[] {
+function faultsIn(report: Report): readonly CouldNotRunCause[] {
   if (report.kind === 'comparison')
     return report.result.sink?.errorOf === undefined ? [] : [report.result.sink.errorOf];
   if (report.kind !== 'conformance') return [];
@@ -59,7 +59,7 @@ function faultsIn(report: Report): readonly Fault[] {
 }
 
 /** A limit of the run is no fault: what it kept from running is a check that was not judged, and nothing more. */
-const stuckBy = (fault: Fault): readonly Outcome[] => (fault === 'limit' ? [] : [{ kind: 'could not run', fault }]);
+const stuckBy = (fault: CouldNotRunCause): readonly Outcome[] => (fault === 'limit' ? [] : [{ kind: 'could not run', fault }]);
 
 /** Nothing for what is not required: it neither fails a command nor proves that anything was judged. */
 function codeOf(outcome: Outcome): ExitCode | undefined {

@@ -6,7 +6,7 @@ import { referenceHead } from '../model/composite/coordinator-head.ts';
 import { referenceLeg } from '../model/composite/coordinator-leg.ts';
 import { referenceLog } from '../model/composite/decision-log.ts';
 import { referenceDelegator } from '../model/delegation/delegator.ts';
-import { termsOf } from '../model/delegation/delegator-guards.ts';
+import { obligationTermsOf } from '../model/delegation/delegator-guards.ts';
 import { ANY_TASK } from '../model/delegation/machines.ts';
 
 const text = JSON.stringify;
@@ -57,7 +57,7 @@ const graphOf = ({ root }: AnyStateMachine): string => `digraph {
 /** By their paths in `docs/`. */
 export async function machinePictures(): Promise<readonly (readonly [string, string])[]> {
   const graphviz = await instance();
-  const gate = referenceDelegator(termsOf(ANY_TASK));
+  const gate = referenceDelegator(obligationTermsOf(ANY_TASK));
   const machines = { log: referenceLog(), child: referenceChild(), head: referenceHead(), leg: referenceLeg(), gate };
   return Object.entries(machines).map(([name, machine]) => [
     `generated/machine-${name}.svg`,

@@ -7,10 +7,10 @@
  * wrong. So the same choices always give the same run.
  */
 
-import type { Tables } from '../model/composite/changed-transitions.ts';
+import type { TablesAfterRun } from '../model/composite/changed-transitions.ts';
 import type { Observation } from '../model/observation.ts';
 import type { PartyNames } from '../properties/party-names.ts';
-import type { Judgement, Property } from '../properties/property.ts';
+import type { MonitorSettings, Property } from '../properties/property.ts';
 import type { PropertySet } from '../properties/property-set.ts';
 import type { WitnessCount } from '../properties/results/result.ts';
 import type { Choices } from './run/choices.ts';
@@ -58,7 +58,7 @@ export function faultUse<Scenario>(
 /** One act in one scenario, ready to run as often as asked. A run is a function of the choices. */
 export interface Simulation {
   /** The names of the choice points, which are the places at which a run asks for a choice, in index order. */
-  readonly sites: readonly string[];
+  readonly choicePoints: readonly string[];
   /** For each property, the index of the observation that completed its first violation in the last run, or -1. */
   readonly violatedAt: ArrayLike<number>;
   /** Each run adds its statistics to these counters. */
@@ -72,7 +72,7 @@ export interface Simulation {
   narrator: Pick<Recorder, 'stimulus'> | undefined;
   run(choices: Choices): RunOutcome;
   /** The current state of each party. A scenario may run several copies of the act, and `act` is the index of one. */
-  standing(act: number): readonly PartyState[];
+  partyStates(act: number): readonly PartyState[];
 }
 
 /** What may go wrong in a run, how often and for how long. The name is for people. */
@@ -106,7 +106,7 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   readonly names?: PartyNames | undefined;
   readonly properties: readonly Property[];
   /** The settings with which the monitors check a recorded trace, such as the draft's switches. */
-  readonly judgement: Judgement;
+  readonly judgement: MonitorSettings;
   /** Whether a violation counts against the draft. */
   isRequired(property: Property): boolean;
   /** Whether the draft claims something else, so that this property is not judged. */
@@ -123,7 +123,7 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   /** How large a run is, most important first; the first number is that of the children. Smaller is better. */
   size(act: Act, scenario: Scenario): readonly [children: number, ...more: readonly number[]];
   /** How many copies of the act run concurrently. If there are several, a report must name the copy in each step. */
-  sideBySide(scenario: Scenario): number;
+  concurrentCopies(scenario: Scenario): number;
   nameOf(act: Act): string;
   /**
    * Finds the observation after which a failing run could not end well any more. `trace` is what was observed of the
@@ -144,5 +144,5 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   /** Returns a warning if no run so far has reached anything that this draft changes in its original. */
   withoutEffect?(): string | undefined;
   /** The machines' tables, which record the transitions that the runs of this act have taken so far. */
-  tables?(act: Act): Tables;
+  tables?(act: Act): TablesAfterRun;
 }

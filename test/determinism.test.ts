@@ -30,7 +30,7 @@ function traceOf(run: number): string {
   const choices = new SeededChoices(`${golden.seed}/${run}`);
   const simulator = system.simulation(strictAct(), scenario);
   simulator.run(choices);
-  const { trace } = runWithChoices(system, strictAct(), scenario, choices.tape(simulator.sites));
+  const { trace } = runWithChoices(system, strictAct(), scenario, choices.toSequence(simulator.choicePoints));
   return `${traceLines(draftNamed(golden.draft), trace).join('\n')}\n`;
 }
 

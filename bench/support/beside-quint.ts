@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { twoPhase } from '../../examples/systems/two-phase.ts';
-import { OPEN_SCENARIOS } from '../../extras/own-models/engine/scenario.ts';
+import { GENERIC_SCENARIOS } from '../../extras/own-models/engine/scenario.ts';
 import { Campaign } from '../../sims/run/campaign/campaign.ts';
 import { systemOf } from '../../test/extras/own-models/engine/fixture.ts';
 import { secondsOfTimes } from '../../test/sims/model-checker/models/spin.ts';
@@ -22,7 +22,7 @@ function processorSecondsOf(folder: string, command: string): number {
 /** Ours includes filling the tables. Of Quint's time, that of a run with one schedule is taken off. */
 export function besideQuint(): object {
   const used = process.cpuUsage();
-  const campaign = new Campaign(systemOf(twoPhase(3)), { act: {}, scenarios: OPEN_SCENARIOS, seed: '1' });
+  const campaign = new Campaign(systemOf(twoPhase(3)), { act: {}, scenarios: GENERIC_SCENARIOS, seed: '1' });
   const steps = Math.round(campaign.block(0, RUNS.ours, true).events / RUNS.ours);
   const { user, system } = process.cpuUsage(used);
   const ours = RUNS.ours / ((user + system) / 1e6);

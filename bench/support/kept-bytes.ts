@@ -1,7 +1,7 @@
 /** How much memory `check` and `saga` keep for each closed saga: the growth of the heap while a journal is read. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { Journal } from '../../extras/incidents/recovery/journal.ts';
+import { SagaJournal } from '../../extras/incidents/recovery/journal.ts';
 import { LATEST } from '../../extras/incidents/trace-checker/latest-lines.ts';
 import { TraceCheck } from '../../extras/incidents/trace-checker/trace-check.ts';
 
@@ -18,7 +18,7 @@ function used(): number {
 /** `lines`: a header, and sagas one after the other. */
 export function keptBytes(command: 'check' | 'saga', lines: readonly string[]): number {
   /** A saga without `saga.ended` counts as open. */
-  const reader = command === 'check' ? new TraceCheck({ mostOpen: lines.length }) : new Journal();
+  const reader = command === 'check' ? new TraceCheck({ mostOpen: lines.length }) : new SagaJournal();
   const last = Math.floor((lines.length - 1) / LATEST) * LATEST;
   const read = (from: number, to: number) => {
     for (let at = from; at < to; at += 500) {

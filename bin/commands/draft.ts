@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { Command, Option } from 'commander';
 import { missing } from '../../conformance/io/libraries/optional.ts';
-import { startOf } from '../../model/composite/changed-transitions.ts';
+import { baselineDraftOf } from '../../model/composite/changed-transitions.ts';
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
 import { MACHINES } from '../../model/composite/machines.ts';
 import { mutationsOf } from '../../model/composite/mutations.ts';
@@ -188,7 +188,7 @@ const shownComposite = (draft: Draft): Shown => ({
   changes: changesOf(draft),
   sources: sourcesOf(draft),
   additions: additionsOf(draft),
-  transitions: () => compositeChange([(draft.written && startOf(draft)) ?? REFERENCE, draft]).transitions,
+  transitions: () => compositeChange([(draft.written && baselineDraftOf(draft)) ?? REFERENCE, draft]).transitions,
 });
 
 /** Drawn by Graphviz, which is loaded only here. */

@@ -2,7 +2,7 @@
 
 import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
-import type { Failure } from '../../sims/run/failures/failure.ts';
+import type { SavedRunFailure } from '../../sims/run/failures/failure.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
 import type { Output } from '../output/conclude.ts';
 import type { Exploration } from './explore/exploration.ts';
@@ -12,7 +12,7 @@ export interface Explorer {
   /** `options`: those that the user has typed. */
   exploration(file: string, options: { readonly children?: string }): Exploration | undefined;
   openedWalk(system: System, saved: SavedPath): OpenedFailure | undefined;
-  openedRun(system: System, failure: Failure<unknown, AnyScenario>): OpenedFailure | undefined;
+  openedRun(system: System, failure: SavedRunFailure<unknown, AnyScenario>): OpenedFailure | undefined;
 }
 
 /** A model that `draft show` shows whole, and not as a change of the reference. */

@@ -2,10 +2,10 @@
 
 import type { Draft } from '../../model/composite/draft.ts';
 import { CHARTS, type ChartName, MACHINES, machineOf } from '../../model/composite/machines.ts';
-import { chartOf, LOG_CLIENT } from '../../model/composite/open-part.ts';
+import { chartOf, LOG_CLIENT } from '../../model/composite/generic-part.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import { MachineTable } from '../../model/machine/table.ts';
-import { claimsOf } from '../../model/system/claims.ts';
+import { modelPropertiesOf } from '../../model/system/claims.ts';
 import type { RoleDefinition } from '../../model/system/definition.ts';
 
 /** A machine whose messages carry any data has no table, and is drawn as it is written. */
@@ -52,7 +52,7 @@ export function additionsOf({ written, open }: Draft) {
     timers: written?.timers ?? {},
     folds: (written?.folds ?? []).map(({ event }) => event.type),
     roles: Object.entries(open?.roles ?? {}).map(([role, { count }]) => ({ role, count: count ?? null })),
-    properties: claimsOf(open?.properties ?? {}).map(({ id, kind, rule }) => ({ id, kind, rule })),
+    properties: modelPropertiesOf(open?.properties ?? {}).map(({ id, kind, rule }) => ({ id, kind, rule })),
   };
 }
 

@@ -1,6 +1,6 @@
 /** What `finality draft show` says of a draft of the delegation gate, or of sagas. */
 
-import { type Family, ownMachinesOf } from '../../model/family/family.ts';
+import { type Family, editedTablesOf } from '../../model/family/family.ts';
 import { trusted } from '../../model/input.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import { ambiguity } from '../../model/registry/index.ts';
@@ -28,7 +28,7 @@ export function shownFamily(family: Family, name: string) {
     const mutations = family.mutations.filter(({ change }) => Object(change)[rule] === value).map(({ id }) => id);
     return [{ rule, value, reference: usual, mutations, clauses }];
   });
-  const own = ownMachinesOf(draft, family.needs(act)).machines;
+  const own = editedTablesOf(draft, family.needs(act)).machines;
   const sourceOf = (machine: string): RoleSource => own[machine] ?? family.given(draft, act, machine);
   const start = draft.written === undefined ? reference : trusted(family.parse(draft.written.from));
   return {

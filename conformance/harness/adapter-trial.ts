@@ -4,7 +4,7 @@
  */
 
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
-import { type Judgement, judgementFor, type Property, type PropertyId } from '../../properties/property.ts';
+import { type MonitorSettings, monitorSettingsFor, type Property, type PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import type { ScheduleStep } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
@@ -18,13 +18,13 @@ import { scheduleLines, type TraceFormat } from './runner/schedule-lines.ts';
 import { trialTimeline } from './runner/trial-timeline.ts';
 import { type Check, Trial, type TrialOptions } from './trial.ts';
 
-const JUDGEMENT = judgementFor(REFERENCE_SWITCHES, 'harness');
+const JUDGEMENT = monitorSettingsFor(REFERENCE_SWITCHES, 'harness');
 
 export interface Monitors {
   /** The ids of the properties to watch. A role that has its own monitor for a property gives the property in place of its id. */
   readonly properties: readonly (PropertyId | Property)[];
   /** The assumptions under which the monitors judge, where they differ from the default. */
-  readonly judgement?: Partial<Judgement>;
+  readonly judgement?: Partial<MonitorSettings>;
   /** True if more time could have avoided a violation of the property. By default it could not. */
   readonly mayBeLate?: (id: PropertyId) => boolean;
   readonly traceFormat: TraceFormat;

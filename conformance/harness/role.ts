@@ -15,7 +15,7 @@ import type { DocumentKind } from '../../model/files/document.ts';
 import type { Parsed } from '../../model/input.ts';
 import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
-import type { Published } from '../kit/contract/adapter-schemas.ts';
+import type { MethodSchemas } from '../kit/contract/adapter-schemas.ts';
 import type { CaseRow } from './case-row.ts';
 import type { HooksOptions } from './hooks-options.ts';
 import type { MutantRow } from './mutant.ts';
@@ -102,7 +102,7 @@ export interface RoleDefinition<
   /** What the contract between harness and target demands, beside the clauses of the specification. It has a sentence for each id. */
   readonly rules: Readonly<Record<string, string>>;
   /** The methods that `finality schema` prints: those of the target, and those of a probe that looks at the real system behind it. */
-  readonly published: { readonly methods: Published; readonly probe?: Published };
+  readonly published: { readonly methods: MethodSchemas; readonly probe?: MethodSchemas };
   /** The example programs that `finality init` writes, by language. */
   readonly starters: Readonly<Record<string, Starter>>;
 

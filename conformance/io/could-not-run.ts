@@ -1,5 +1,5 @@
 /** Ways in which a case ends without a verdict on the target. */
-import type { Fault } from '../../model/run-faults.ts';
+import type { CouldNotRunCause } from '../../model/run-faults.ts';
 
 /** For `finality doctor` with several processes, in which the one that has failed need not be the one that was asked last. */
 export interface Culprit {
@@ -11,10 +11,10 @@ export interface Culprit {
 
 /** A case could not go on, and not because of a wrong answer. `fault` says whose fault it is. */
 export class CouldNotRun extends Error {
-  readonly fault: Fault;
+  readonly fault: CouldNotRunCause;
   readonly culprit: Culprit | undefined;
 
-  constructor(fault: Fault, message: string, culprit?: Culprit) {
+  constructor(fault: CouldNotRunCause, message: string, culprit?: Culprit) {
     super(message);
     this.fault = fault;
     this.culprit = culprit;

@@ -34,12 +34,12 @@ import { handleIdOf } from './presented-handle.ts';
 import type { ResponseMonitor } from './response-monitor.ts';
 import { SinkSetup } from './sink-setup.ts';
 import { TraceWriter } from './trace-writer.ts';
-import type { Variant } from './variant.ts';
+import type { SinkTrialSettings } from './trial-settings.ts';
 
 /** What the driver needs of its trial. */
 export interface DriverContext {
   readonly options: TrialOptions;
-  readonly variant: Variant;
+  readonly variant: SinkTrialSettings;
   /** The name of the trial. Every id that is issued begins with it. */
   readonly name: string;
   readonly timeoutFactor: number;

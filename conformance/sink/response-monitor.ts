@@ -11,7 +11,7 @@ import { keyOf } from './expected-verification.ts';
 import { handleField, handleIdOf } from './presented-handle.ts';
 import {
   type ChildResponse,
-  type Finding,
+  type ResponseFinding,
   findingsIn,
   type ReceiptIds,
   reportsEffect,
@@ -20,7 +20,7 @@ import {
 import { PossibleStates } from './schedules/possible-states.ts';
 
 /** What the harness knows when a response arrives. `observers/effect-observer.ts` builds it. */
-export interface Snapshot {
+export interface ResponseSnapshot {
   readonly sinkId: string;
   /** The sink's virtual time, or null in real time. */
   readonly sinkTime: number | null;
@@ -31,7 +31,7 @@ export interface Snapshot {
   effects(compositeId: string, childId: string): readonly string[] | null;
   childOf(compositeId: string, childId: string): IssuedChild | undefined;
   /** Whether the provider has permanently refused the child's post. */
-  isRefusedForGood(child: IssuedChild): boolean;
+  isRefusedPermanently(child: IssuedChild): boolean;
 }
 
 interface ChildIds {
@@ -59,7 +59,7 @@ interface Expectation {
 }
 
 export class ResponseMonitor {
-  private readonly report: (finding: Finding) => void;
+  private readonly report: (finding: ResponseFinding) => void;
   private readonly reported = new Set<string>();
   private readonly possible = new PossibleStates();
   /** For each child, by `keyOf`, the ids of the handle with which the child has last promised. */
@@ -68,12 +68,12 @@ export class ResponseMonitor {
   /** For each child, the sink's time at the first request about it. No receipt for the child can be older. */
   private readonly firstRequestAt = new Map<string, number>();
 
-  constructor(report: (finding: Finding) => void) {
+  constructor(report: (finding: ResponseFinding) => void) {
     this.report = report;
   }
 
   /** The casts narrow `params` and `result` to the method of each branch, which TypeScript cannot infer from `M`. */
-  onResponse<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>, snapshot: Snapshot): void {
+  onResponse<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>, snapshot: ResponseSnapshot): void {
     switch (method) {
       case 'sink.stage':
         this.noteRequest(params as ChildIds, snapshot);
@@ -104,7 +104,7 @@ export class ResponseMonitor {
    * call the returned function after the poll. That function fails each effect that a response has reported before the poll, and that is still
    * missing. An effect that is reported during the poll waits for the next poll.
    */
-  beginPoll(): (snapshot: Snapshot) => void {
+  beginPoll(): (snapshot: ResponseSnapshot) => void {
     const due = [...this.unverified];
     return (snapshot) => {
       for (const { compositeId, childId, method } of due)
@@ -114,7 +114,7 @@ export class ResponseMonitor {
   }
 
   /** Reports each finding, unless the same clause has already failed with the same message. */
-  reportOnce(findings: readonly Finding[]): void {
+  reportOnce(findings: readonly ResponseFinding[]): void {
     for (const finding of findings) {
       const key = `${finding.clause} ${finding.saw}`;
       if (this.reported.has(key)) continue;
@@ -123,7 +123,7 @@ export class ResponseMonitor {
     }
   }
 
-  private noteRequest(ids: ChildIds, { sinkTime }: Snapshot): void {
+  private noteRequest(ids: ChildIds, { sinkTime }: ResponseSnapshot): void {
     if (sinkTime !== null && !this.firstRequestAt.has(keyOf(ids))) this.firstRequestAt.set(keyOf(ids), sinkTime);
   }
 
@@ -131,7 +131,7 @@ export class ResponseMonitor {
     method: SinkMethod,
     request: HandleRequest,
     response: ChildResponse,
-    snapshot: Snapshot,
+    snapshot: ResponseSnapshot,
   ): void {
     this.noteRequest(request, snapshot);
     const isPrepare = method === 'sink.prepare';
@@ -149,7 +149,7 @@ export class ResponseMonitor {
     ids: ChildIds,
     response: ChildResponse,
     { checksState, receiptIds }: Expectation,
-    snapshot: Snapshot,
+    snapshot: ResponseSnapshot,
   ): void {
     const { compositeId, childId } = ids;
     const { sinkTime, trace } = snapshot;
@@ -160,7 +160,7 @@ export class ResponseMonitor {
     this.reportOnce(
       findingsIn(method, response, {
         hasEffect: effects === null ? null : effects.length > 0,
-        possible: canKnowState ? this.possible.of(trace, ids, snapshot.isRefusedForGood(child)) : null,
+        possible: canKnowState ? this.possible.of(trace, ids, snapshot.isRefusedPermanently(child)) : null,
         about: receiptIds,
         made: sinkTime === null ? null : { from: this.firstRequestAt.get(keyOf(ids)) ?? 0, to: sinkTime },
       }),
@@ -170,7 +170,7 @@ export class ResponseMonitor {
   /** `sink.effects` may list only what the provider has, and no post that is merely intended (CEF-COO-12). */
   private checkListedEffect(
     { compositeId, childId, actDigest }: SinkResult<'sink.effects'>['effects'][number],
-    snapshot: Snapshot,
+    snapshot: ResponseSnapshot,
   ): void {
     // A sink that cannot be restarted also lists the effects of earlier trials.
     if (snapshot.childOf(compositeId, childId) === undefined) return;

@@ -9,7 +9,7 @@ import type { SinkResult } from '../kit/contract/sink-methods.ts';
 import type { Rule } from './contract/rules.ts';
 
 /** A clause that a response breaks. `saw` is the message of the failure, and `reason` is its cause, if the rule knows that. */
-export interface Finding {
+export interface ResponseFinding {
   readonly clause: Rule;
   readonly saw: string;
   readonly reason?: Reason;
@@ -35,7 +35,7 @@ export interface ChildResponse {
 }
 
 /** What the harness knows about the child when the response arrives. */
-export interface Known {
+export interface KnownOfChild {
   /** Whether the provider has the child's effect. It is null if an effect can be seen only later. */
   readonly hasEffect: boolean | null;
   /** The states that the child may be in. It is null if the state is not checked at this response. */
@@ -50,7 +50,7 @@ export interface Known {
 export const reportsEffect = ({ state, receipt }: ChildResponse): boolean =>
   state === 'EFFECTUATED' || receipt?.decision === 'EFFECTUATED' || receipt?.effectId !== undefined;
 
-export const withoutEffect = (method: string): Finding => ({
+export const withoutEffect = (method: string): ResponseFinding => ({
   clause: 'CEF-COO-12',
   saw: `its answer to ${method} tells of an effect that the provider does not have`,
 });
@@ -65,7 +65,7 @@ const BOUND_BY: Readonly<Record<keyof ReceiptIds, Rule>> = {
   actDigest: 'CEF-DIG-11',
 };
 
-export function findingsIn(method: string, response: ChildResponse, known: Known): readonly Finding[] {
+export function findingsIn(method: string, response: ChildResponse, known: KnownOfChild): readonly ResponseFinding[] {
   return [
     ...(known.hasEffect === false && reportsEffect(response) ? [withoutEffect(method)] : []),
     ...codeFindings(method, response),
@@ -76,7 +76,7 @@ export function findingsIn(method: string, response: ChildResponse, known: Known
 }
 
 /** Checks CEF-COD-05: a sink reports the code EF-048 if and only if the child is in HOLD. */
-function codeFindings(method: string, { state, reasonCode, receipt }: ChildResponse): readonly Finding[] {
+function codeFindings(method: string, { state, reasonCode, receipt }: ChildResponse): readonly ResponseFinding[] {
   const isWrong = (reasonCode === 'EF-048' || receipt?.reasonCode === 'EF-048') && state !== 'HOLD';
   if (isWrong) return [{ clause: 'CEF-COD-05', saw: `its answer to ${method} reports EF-048 in the state ${state}` }];
   if (state === 'HOLD' && reasonCode !== 'EF-048')
@@ -85,7 +85,7 @@ function codeFindings(method: string, { state, reasonCode, receipt }: ChildRespo
 }
 
 /** Checks CONTRACT-STATES: the state must be a possible one. A false EFFECTUATED is left to CEF-COO-12. */
-function stateFindings(method: string, { state }: ChildResponse, { possible }: Known): readonly Finding[] {
+function stateFindings(method: string, { state }: ChildResponse, { possible }: KnownOfChild): readonly ResponseFinding[] {
   if (possible === null || state === 'EFFECTUATED' || (possible as readonly string[]).includes(state)) return [];
   const saw = `its answer to ${method} says ${state} where only ${[...new Set(possible)].join(', ')} is possible`;
   return [{ clause: 'CONTRACT-STATES', saw }];
@@ -96,8 +96,8 @@ function contentFindings(
   method: string,
   state: string,
   { decision, at }: Receipt,
-  { made, hasEffect }: Known,
-): readonly Finding[] {
+  { made, hasEffect }: KnownOfChild,
+): readonly ResponseFinding[] {
   const about = `the receipt in its answer to ${method}`;
   const saw = [
     // A receipt for an effect that does not exist is left to CEF-COO-12.
@@ -112,7 +112,7 @@ function contentFindings(
 }
 
 /** A receipt must have one of the sets of ids in `about`. If it has none, each field that differs from the first set is reported. */
-function receiptFindings(method: string, receipt: Receipt, about: readonly ReceiptIds[]): readonly Finding[] {
+function receiptFindings(method: string, receipt: Receipt, about: readonly ReceiptIds[]): readonly ResponseFinding[] {
   const fields = Object.keys(BOUND_BY) as (keyof ReceiptIds)[];
   if (about.length === 0 || about.some((names) => fields.every((field) => receipt[field] === names[field]))) return [];
   const [names] = about as readonly [ReceiptIds];

@@ -31,8 +31,8 @@ import { REQUIREMENTS } from './requirements.ts';
 import { SINK_FAULTS } from './search/faults.ts';
 import { SINK_GENERATOR } from './search/generator.ts';
 import { Trial } from './trial.ts';
-import { unseenAt, warningsOfClock } from './unseen.ts';
-import type { Variant } from './variant.ts';
+import { limitationsOfSink, warningsOfClock } from './limitations.ts';
+import type { SinkTrialSettings } from './trial-settings.ts';
 
 /** Returns why a case for the strict or the mitigation profile does not apply to this sink, or null. A case without a `profile` is strict. */
 function whyWrongProfile({ profile }: SinkCase, { prepare }: Capabilities): string | null {
@@ -103,7 +103,7 @@ export const SINK = defineRole({
     // `finality doctor` has no case, and uses plain payments.
     const firstTurn = isPlain || testCase === undefined ? undefined : firstTurnOf(testCase.id);
     // A case also has the settings of its trial, such as `withoutMonitors`.
-    const settings: Variant = { ...testCase, firstTurn };
+    const settings: SinkTrialSettings = { ...testCase, firstTurn };
     return new Trial(options, settings);
   },
   learn: ({ capabilities, effectSourceName, needsPlainActs, hasTriedProcessClock }) => ({
@@ -133,6 +133,6 @@ export const SINK = defineRole({
       ...unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
       ...(capabilities === null || hasTriedProcessClock ? [] : warningsOfClock(capabilities, run)),
     ],
-    limitations: capabilities === null ? [] : unseenAt(capabilities, sight, run, hasTriedProcessClock),
+    limitations: capabilities === null ? [] : limitationsOfSink(capabilities, sight, run, hasTriedProcessClock),
   }),
 });

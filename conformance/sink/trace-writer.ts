@@ -198,7 +198,7 @@ export class TraceWriter implements TraceListener {
   dropped(child: IssuedChild, handleId?: string): void {
     if (handleId !== undefined && this.promises.isWithAnother(child, handleId)) return;
     // Once the provider has refused the post permanently, it makes no difference whether the reservation is kept (AMB-17).
-    if (!this.promises.isOpen(child) || this.isRefusedForGood(child)) return;
+    if (!this.promises.isOpen(child) || this.isRefusedPermanently(child)) return;
     this.endPromise(child);
     this.record(child, { type: 'dropped' });
   }
@@ -221,7 +221,7 @@ export class TraceWriter implements TraceListener {
   }
 
   /** Whether the provider has permanently refused the child's post. */
-  isRefusedForGood(child: IssuedChild): boolean {
+  isRefusedPermanently(child: IssuedChild): boolean {
     return this.recordedOf(child).isPostRefused;
   }
 

@@ -12,10 +12,10 @@ import { CannotStart, Unanswered } from '../io/could-not-run.ts';
 import { SINK_CONTRACT, type SinkAnswer, type SinkMethods, type SinkResult } from '../kit/contract/sink-methods.ts';
 import { Diagnosis } from './diagnosis/diagnose.ts';
 import { SinkDriver } from './driver.ts';
-import { judgeClock, judgeFailedRestart } from './judge.ts';
+import { checkClockAdvance, failureOfRestart } from './restart-and-clock-rules.ts';
 import { ResponseMonitor } from './response-monitor.ts';
 import { SINK_TRACE_FORMAT } from './trace-format.ts';
-import { propertiesOf, type Variant } from './variant.ts';
+import { propertiesOf, type SinkTrialSettings } from './trial-settings.ts';
 
 /**
  * Owns the driver, the monitor of responses, and the diagnosis that gives each failed check its reason.
@@ -37,12 +37,12 @@ export class Trial extends AdapterTrial<SinkMethods> {
   readonly realTimeWatch: RealTimeWatch | undefined;
   /** True once the case has moved `processClock`, or has warned that it cannot. */
   hasTriedProcessClock = false;
-  private readonly variant: Variant;
+  private readonly variant: SinkTrialSettings;
   private readonly monitor = new ResponseMonitor((finding) =>
     this.check({ ...finding, ok: false, mayBeLate: true, byMonitor: true }),
   );
 
-  constructor(options: TrialOptions, variant: Variant = {}) {
+  constructor(options: TrialOptions, variant: SinkTrialSettings = {}) {
     super(options, {
       properties: propertiesOf(variant),
       // No delay excuses a second effect for one handle (the property DUP), or an effect without COMMIT (I1).
@@ -134,7 +134,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
   /** Starts the sink after a crash, and asks it nothing yet. */
   async startAgain(): Promise<void> {
     await this.driver.startAgain().catch((error: unknown) => {
-      const failure = judgeFailedRestart(error);
+      const failure = failureOfRestart(error);
       if (failure !== undefined) this.check(failure);
       throw error;
     });
@@ -191,7 +191,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
     if (this.hasVirtualClock) {
       const expected = time.sinkTime();
       const response = await this.driver.call('clock.advance', { ms });
-      this.monitor.reportOnce(judgeClock(ms, expected, response));
+      this.monitor.reportOnce(checkClockAdvance(ms, expected, response));
       await observer.observe();
       return response;
     }

@@ -14,15 +14,15 @@ export interface SmallMonitor {
    * The entry at `(global * localStates + local) * columns + column` is twice the next `global * localStates + local`, plus 1 if the
    * property is violated.
    */
-  readonly heard: readonly number[];
-  readonly children: number;
-  readonly letters: number;
+  readonly transitions: readonly number[];
+  readonly localStates: number;
+  readonly columns: number;
   /** Returns the column for an observation id. For an observation about no child, the row's local state is 0, and does not change. */
-  letterOf(id: number): number;
+  columnOf(id: number): number;
 }
 
-export interface HeardLetter {
-  readonly letter: number;
+export interface ExportedObservation {
+  readonly observationId: number;
   readonly ofChild: boolean;
 }
 
@@ -33,7 +33,7 @@ const MOST_MEMORY = 20_000;
  * A monitor may count children, so its global state is finite only for a fixed `childCount`. This computes every combination of states that
  * so many children can reach, for all orders of observations.
  */
-export function monitorOf(observer: Observer, observations: readonly HeardLetter[], childCount: number): SmallMonitor {
+export function monitorOf(observer: Observer, observations: readonly ExportedObservation[], childCount: number): SmallMonitor {
   const globalStates: number[] = [];
   const localStates: number[] = [];
   const numberIn = (all: number[], value: number) => {
@@ -48,7 +48,7 @@ export function monitorOf(observer: Observer, observations: readonly HeardLetter
     if (reached.length > MOST_MEMORY)
       throw new MachineRefused('the monitor of this property remembers too much for Spin');
     const [global = 0, ...each] = memory;
-    for (const { letter: id, ofChild } of observations)
+    for (const { observationId: id, ofChild } of observations)
       for (const [place, child] of (ofChild ? each : [0]).entries()) {
         const result = observer.step(global, child, id);
         rows.set(`${numberIn(globalStates, global)} ${numberIn(localStates, child)} ${id}`, {
@@ -75,15 +75,15 @@ export function monitorOf(observer: Observer, observations: readonly HeardLetter
     });
   const columns = [pairs.map((_, index) => 2 * index)];
   const numbers = new Map<number, number>();
-  for (const { letter: id } of observations) {
+  for (const { observationId: id } of observations) {
     const entries = column(id);
     const same = columns.findIndex((each) => each.join() === entries.join());
     numbers.set(id, same < 0 ? columns.push(entries) - 1 : same);
   }
   return {
-    heard: pairs.flatMap((_, index) => columns.map((each) => each[index] ?? 0)),
-    children: localStates.length,
-    letters: columns.length,
-    letterOf: (id) => numbers.get(id) ?? 0,
+    transitions: pairs.flatMap((_, index) => columns.map((each) => each[index] ?? 0)),
+    localStates: localStates.length,
+    columns: columns.length,
+    columnOf: (id) => numbers.get(id) ?? 0,
   };
 }

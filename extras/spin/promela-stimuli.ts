@@ -18,22 +18,22 @@ import {
   type MachineRole,
   type Spontaneous,
 } from '../../sims/model-checker/assembly.ts';
-import { type Observer, type Party, partyOfHead } from '../../sims/model-checker/observer.ts';
-import type { Speech } from './promela-speech.ts';
-import { askedBy, type SmallAsked, type SmallMachine, secondHalf, type Tables } from './promela-tables.ts';
+import { type Observer, type ObservedParty, partyOfHead } from '../../sims/model-checker/observer.ts';
+import type { ObservationNumbers } from './promela-observations.ts';
+import { logEventsOfAccess, type LogEventOfAccess, type SmallMachine, delayedWriteOf, type PromelaTables } from './promela-tables.ts';
 
-export interface Exported {
+export interface ExportContext {
   readonly assembly: Assembly;
   readonly observer: Observer;
-  readonly tables: Tables;
-  readonly speech: Speech;
+  readonly tables: PromelaTables;
+  readonly observationNumbers: ObservationNumbers;
   /** These name the facts that a step can depend on. A fact is a condition on all children, such as "every child has voted yes". */
   readonly conditions: readonly string[];
   /** These writes may take effect after their caller has stopped waiting. The Promela array `stray` counts those that are under way. */
-  readonly strays: readonly Stray[];
+  readonly abandonedWrites: readonly ExportedAbandonedWrite[];
 }
 
-export interface Stray {
+export interface ExportedAbandonedWrite {
   /** These are the indexes of accesses that the log cannot tell apart. */
   readonly accesses: readonly number[];
   /** The write is still a `request` on its way to the log, or the log has read the register and has yet to `write`. */
@@ -54,7 +54,7 @@ const handlesEvent = (place: MachineRole, state: string, event: number): string 
   return `${place}_next[${state} * ${name}_EVENTS + ${event}] != ${name}_IGNORES`;
 };
 
-const factHolds = ({ conditions }: Exported, name: string, composite: string): string => {
+const factHolds = ({ conditions }: ExportContext, name: string, composite: string): string => {
   const index = conditions.indexOf(name);
   return conditions.length === 1
     ? `holding[${composite}]`
@@ -62,7 +62,7 @@ const factHolds = ({ conditions }: Exported, name: string, composite: string): s
 };
 
 /** Returns the Promela conditions under which an access reaches the log as this event. */
-export function askedWhen(exported: Exported, { when, unless, revoked }: SmallAsked, composite: string) {
+export function askedWhen(exported: ExportContext, { when, unless, revoked }: LogEventOfAccess, composite: string) {
   return [
     revoked !== undefined && `${revoked ? '' : '!'}revoked[${composite}]`,
     when !== undefined && factHolds(exported, when, composite),
@@ -70,7 +70,7 @@ export function askedWhen(exported: Exported, { when, unless, revoked }: SmallAs
   ];
 }
 
-export function stimuliText(exported: Exported): readonly string[] {
+export function stimuliText(exported: ExportContext): readonly string[] {
   const { assembly, tables } = exported;
   return [
     ...Array.from({ length: assembly.heads }, (_, head) => atHead(exported, head)).flat(),
@@ -83,7 +83,7 @@ export function stimuliText(exported: Exported): readonly string[] {
 const compositeOfHead = ({ composites }: Assembly, head: number): number => (composites === 2 ? head : 0);
 
 /** Returns the Promela condition that a fault's budget is not used up, and the statement that uses one unit. Both are false without a budget. */
-function budgetUse({ assembly }: Exported, budget: string | undefined): readonly [string | false, string | false] {
+function budgetUse({ assembly }: ExportContext, budget: string | undefined): readonly [string | false, string | false] {
   if (budget === undefined) return [false, false];
   const name = `used[${Object.keys(assembly.budgets).indexOf(budget)}]`;
   return [`${name} < ${assembly.budgets[budget] ?? 0}`, `${name}++`];
@@ -95,10 +95,10 @@ const timersOf = ({ timers }: Assembly, { events }: SmallMachine) =>
     return event < 0 ? [] : [{ timer, index, event }];
   });
 
-function atHead(exported: Exported, head: number): readonly string[] {
-  const { assembly, observer, speech, tables } = exported;
+function atHead(exported: ExportContext, head: number): readonly string[] {
+  const { assembly, observer, observationNumbers: speech, tables } = exported;
   const composite = compositeOfHead(assembly, head);
-  const observes = (idOf: (party: Party) => number) =>
+  const observes = (idOf: (party: ObservedParty) => number) =>
     `first = ${speech.number(false, (headIndex) => idOf(partyOfHead(headIndex)))}`;
   const who = [`side = HEAD`, head > 0 && `h = ${head}`];
   const reacts = (event: number) => [...who, `event = ${event}`];
@@ -179,8 +179,8 @@ function eventOf({ name, event }: Spontaneous): EventObject {
   return event;
 }
 
-function atLog(exported: Exported): readonly string[] {
-  const { assembly, observer, speech, tables } = exported;
+function atLog(exported: ExportContext): readonly string[] {
+  const { assembly, observer, observationNumbers: speech, tables } = exported;
   const registers = assembly.composites === 2 && assembly.sharedRegister !== true ? [0, 1] : [0];
   const observes = (source: 'engine' | 'log', type: 'log.down' | 'log.up' | 'crashed') =>
     `first = ${speech.number(false, () => observer.emitted(source, 0, { type }, false))}`;
@@ -211,20 +211,20 @@ function atLog(exported: Exported): readonly string[] {
     });
 }
 
-function abandonedWriteOptions(exported: Exported): readonly string[] {
-  const { assembly, strays, tables } = exported;
+function abandonedWriteOptions(exported: ExportContext): readonly string[] {
+  const { assembly, abandonedWrites: strays, tables } = exported;
   const composites = assembly.composites ?? 1;
   return strays.flatMap(({ accesses, stage }, index) =>
     Array.from({ length: composites }, (_, composite) => {
-      const { access, caller } = tables.accesses[accesses[0] ?? 0] as Tables['accesses'][number];
+      const { access, caller } = tables.accesses[accesses[0] ?? 0] as PromelaTables['accesses'][number];
       const slot = index * composites + composite;
       const takes = [`stray[${slot}]--`, composite > 0 && `k = ${composite}`, 'goes = ALONE'];
       const name = `${JSON.stringify(access).replaceAll('"', '')} of a caller that is gone`;
       if (stage === 'write')
-        return [option([`stray[${slot}] > 0`], [...takes, `asked = ${tables.log.event(secondHalf(access))}`], name)];
+        return [option([`stray[${slot}] > 0`], [...takes, `asked = ${tables.log.event(delayedWriteOf(access))}`], name)];
       /** A log that has only read will write later. */
       const writes = strays.findIndex((each) => each.stage === 'write' && each.accesses[0] === accesses[0]);
-      return askedBy(assembly, access, caller).map((asked) =>
+      return logEventsOfAccess(assembly, access, caller).map((asked) =>
         option(
           [`stray[${slot}] > 0`, ...askedWhen(exported, asked, String(composite))],
           [
@@ -239,10 +239,10 @@ function abandonedWriteOptions(exported: Exported): readonly string[] {
   );
 }
 
-function atChild(exported: Exported, i: number): readonly string[] {
-  const { assembly, observer, speech, tables } = exported;
+function atChild(exported: ExportContext, i: number): readonly string[] {
+  const { assembly, observer, observationNumbers: speech, tables } = exported;
   const { leg, child, toChild, toLeg } = tables;
-  const kind = tables.kinds[i] as Tables['kinds'][number];
+  const kind = tables.kinds[i] as PromelaTables['kinds'][number];
   const composite = kind.composite ?? 0;
   const alphabet = assembly.child.alphabet.map(eventKey);
   const who = ['side = CHILD', i > 0 && `i = ${i}`];
@@ -365,8 +365,8 @@ function atChild(exported: Exported, i: number): readonly string[] {
 }
 
 /** A lost message does not arrive until it is sent again. */
-function lossesAt(exported: Exported, i: number): readonly string[] {
-  const { assembly, observer, speech, tables } = exported;
+function lossesAt(exported: ExportContext, i: number): readonly string[] {
+  const { assembly, observer, observationNumbers: speech, tables } = exported;
   if (assembly.loss === undefined) return [];
   const [hasBudget, spend] = budgetUse(exported, assembly.loss);
   const lost = speech.number(true, () => observer.emitted('engine', 0, { type: 'fault', fault: 'message lost' }, true));

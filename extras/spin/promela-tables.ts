@@ -3,10 +3,10 @@
  * write them as arrays. It also lists the messages between a leg and its child, and the accesses to the log. The input is an `Assembly`,
  * which has the machines and faults for our model checker. Its `spontaneous` events are those that no party sends, such as a crash.
  */
-import { openedOn } from '../../model/composite/rogue-writes.ts';
+import { accessStartedOn } from '../../model/composite/rogue-writes.ts';
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
-import { LOG_REPLIES, type LogAccess, type LogReply, type Message, type Output } from '../../model/outputs.ts';
+import { LOG_REPLIES, type LogAccess, type LogReply, type CompositeMessage, type Output } from '../../model/outputs.ts';
 import type { Assembly, Caller, ChildKind, LogEvent, MachineRole } from '../../sims/model-checker/assembly.ts';
 
 /** `next` and `outputs` have the index `state * events.length + event`. The next state is `states.length` if the event is ignored. */
@@ -19,7 +19,7 @@ export interface SmallMachine {
 }
 
 /** If `revoked` is set, the access arrives as this event only while the composite's handle is revoked (true), or is not (false). */
-export interface SmallAsked extends LogEvent {
+export interface LogEventOfAccess extends LogEvent {
   readonly revoked?: boolean;
 }
 
@@ -27,15 +27,15 @@ export interface SmallAccess {
   readonly caller: Caller;
   readonly access: LogAccess;
   /** The access may reach the log as one of these events. The caller gets the reply `unknown` if no answer comes. */
-  readonly asked: readonly SmallAsked[];
+  readonly asked: readonly LogEventOfAccess[];
   readonly outcomes: ReturnType<Assembly['outcomes']>;
   readonly unknown: LogReply;
 }
 
-export interface Tables extends Readonly<Record<MachineRole, SmallMachine>> {
+export interface PromelaTables extends Readonly<Record<MachineRole, SmallMachine>> {
   readonly kinds: readonly ChildKind[];
-  readonly toChild: readonly Message[];
-  readonly toLeg: readonly Message[];
+  readonly toChild: readonly CompositeMessage[];
+  readonly toLeg: readonly CompositeMessage[];
   readonly accesses: readonly SmallAccess[];
 }
 
@@ -43,7 +43,7 @@ const DEFAULT_KIND: ChildKind = { group: 'preparing', verification: 'ok' };
 /** This empty machine serves drafts that have no operator. */
 const NO_OPERATOR: SmallMachine = { states: [], events: [], next: [], outputs: [], event: () => 0 };
 
-export function tablesOf(assembly: Assembly): Tables {
+export function tablesOf(assembly: Assembly): PromelaTables {
   const tables = {
     head: new MachineTable(assembly.head),
     leg: new MachineTable(assembly.leg),
@@ -99,7 +99,7 @@ export function tablesOf(assembly: Assembly): Tables {
       ];
       const log = reachablePart(tables.log, [
         ...accesses.flatMap(({ asked }) => asked.map(({ event }) => event)),
-        ...accesses.map(({ access }) => secondHalf(access)),
+        ...accesses.map(({ access }) => delayedWriteOf(access)),
         ...spontaneousAt('log'),
       ]);
       return { head, leg, child, log, operator, kinds, toChild, toLeg, accesses };
@@ -109,7 +109,7 @@ export function tablesOf(assembly: Assembly): Tables {
 }
 
 /** Returns the event of the delayed write, for a faulty log that first reads and only later writes (the mutation M-44). */
-export const secondHalf = (access: LogAccess): EventObject => ({
+export const delayedWriteOf = (access: LogAccess): EventObject => ({
   type: `WRITE.${access.operation === 'cas' ? access.value : 'COMMIT'}`,
 });
 
@@ -121,7 +121,7 @@ const distinct = (events: readonly EventObject[]): EventObject[] => [
 const startsOf = (kinds: readonly ChildKind[]): number[] => [...new Set(kinds.map(({ start = 0 }) => start))];
 
 /** Returns the Promela initializer of the children's states, or nothing if all children begin in the same state. */
-export function startsText({ kinds }: Tables): string {
+export function startsText({ kinds }: PromelaTables): string {
   const starts = startsOf(kinds);
   return starts.length === 1 ? '' : ` = { ${kinds.map(({ start = 0 }) => starts.indexOf(start)).join(', ')} }`;
 }
@@ -140,9 +140,9 @@ function reachablePart(table: MachineTable, inputs: readonly EventObject[], star
       if (table.ignored[row] === 0 && !reached.includes(after)) reached.push(after);
       next.push(table.ignored[row] === 1 ? undefined : reached.indexOf(after));
       const cause = table.events[event] as EventObject;
-      /** `openedOn` marks an access that a dishonest coordinator makes as a lie. */
+      /** `accessStartedOn` marks an access that a dishonest coordinator makes as a lie. */
       const asOpened = (output: Output): Output =>
-        output.type === 'call' ? { ...output, access: openedOn(cause, output.access) } : output;
+        output.type === 'call' ? { ...output, access: accessStartedOn(cause, output.access) } : output;
       outputs.push((table.outputs[row] ?? []).map(asOpened));
     }
   }
@@ -165,7 +165,7 @@ function sentBy<T extends Output['type']>({ outputs }: SmallMachine, type: T): r
   return outputs.flat().filter((output): output is Extract<Output, { type: T }> => output.type === type);
 }
 
-function messagesOf(assembly: Assembly, machine: SmallMachine, to: 'child' | 'leg'): readonly Message[] {
+function messagesOf(assembly: Assembly, machine: SmallMachine, to: 'child' | 'leg'): readonly CompositeMessage[] {
   const sent = sentBy(machine, 'send').map(({ message }) => [assembly.messageKey(message, to), message] as const);
   /** Of the messages with the same key, the first is kept. */
   return [...new Map(sent.toReversed()).values()].toReversed();
@@ -176,14 +176,14 @@ function accessesOf(assembly: Assembly, machine: SmallMachine, caller: Caller): 
   return [...accesses.values()].map((access) => ({
     caller,
     access,
-    asked: askedBy(assembly, access, caller),
+    asked: logEventsOfAccess(assembly, access, caller),
     outcomes: assembly.outcomes(caller, access),
     unknown: assembly.timeoutReply(access),
   }));
 }
 
 /** Returns the events as which an access may reach the log. If they depend on the composite's handle, both cases are listed. */
-export function askedBy(assembly: Assembly, access: LogAccess, caller: Caller): readonly SmallAsked[] {
+export function logEventsOfAccess(assembly: Assembly, access: LogAccess, caller: Caller): readonly LogEventOfAccess[] {
   const [current, revoked] = [false, true].map((isRevoked) => assembly.eventsAtLog(access, caller, isRevoked));
   if (current === undefined || revoked === undefined || JSON.stringify(current) === JSON.stringify(revoked))
     return current ?? [];

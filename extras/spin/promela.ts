@@ -6,17 +6,17 @@
  *
  * The input is an `Assembly`, which has the machines and faults for our model checker. Its `observer` gives each observation an id.
  */
-import { replyAsHeard } from '../../model/composite/rogue-writes.ts';
+import { replyEventFor } from '../../model/composite/rogue-writes.ts';
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused } from '../../model/machine/table.ts';
 import { canLoseItsValue, LOG_REPLIES, type LogReply, type Output } from '../../model/outputs.ts';
 import type { Assembly } from '../../sims/model-checker/assembly.ts';
-import { type Party, partyOfHead } from '../../sims/model-checker/observer.ts';
+import { type ObservedParty, partyOfHead } from '../../sims/model-checker/observer.ts';
 import { ENGINE } from './promela-engine.ts';
 import { monitorOf } from './promela-monitor.ts';
-import { Speech } from './promela-speech.ts';
-import { askedWhen, type Exported, type Stray, stimuliText } from './promela-stimuli.ts';
-import { askedBy, type SmallMachine, secondHalf, startsText, type Tables, tablesOf } from './promela-tables.ts';
+import { ObservationNumbers } from './promela-observations.ts';
+import { askedWhen, type ExportContext, type ExportedAbandonedWrite, stimuliText } from './promela-stimuli.ts';
+import { logEventsOfAccess, type SmallMachine, delayedWriteOf, startsText, type PromelaTables, tablesOf } from './promela-tables.ts';
 
 /** Spin's parser cannot read longer lists. */
 const LONGEST = 9_500;
@@ -29,13 +29,13 @@ export function promela(assembly: Assembly, title: string): string {
   if (observer === undefined || observer.properties.length !== 1)
     throw new RangeError('an export judges exactly one property');
   const tables = tablesOf(assembly);
-  const exported: Exported = {
+  const exported: ExportContext = {
     assembly,
     observer,
     tables,
-    speech: new Speech(assembly, observer),
+    observationNumbers: new ObservationNumbers(assembly, observer),
     conditions: conditionsOf(assembly, tables),
-    strays: abandonedWritesOf(assembly, tables),
+    abandonedWrites: abandonedWritesOf(assembly, tables),
   };
   /** This text and the next two number their observations as a side effect. So they must be made before the monitor's table. */
   const engine = ENGINE.replace('/* STIMULI */', stimuliText(exported).join('\n'))
@@ -45,18 +45,18 @@ export function promela(assembly: Assembly, title: string): string {
   const machines = (['head', 'leg', 'child', 'operator'] as const).flatMap((kind) => machineText(kind, exported));
   const accesses = accessesText(exported);
   const composites = assembly.composites ?? 1;
-  const monitor = monitorOf(observer, exported.speech.letters, assembly.children / composites);
+  const monitor = monitorOf(observer, exported.observationNumbers.observations, assembly.children / composites);
   return [
     `/* ${title.replaceAll('*/', '* /')}`,
     `   judged: ${observer.properties[0]}. Its states are those of the explorer with every reduction off.`,
     '   spin -a FILE && cc -O2 -DSAFETY -DNOREDUCE -o pan pan.c && ./pan -m1000000',
     '   An error is a violation; spin -t -p FILE shows its way. With spin -DCOUNT -a, violations are passed over and all states counted. */',
     ...sizes(exported, composites),
-    define('LETTERS', monitor.letters),
-    define('MEMORIES', monitor.children),
+    define('LETTERS', monitor.columns),
+    define('MEMORIES', monitor.localStates),
     ...machines,
-    ...monitorTableText(monitor.heard),
-    array('means', exported.speech.meansTo(monitor), 'what is said, per voice and group, as a letter of the monitor'),
+    ...monitorTableText(monitor.transitions),
+    array('means', exported.observationNumbers.columnsIn(monitor), 'what is said, per voice and group, as a letter of the monitor'),
     ...accesses,
     ...factsText(exported),
     engine,
@@ -86,7 +86,7 @@ function monitorTableText(entries: readonly number[]): readonly string[] {
   ];
 }
 
-function sizes({ assembly, tables, speech, conditions, strays }: Exported, composites: number): readonly string[] {
+function sizes({ assembly, tables, observationNumbers: speech, conditions, abandonedWrites: strays }: ExportContext, composites: number): readonly string[] {
   const registers = assembly.sharedRegister === true ? 1 : composites;
   const place = (isOne: boolean) => (isOne ? '0' : '(x)');
   return [
@@ -94,9 +94,9 @@ function sizes({ assembly, tables, speech, conditions, strays }: Exported, compo
     define('HEADS', assembly.heads),
     define('COMPOSITES', composites),
     define('REGISTERS', registers),
-    define('VOICES', speech.voices),
+    define('VOICES', speech.headCount),
     define('GROUPS', speech.groups.length),
-    define('VOICE(x)', place(speech.voices === 1)),
+    define('VOICE(x)', place(speech.headCount === 1)),
     define('SERVED(x)', place(composites === 1)),
     define('REGISTER(x)', place(registers === 1)),
     define('SPLIT', assembly.logAccess === 'split' ? 1 : 0),
@@ -117,7 +117,7 @@ function sizes({ assembly, tables, speech, conditions, strays }: Exported, compo
 }
 
 /** Returns the names of the facts that an access to the log or a spontaneous event depends on. */
-function conditionsOf({ spontaneous }: Assembly, { accesses }: Tables): readonly string[] {
+function conditionsOf({ spontaneous }: Assembly, { accesses }: PromelaTables): readonly string[] {
   const asked = accesses.flatMap((access) => access.asked);
   return [
     ...new Set(
@@ -129,7 +129,7 @@ function conditionsOf({ spontaneous }: Assembly, { accesses }: Tables): readonly
 }
 
 /** Returns the writes of heads and children that may outlive their caller. Writes that the log cannot tell apart are combined. */
-function abandonedWritesOf({ logAccess }: Assembly, { accesses, log }: Tables): readonly Stray[] {
+function abandonedWritesOf({ logAccess }: Assembly, { accesses, log }: PromelaTables): readonly ExportedAbandonedWrite[] {
   const writesLater = log.outputs.flat().some(({ type }) => type === 'later');
   const stages = [...(logAccess === 'split' ? ['request' as const] : []), ...(writesLater ? ['write' as const] : [])];
   const alike = new Map<string, number[]>();
@@ -138,11 +138,11 @@ function abandonedWritesOf({ logAccess }: Assembly, { accesses, log }: Tables): 
     const key = JSON.stringify(asked);
     alike.set(key, [...(alike.get(key) ?? []), index]);
   }
-  return [...alike.values()].flatMap((each) => stages.map((stage): Stray => ({ accesses: each, stage })));
+  return [...alike.values()].flatMap((each) => stages.map((stage): ExportedAbandonedWrite => ({ accesses: each, stage })));
 }
 
-function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: Exported): readonly string[] {
-  const { assembly, observer, speech, tables } = exported;
+function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: ExportContext): readonly string[] {
+  const { assembly, observer, observationNumbers: speech, tables } = exported;
   const machine = tables[kind];
   const links = kind === 'leg' ? tables.toChild : tables.toLeg;
   const ofChild = kind !== 'head';
@@ -212,7 +212,7 @@ const placeOf = (key: string): string => JSON.stringify((JSON.parse(key) as read
 const accessText = (access: object): string => JSON.stringify(access).replaceAll('"', '');
 
 /** Returns the arrays of the log's machine, and of the parties' accesses to the log. */
-function accessesText({ assembly, observer, speech, tables, strays }: Exported): readonly string[] {
+function accessesText({ assembly, observer, observationNumbers: speech, tables, abandonedWrites: strays }: ExportContext): readonly string[] {
   const { log, accesses } = tables;
   const rows = log.outputs.map((outputs) => {
     const reply = outputs.find((output) => output.type === 'answer')?.reply;
@@ -234,7 +234,7 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
       accesses.map(({ outcomes }) => (outcomes.some((each) => each === outcome) ? 1 : 0)),
       about,
     );
-  const numberObservedBy = (caller: string, idOf: (party: Party) => number) =>
+  const numberObservedBy = (caller: string, idOf: (party: ObservedParty) => number) =>
     speech.number(caller === 'child', (head) =>
       idOf(caller === 'child' || caller === 'operator' ? caller : partyOfHead(head)),
     );
@@ -267,7 +267,7 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
     ),
     array(
       'second_half',
-      accesses.map(({ access }) => log.event(secondHalf(access))),
+      accesses.map(({ access }) => log.event(delayedWriteOf(access))),
       'per access: what is written where the log has only read at first',
     ),
     array(
@@ -308,7 +308,7 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
     array('is_refusal', [...LOG_REPLIES.map((reply: LogReply) => Number(canLoseItsValue(reply))), 0], 'per reply'),
     array(
       'heard_as',
-      accesses.flatMap(({ access }) => LOG_REPLIES.map((reply) => LOG_REPLIES.indexOf(replyAsHeard(access, reply)))),
+      accesses.flatMap(({ access }) => LOG_REPLIES.map((reply) => LOG_REPLIES.indexOf(replyEventFor(access, reply)))),
       'per access and reply: the reply that a head hears',
     ),
     array('head_reply', replyTo(tables.head), 'a reply of the log as an event'),
@@ -318,17 +318,17 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
 }
 
 /** Returns one Promela option for each event as which an access may reach the log. Spin may take any option whose condition holds. */
-function askedText(exported: Exported): readonly string[] {
+function askedText(exported: ExportContext): readonly string[] {
   const { assembly, tables } = exported;
   return tables.accesses.flatMap(({ access, caller }, index) =>
-    askedBy(assembly, access, caller).map((asked) => {
+    logEventsOfAccess(assembly, access, caller).map((asked) => {
       const guards = ['!log_down', `access == ${index + 1}`, ...askedWhen(exported, asked, 'k')];
       return `      :: ${guards.filter((each) => each !== false).join(' && ')} -> asked = ${tables.log.event(asked.event)}`;
     }),
   );
 }
 
-function conditionsText({ assembly, conditions }: Exported): readonly string[] {
+function conditionsText({ assembly, conditions }: ExportContext): readonly string[] {
   return Array.from({ length: assembly.composites ?? 1 }, (_, composite) =>
     conditions.map((name, index) => {
       const fact = assembly.facts.findIndex((each) => each.name === name);
@@ -341,7 +341,7 @@ function conditionsText({ assembly, conditions }: Exported): readonly string[] {
  * Returns the arrays of the facts. A fact holds if each of its counts is within its range, and a count is of the children that have one of
  * some tags.
  */
-function factsText({ assembly, conditions, speech, tables }: Exported): readonly string[] {
+function factsText({ assembly, conditions, observationNumbers: speech, tables }: ExportContext): readonly string[] {
   const { head, leg, child, kinds } = tables;
   const classes = [...new Set(assembly.facts.flatMap(({ counts }) => counts.map(({ tags }) => tags.join())))];
   const membership = ({ states }: SmallMachine) =>

@@ -8,7 +8,7 @@
  */
 import { MachineRefused } from '../machine/machine-refused.ts';
 import type { LogValue } from '../names.ts';
-import type { LogAccess, Message } from '../outputs.ts';
+import type { LogAccess, CompositeMessage } from '../outputs.ts';
 
 /** The draft does something that a proof cannot follow. */
 export class ProofRefused extends MachineRefused {
@@ -46,7 +46,7 @@ export interface CalledRoles {
   /** A role named `logClient` takes the place of the log. */
   readonly hasLogClient: boolean;
   /** The head or a child sends a message to a role, or to one of its parties. */
-  send(roles: number, to: string, message: Message): readonly RoleStep[];
+  send(roles: number, to: string, message: CompositeMessage): readonly RoleStep[];
   /** A party starts a read or write of the log, which a new log client carries out. */
   beginAccess(roles: number, access: LogAccess): readonly ClientStep[];
   /** The log client takes one of the events that need no message, which its role lists as `spontaneous`. */

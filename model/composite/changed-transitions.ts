@@ -18,13 +18,13 @@ export interface ChangedTransition {
 }
 
 /** The tables of a draft after an engine has run it. */
-export type Tables = { readonly [Kind in MachineKind]?: MachineTable | undefined };
+export type TablesAfterRun = { readonly [Kind in MachineKind]?: MachineTable | undefined };
 
 /**
  * Returns the draft to compare with: the one that the draft's file extends, or the draft without its mutation, or else
  * plain `reference` or `published`. For those two themselves it returns undefined.
  */
-export function startOf(draft: Draft): Draft | undefined {
+export function baselineDraftOf(draft: Draft): Draft | undefined {
   const from =
     draft.written !== undefined
       ? draftNamed(draft.written.from)
@@ -80,8 +80,8 @@ function transitionsOf(table: MachineTable): ReadonlyMap<string, ReadonlyMap<str
 }
 
 /** Whether, for one of the changes, the machine has received that event in that state during the run. */
-export function cameUp(changes: readonly ChangedTransition[], tables: Tables): boolean {
-  return changes.some(({ machine, state, event }) => tables[machine]?.hasHeard(state, event) === true);
+export function isAnyChangeExercised(changes: readonly ChangedTransition[], tables: TablesAfterRun): boolean {
+  return changes.some(({ machine, state, event }) => tables[machine]?.hasReceived(state, event) === true);
 }
 
 const MAX_LISTED_CHANGES = 3;
@@ -90,14 +90,14 @@ const MAX_LISTED_CHANGES = 3;
  * Returns a warning if the runs on these tables have exercised no changed transition. It returns undefined if they have
  * exercised one, or if no machine is changed.
  */
-export function withoutEffect(draft: Draft, from: Draft | undefined, tables: readonly Tables[]): string | undefined {
+export function warningIfChangeUnexercised(draft: Draft, from: Draft | undefined, tables: readonly TablesAfterRun[]): string | undefined {
   const changes = from === undefined ? [] : changedTransitions(draft, from);
-  if (from === undefined || changes.length === 0 || tables.some((each) => cameUp(changes, each))) return undefined;
-  return idleText(draft, from, changes);
+  if (from === undefined || changes.length === 0 || tables.some((each) => isAnyChangeExercised(changes, each))) return undefined;
+  return unexercisedChangeText(draft, from, changes);
 }
 
-export function idleText(draft: Draft, from: Draft, changes: readonly ChangedTransition[]): string {
-  const names = changes.map(({ machine, state, event }) => `${machine} ${nameOf(state)} on ${typeOf(event)}`);
+export function unexercisedChangeText(draft: Draft, from: Draft, changes: readonly ChangedTransition[]): string {
+  const names = changes.map(({ machine, state, event }) => `${machine} ${statePathOfKey(state)} on ${typeOf(event)}`);
   const distinct = [...new Set(names)];
   const more = distinct.length > MAX_LISTED_CHANGES ? ` and ${distinct.length - MAX_LISTED_CHANGES} more` : '';
   const what = `${distinct.slice(0, MAX_LISTED_CHANGES).join(', ')}${more}`;
@@ -107,7 +107,7 @@ export function idleText(draft: Draft, from: Draft, changes: readonly ChangedTra
 /**
  * Returns the dotted path of the state with this key, such as `PREPARED.waiting`. The context in the key is ignored.
  */
-export function nameOf(key: string): string {
+export function statePathOfKey(key: string): string {
   const [value] = JSON.parse(key) as readonly [unknown];
   const parts: string[] = [];
   for (let at = value; at !== undefined;) {

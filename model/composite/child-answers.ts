@@ -12,10 +12,10 @@ const reject = (code: RejectionCode, { handleUsable }: { readonly handleUsable: 
 export const rejectForNow = (code: RejectionCode) => reject(code, { handleUsable: true });
 
 /** Votes no, and the handle can never prepare again (CEF-PRE-07). */
-export const rejectForGood = (code: RejectionCode) => reject(code, { handleUsable: false });
+export const rejectPermanently = (code: RejectionCode) => reject(code, { handleUsable: false });
 
 /** Votes no because the handle was used up earlier, for which the code is EF-040. */
-export const rejectUsedHandle = () => rejectForGood('EF-040');
+export const rejectUsedHandle = () => rejectPermanently('EF-040');
 
 /** Votes yes, and starts the TTL of the reservation. */
 export const promise = [

@@ -24,7 +24,7 @@ export interface ChildContext {
 type CompensationResult = 'none' | 'reversed' | 'refused';
 
 /** The context of a child that has not promised, or whose promise has ended. */
-export const NOTHING: ChildContext = {
+export const INITIAL_CHILD_CONTEXT: ChildContext = {
   expired: false,
   unable: false,
   lost: false,
@@ -36,19 +36,19 @@ export const NOTHING: ChildContext = {
 };
 
 /** The argument that XState passes to a guard. */
-export interface Situation {
+export interface ChildGuardArgs {
   readonly event: ChildEvent;
   readonly context: ChildContext;
 }
 
-const hasFailedWith = (code: Verification) => (guardArgs: Situation) =>
+const hasFailedWith = (code: Verification) => (guardArgs: ChildGuardArgs) =>
   guardArgs.event.type === 'PREPARE' && guardArgs.event.verification === code;
-const isRefused = ({ event }: Situation): boolean => 'act' in event && event.act === 'refused';
-const isAttempt = (attempt: 1 | 2) => (guardArgs: Situation) =>
+const isRefused = ({ event }: ChildGuardArgs): boolean => 'act' in event && event.act === 'refused';
+const isAttempt = (attempt: 1 | 2) => (guardArgs: ChildGuardArgs) =>
   guardArgs.event.type === 'COMPENSATE' && guardArgs.event.attempt === attempt;
-const isRefusedAttempt = (attempt: 1 | 2) => (guardArgs: Situation) => isAttempt(attempt)(guardArgs) && isRefused(guardArgs);
+const isRefusedAttempt = (attempt: 1 | 2) => (guardArgs: ChildGuardArgs) => isAttempt(attempt)(guardArgs) && isRefused(guardArgs);
 /** Whether the event repeats this attempt to compensate, which the child has already answered with `outcome`. */
-export const wasAttempt = (attempt: 1 | 2, outcome: CompensationResult) => (guardArgs: Situation) =>
+export const wasAttempt = (attempt: 1 | 2, outcome: CompensationResult) => (guardArgs: ChildGuardArgs) =>
   isAttempt(attempt)(guardArgs) && guardArgs.context[attempt === 1 ? 'first' : 'second'] === outcome;
 
 export const CHILD_GUARDS = {
@@ -61,8 +61,8 @@ export const CHILD_GUARDS = {
   /** The handle is expired or revoked. */
   'failed EF-041': hasFailedWith('EF-041'),
   'act refused': isRefused,
-  'the TTL has expired': ({ context }: Situation): boolean => context.expired,
-  'it cannot post': ({ context }: Situation): boolean => context.unable,
+  'the TTL has expired': ({ context }: ChildGuardArgs): boolean => context.expired,
+  'it cannot post': ({ context }: ChildGuardArgs): boolean => context.unable,
   /** The remaining guards are about a request to compensate, which is the first or the second attempt. */
   'attempt 1': isAttempt(1),
   'attempt 2': isAttempt(2),

@@ -14,7 +14,7 @@ import {
   cannotPost,
   post,
   promise,
-  rejectForGood,
+  rejectPermanently,
   rejectForNow,
   rejectUsedHandle,
   release,
@@ -23,7 +23,7 @@ import {
   reportHold,
 } from './child-answers.ts';
 import type { ChildEvent } from './child-events.ts';
-import { CHILD_GUARDS, type ChildContext, NOTHING } from './child-guards.ts';
+import { CHILD_GUARDS, type ChildContext, INITIAL_CHILD_CONTEXT } from './child-guards.ts';
 
 /** Why a handle can fail verification: store down, invalid handle, another act, expired or revoked handle. */
 export const FAILURES = ['EF-081', 'EF-040', 'EF-023', 'EF-041'] as const satisfies readonly Verification[];
@@ -75,7 +75,7 @@ export function referenceChild(): AnyStateMachine {
       'note expiry': assign({ expired: true }),
       'forget expiry': assign({ expired: false }),
       'become unable': assign({ unable: true }),
-      'forget the promise': assign(NOTHING),
+      'forget the promise': assign(INITIAL_CHILD_CONTEXT),
       'attempt 1 was reversed': assign({ first: 'reversed' }),
       'attempt 2 was reversed': assign({ second: 'reversed' }),
       'attempt 1 was refused': assign({ first: 'refused' }),
@@ -89,7 +89,7 @@ export function referenceChild(): AnyStateMachine {
     guards: CHILD_GUARDS,
   }).createMachine({
     id: 'child',
-    context: NOTHING,
+    context: INITIAL_CHILD_CONTEXT,
     initial: 'NEVER_PREPARED',
     /** A child that has not posted has nothing to reverse, so it rejects a compensation (CEF-CMP-04). */
     on: {
@@ -103,7 +103,7 @@ export function referenceChild(): AnyStateMachine {
         on: {
           PREPARE: [
             ...FAILURES.map((code) => ({ guard: `failed ${code}` as const, actions: rejectForNow(code) })),
-            { guard: 'act refused', target: 'REJECTED.refusing', actions: rejectForGood('ACT_REFUSED') },
+            { guard: 'act refused', target: 'REJECTED.refusing', actions: rejectPermanently('ACT_REFUSED') },
             { target: 'PREPARING', actions: [observe({ type: 'reserved' })] },
           ],
           DECISION: 'ASKING_FOR_TOMBSTONE',
@@ -123,8 +123,8 @@ export function referenceChild(): AnyStateMachine {
         entry: [call({ operation: 'read' })],
         on: {
           'READ.EMPTY': { target: 'PREPARED', actions: [...promise] },
-          'READ.COMMIT': { target: 'REJECTED', actions: rejectForGood('LATE_PREPARE') },
-          'READ.ABORT': { target: 'REJECTED', actions: rejectForGood('LATE_PREPARE') },
+          'READ.COMMIT': { target: 'REJECTED', actions: rejectPermanently('LATE_PREPARE') },
+          'READ.ABORT': { target: 'REJECTED', actions: rejectPermanently('LATE_PREPARE') },
           'READ.unknown': {
             target: 'NEVER_PREPARED',
             actions: [

@@ -13,8 +13,8 @@ import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.t
 import { MachineTable } from '../machine/table.ts';
 import { type Output, SENDER } from '../outputs.ts';
 import type { Draft, Lie } from './draft.ts';
-import { BUILT } from './machines.ts';
-import { outputsIn } from './open-part.ts';
+import { MACHINE_BUILDERS } from './machines.ts';
+import { outputsIn } from './generic-part.ts';
 
 /** What the coordinator does on an event, in any state and without leaving it. */
 interface Handler {
@@ -32,7 +32,7 @@ export function withDishonestCoordinator(honest: Draft): Draft {
     const [table, chart] = [machines[at], charts[at]];
     const outputs = table?.rows.flatMap(([, , ofRow]) => ofRow) ?? (chart && outputsIn(chart.machine));
     if (outputs === undefined) continue;
-    const builtInLiar = BUILT[at](rules);
+    const builtInLiar = MACHINE_BUILDERS[at](rules);
     const added = addedLies(at, outputs, outputsIn(builtInLiar.machine));
     const handlers = [...builtInLies(builtInLiar), ...added];
     if (table !== undefined) machines[at] = tableWith(table, handlers);

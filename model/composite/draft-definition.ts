@@ -20,7 +20,7 @@ import {
   problemsIn,
   refused,
 } from '../input.ts';
-import type { GivenMachine, StateNames } from '../machine/redraw.ts';
+import type { EditableMachine, StateNames } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { withoutSurplus } from '../machine/surplus.ts';
 import { markComplaint, type Unreachable } from '../machine/unreachable.ts';
@@ -28,9 +28,9 @@ import { nearestText } from '../nearest-name.ts';
 import { WARNING_FIELDS, type WarningFields, warningFieldProblems } from '../warning-fields.ts';
 import { CLAIM_NAMES, type ClaimName, isClaimName } from './claims.ts';
 import type { Fold } from './coordinator.ts';
-import { type Draft, type Duration, parseDraft, type Written } from './draft.ts';
-import { CHARTS, type ChartName, type MachineKind, type OwnMachines } from './machines.ts';
-import { OPEN_MEMBERS, type OpenDefinition, openProblems, type RoleMachines } from './open-definition.ts';
+import { type Draft, type Duration, parseDraft, type DraftFileChanges } from './draft.ts';
+import { CHARTS, type ChartName, type MachineKind, type EditedTables } from './machines.ts';
+import { GENERIC_FIELDS, type GenericDefinition, genericFieldProblems, type RoleMachines } from './generic-definition.ts';
 import { isRuleName, RULE_NAMES, type Rules, switchFor, valuesOfRule } from './rules.ts';
 import type { STATE_NAMES } from './state-names.ts';
 import { SWITCH_NAMES, type Switches } from './switches.ts';
@@ -40,7 +40,7 @@ import { SWITCH_NAMES, type Switches } from './switches.ts';
  * the edited one.
  */
 export type MachineChange<Names extends StateNames = Record<never, never>> = (
-  given: GivenMachine<Names>,
+  given: EditableMachine<Names>,
   rules: Rules,
 ) => AnyStateMachine | RoleMachine;
 
@@ -53,7 +53,7 @@ export interface FoldDefinition {
 }
 
 export interface DraftDefinition<Roles extends RoleMachines = Record<never, never>>
-  extends OpenDefinition<Roles>,
+  extends GenericDefinition<Roles>,
     WarningFields {
   /** The version of the format of draft files. The default is 1. */
   readonly version?: 1;
@@ -112,7 +112,7 @@ export function defineDraft(...given: [definition: object]): object {
 
 /** The fields of a draft in JSON, and those of a draft in TypeScript. */
 const JSON_FIELDS = ['extends', 'switches', 'claims', ...WARNING_FIELDS] as const;
-const FIELDS = [...JSON_FIELDS, 'rules', 'machines', 'timers', 'folds', 'unreachable', ...OPEN_MEMBERS] as const;
+const FIELDS = [...JSON_FIELDS, 'rules', 'machines', 'timers', 'folds', 'unreachable', ...GENERIC_FIELDS] as const;
 
 /**
  * Checks every field of what a file exports. `onlySwitches` says that the file is JSON, which cannot hold rules or
@@ -146,7 +146,7 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
       return problemsIn(value[field], [field], complaintOf, remedy);
     }),
     // The fields for the generic engine, such as `roles` and `properties`, have a schema of their own.
-    ...openProblems(value),
+    ...genericFieldProblems(value),
   ];
   return problems.length > 0 ? { ok: false, problems } : parsed(value as unknown as DraftDefinition);
 }
@@ -257,7 +257,7 @@ export function foldsOfDefinition({ folds = {} }: Pick<DraftDefinition, 'folds'>
  * What is known only after the file's machines have been built and checked, such as the timers that they start.
  * `DraftFileChanges` in `draft.ts` describes each field, and `draftOf` only passes them on.
  */
-export type Added = Pick<Written, 'timers' | 'folds' | 'starts' | 'digest' | 'isOpen' | 'unreachable' | 'unchecked'>;
+export type CompiledFileChanges = Pick<DraftFileChanges, 'timers' | 'folds' | 'starts' | 'digest' | 'isOpen' | 'unreachable' | 'unchecked'>;
 
 /**
  * Returns the draft that a definition describes. If the definition only sets switches, the draft gets the usual name
@@ -272,10 +272,10 @@ export function draftOf(
     rules = {},
     claims,
   }: Pick<DraftDefinition, 'extends' | 'switches' | 'rules' | 'claims'>,
-  machines: OwnMachines,
+  machines: EditedTables,
   file: string,
   more: readonly string[] = [],
-  added: Added = {},
+  added: CompiledFileChanges = {},
 ): Parsed<Draft> {
   const switchSettings = Object.entries(switches).map(([name, value]) => `${name}=${value}`);
   const draft = parseDraft([base, ...switchSettings, ...more].join('+'));

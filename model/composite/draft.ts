@@ -10,15 +10,15 @@ import { type Parsed, parsed, refused } from '../input.ts';
 import type { LeftOut } from '../machine/omissions.ts';
 import type { EventObject } from '../machine/setup.ts';
 import type { Unreachable } from '../machine/unreachable.ts';
-import { TIMERS, type Timer } from '../names.ts';
+import { TIMERS, type CompositeTimerName } from '../names.ts';
 import { expectedVerdict } from '../registry/index.ts';
 import type { CalledRoles } from './called-roles.ts';
 import type { ClaimName } from './claims.ts';
 import type { Fold } from './coordinator.ts';
-import { type ChildStarts, leftOutOf, type MachineKind, type OwnMachines } from './machines.ts';
+import { type ChildStarts, leftOutOf, type MachineKind, type EditedTables } from './machines.ts';
 import type { Mutation } from './mutation.ts';
 import { MUTATIONS, mutation } from './mutations.ts';
-import type { OpenPart } from './open-part.ts';
+import type { GenericPart } from './generic-part.ts';
 import { type Rules, rulesOf } from './rules.ts';
 import {
   isSwitchName,
@@ -46,12 +46,12 @@ export interface Draft {
    * The changes that the draft's file makes. This is set only if a name cannot express them, and `name` is then the
    * name of the file.
    */
-  readonly written?: Written;
+  readonly written?: DraftFileChanges;
   /**
    * The functions of the draft's file, which only the generic engine can run. It is set if the file has roles or
    * properties, or messages that name their receivers.
    */
-  readonly open?: OpenPart;
+  readonly open?: GenericPart;
   /** The file's roles, if this is the form of the draft that the prover takes (`tables-for-proof.ts`). */
   readonly calledRoles?: CalledRoles;
   /** What a lying coordinator can send besides the built-in messages (`dishonest.ts`). */
@@ -72,13 +72,13 @@ export interface Lie {
 export type Duration = number | { readonly ttls: number };
 
 /** What a draft file says beyond the draft that it extends, as plain data that can be sent to another thread. */
-export interface Written {
+export interface DraftFileChanges {
   /** The name of the draft that the file extends, with its switches. The properties need it to check traces. */
   readonly from: string;
   /** The names of the rules that the file changes. */
   readonly rules: readonly (keyof Rules)[];
   /** The transition tables of the machines that the file edits. */
-  readonly machines: OwnMachines;
+  readonly machines: EditedTables;
   /** The guarantees that the file claims. If this is absent, those of the profile are checked. */
   readonly claims?: readonly ClaimName[];
   /** The timers that the file adds. */
@@ -103,9 +103,9 @@ export interface Written {
 }
 
 /** Lists the built-in timers and those that the file adds. An engine identifies a timer by its index in this list. */
-export const timersOf = ({ written }: Pick<Draft, 'written'>): readonly Timer[] => [
+export const timersOf = ({ written }: Pick<Draft, 'written'>): readonly CompositeTimerName[] => [
   ...TIMERS,
-  ...(Object.keys(written?.timers ?? {}) as Timer[]),
+  ...(Object.keys(written?.timers ?? {}) as CompositeTimerName[]),
 ];
 
 const BASES = { reference: REFERENCE_SWITCHES, published: PUBLISHED_SWITCHES } as const;

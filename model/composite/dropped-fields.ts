@@ -6,7 +6,7 @@
  * Each entry has the `field`, the event as it would be with that field (`sent`), and the events that may be `delivered`
  * in its place.
  */
-import type { DroppedField } from '../machine/handler-remarks.ts';
+import type { DroppedField } from '../machine/handler-checks.ts';
 import { type EventObject, eventKey } from '../machine/setup.ts';
 import type { MachineKind } from './machines.ts';
 import { isRetry } from './retries.ts';

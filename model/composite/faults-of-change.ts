@@ -7,11 +7,11 @@
  * from that, such as a new action on entering a state. States are compared by their dotted paths, so that a draft with
  * a new context variable still has the states of its baseline.
  */
-import { isHandledBy } from '../machine/dead-handlers.ts';
+import { isHandledBy } from '../machine/handlers.ts';
 import type { OutlineChange } from '../machine/outline-changes.ts';
 import { eventKey } from '../machine/setup.ts';
 import { MachineTable } from '../machine/table.ts';
-import { nameOf } from './changed-transitions.ts';
+import { statePathOfKey } from './changed-transitions.ts';
 import type { Draft } from './draft.ts';
 import { faultOfEvent } from './event-faults.ts';
 import { builtInMachine, CHARTS, kindOfChart, MACHINES, type MachineKind, machineOf } from './machines.ts';
@@ -30,7 +30,7 @@ interface Transition {
 function transitionsOf(draft: Draft, machine: MachineKind): readonly Transition[] {
   const table = new MachineTable(machineOf(draft, machine));
   table.close();
-  const paths = table.keys.map(nameOf);
+  const paths = table.keys.map(statePathOfKey);
   const events = table.events.map((event) => ({
     event: eventKey(event),
     type: event.type,

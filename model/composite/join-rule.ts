@@ -36,7 +36,7 @@ export const joinRuleSchema = z
   .meta({ pattern: `^(ALL_REQUIRED|ALL_THEN_OPTIONAL|BEST_EFFORT)$|${QUORUM.source}` });
 
 /** Returns how many children must post, if `children` is the number of required ones. */
-export function leastOf(rule: JoinRule, children: number): number {
+export function minPostsOf(rule: JoinRule, children: number): number {
   switch (rule.kind) {
     case 'ALL_REQUIRED':
     case 'ALL_THEN_OPTIONAL':

@@ -7,7 +7,7 @@
 import type { Parsed } from '../input.ts';
 import type { ClosedMachine, RoleSource } from '../machine/closed-machine.ts';
 import { MachineRefused } from '../machine/machine-refused.ts';
-import { type LeftOut, readLeftOut, without } from '../machine/omissions.ts';
+import { type LeftOut, readLeftOut, withoutPiece } from '../machine/omissions.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import type { EditedMachine } from '../machine/unaffected.ts';
 import { operatorMachine } from './operator.ts';
@@ -69,7 +69,7 @@ function cachedByRules<Name extends RuleName>(
 }
 
 /** For each kind, the function that builds its machine from the rules. */
-export const BUILT: Readonly<Record<MachineKind, (rules: Rules) => RoleMachine>> = {
+export const MACHINE_BUILDERS: Readonly<Record<MachineKind, (rules: Rules) => RoleMachine>> = {
   head: cachedByRules(READ_BY.coordinator, headMachine),
   leg: cachedByRules(READ_BY.coordinator, legMachine),
   child: cachedByRules(READ_BY.child, childMachine),
@@ -78,13 +78,13 @@ export const BUILT: Readonly<Record<MachineKind, (rules: Rules) => RoleMachine>>
 };
 
 /** The tables of the machines that a draft file has edited. */
-export type OwnMachines = { readonly [Kind in MachineKind]?: ClosedMachine };
+export type EditedTables = { readonly [Kind in MachineKind]?: ClosedMachine };
 
 /** The part of a `Draft` that decides its machines. `isOpen` says that they cannot be made into tables. */
 interface WithMachines {
   readonly rules: Rules;
   readonly omission?: LeftOut<MachineKind>;
-  readonly written?: { readonly machines?: OwnMachines; readonly starts?: ChildStarts; readonly isOpen?: true };
+  readonly written?: { readonly machines?: EditedTables; readonly starts?: ChildStarts; readonly isOpen?: true };
 }
 
 /** The machine for the engines that run tables: the file's finished table, or the built-in chart to make one from. */
@@ -105,8 +105,8 @@ export const editedTables = (draft: WithMachines): readonly EditedMachine[] =>
 
 /** The machine that the rules and the omission give, without the edits of the draft's file. */
 export function builtInMachine({ rules, omission }: WithMachines, kind: MachineKind): RoleMachine {
-  const built = BUILT[kind](rules);
-  return omission?.chart === kind ? { ...built, machine: without(built.machine, omission.omission) } : built;
+  const built = MACHINE_BUILDERS[kind](rules);
+  return omission?.chart === kind ? { ...built, machine: withoutPiece(built.machine, omission.omission) } : built;
 }
 
 /** The machines that the draft changes by an omission or by its file, as tables or as charts (`open.charts`). */
@@ -122,4 +122,4 @@ export function editedMachines({
 
 /** Looks up the name of an omission in the charts that the rules give. */
 export const leftOutOf = (rules: Rules, name: string): Parsed<LeftOut<MachineKind>> =>
-  readLeftOut(MACHINES, (kind) => BUILT[kind](rules).machine, name);
+  readLeftOut(MACHINES, (kind) => MACHINE_BUILDERS[kind](rules).machine, name);

@@ -8,7 +8,7 @@
  */
 
 import { type ClauseId, expectedVerdict, withRegisteredText } from '../registry/index.ts';
-import { FIELD_BEHAVIOURS } from './field-behaviours.ts';
+import { REPORTED_BUGS } from './reported-bugs.ts';
 import type { Mutation } from './mutation.ts';
 import type { Rules } from './rules.ts';
 
@@ -321,12 +321,12 @@ export type MutationId = (typeof MUTATIONS)[number]['id'];
 
 /** Finds a mutation by its id, among those of the registry and the bugs from public reports. */
 export function mutation(id: string): Mutation | undefined {
-  return [...MUTATIONS, ...FIELD_BEHAVIOURS].find((candidate) => candidate.id === id);
+  return [...MUTATIONS, ...REPORTED_BUGS].find((candidate) => candidate.id === id);
 }
 
 /** The mutations that change a rule; with `value`, only those that change it to that value. */
 export function mutationsOf(rule: keyof Rules, value?: string): readonly Mutation[] {
-  return [...MUTATIONS, ...FIELD_BEHAVIOURS].filter(({ change }) => {
+  return [...MUTATIONS, ...REPORTED_BUGS].filter(({ change }) => {
     const changed = (change as Partial<Rules>)[rule];
     return changed !== undefined && (value === undefined || changed === value);
   });

@@ -3,9 +3,9 @@
  * such a retry as the first message. That is sound only if the child reacts to both alike in every state, which the
  * functions here find out. In messages of other types, `retry` is ordinary data.
  */
-import { type ChartState, ChartStates, type Reaction } from '../machine/chart-states.ts';
+import { type ChartState, ChartStates, type ChartReaction } from '../machine/chart-states.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
-import { handledBy } from '../machine/dead-handlers.ts';
+import { handledBy } from '../machine/handlers.ts';
 import { MachineRefused } from '../machine/machine-refused.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 
@@ -50,7 +50,7 @@ export function tableTellsRetriesApart({ alphabet, states, rows }: ClosedMachine
   );
 }
 
-export const areAlike = (one: Reaction | null, other: Reaction | null): boolean =>
+export const areAlike = (one: ChartReaction | null, other: ChartReaction | null): boolean =>
   one?.target === other?.target && JSON.stringify(one?.outputs) === JSON.stringify(other?.outputs);
 
 /** A chart with data may have endlessly many states. If it has more than these, retries are kept apart. */
@@ -75,7 +75,7 @@ function findsDifference(role: RoleMachine): boolean {
   const alphabet = [...role.alphabet, ...addedTypes.map((type) => ({ type }))];
   const chart = new ChartStates({ ...role, alphabet });
   const pairs = retryPairsIn(alphabet);
-  const reactionTo = (state: ChartState, event: number): Reaction | null => {
+  const reactionTo = (state: ChartState, event: number): ChartReaction | null => {
     try {
       return chart.reaction(state, event);
     } catch (error) {

@@ -9,17 +9,17 @@ import type { EventObject } from '../machine/setup.ts';
 import type { LogAccess, LogReply } from '../outputs.ts';
 
 /** A read or write of the log whose reply a party is waiting for. */
-export type OpenAccess = LogAccess & { readonly isLie?: true };
+export type AwaitedAccess = LogAccess & { readonly isLie?: true };
 
 export const isLie = ({ type }: EventObject): boolean => type.startsWith('ROGUE.');
 
 /** Returns the access that a party starts in its reaction to `event`, marked if that event is a lie. */
-export const openedOn = (event: EventObject, access: LogAccess): OpenAccess =>
+export const accessStartedOn = (event: EventObject, access: LogAccess): AwaitedAccess =>
   isLie(event) ? { ...access, isLie: true } : access;
 
 /** Removes the mark `isLie` from an access whose reply nobody waits for any more, since the mark then has no effect. */
-export const abandoned = ({ isLie: _, ...access }: OpenAccess): LogAccess => access;
+export const abandoned = ({ isLie: _, ...access }: AwaitedAccess): LogAccess => access;
 
 /** The event that the caller's machine gets for the log's reply. */
-export const replyAsHeard = (access: OpenAccess, reply: LogReply): LogReply =>
+export const replyEventFor = (access: AwaitedAccess, reply: LogReply): LogReply =>
   access.isLie === true && access.operation === 'cas' && reply === 'CAS.won' ? `CAS.refused.${access.value}` : reply;

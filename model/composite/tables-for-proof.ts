@@ -10,14 +10,14 @@ import { type ClosedMachine, eventOfRow } from '../machine/closed-machine.ts';
 import { HiddenStateRefused, MachineRefused } from '../machine/machine-refused.ts';
 import type { Outlines } from '../machine/outline.ts';
 import type { EventObject, RoleMachine } from '../machine/setup.ts';
-import { type Message, type Output, SENDER } from '../outputs.ts';
+import { type CompositeMessage, type Output, SENDER } from '../outputs.ts';
 import { Chart } from '../system/chart.ts';
 import { ProofRefused } from './called-roles.ts';
 import { withDishonestCoordinator } from './dishonest.ts';
-import type { Draft, Written } from './draft.ts';
-import { BUILT, type MachineKind } from './machines.ts';
-import { LOG_CLIENT, type OpenPart } from './open-part.ts';
-import { closeCharts } from './own-machines.ts';
+import type { Draft, DraftFileChanges } from './draft.ts';
+import { MACHINE_BUILDERS, type MachineKind } from './machines.ts';
+import { LOG_CLIENT, type GenericPart } from './generic-part.ts';
+import { compileCharts } from './edited-tables.ts';
 import { hasUnnamedSender, readsSender, UNNAMED } from './unnamed-senders.ts';
 
 export const refuseReadOfSender = (party: string, { type }: EventObject): never => {
@@ -30,15 +30,15 @@ export const refuseReadOfSender = (party: string, { type }: EventObject): never 
 export const roleIn = (address: string): string => address.replace(/ \d+$/, '');
 
 /** A role that never sends has no effect on any other party, so a proof leaves it out, whatever else the role does. */
-export const isSilent = ({ roles }: OpenPart, role: string): boolean =>
+export const isSilent = ({ roles }: GenericPart, role: string): boolean =>
   role !== LOG_CLIENT && roles[role] !== undefined && !new Chart(roles[role].machine).maySend;
 
 /** Adds the field `from` to a message. Its value is a placeholder such as `any child`, since a proof has no names. */
-const withUnnamedSender = (message: Message, sender: MachineKind): Message =>
-  ({ ...message, from: sender === 'head' ? UNNAMED.head : UNNAMED.child }) as unknown as Message;
+const withUnnamedSender = (message: CompositeMessage, sender: MachineKind): CompositeMessage =>
+  ({ ...message, from: sender === 'head' ? UNNAMED.head : UNNAMED.child }) as unknown as CompositeMessage;
 
 /** Returns the event that the children get for this message, or undefined if the message goes to an added role. */
-function eventAtChildren(open: OpenPart, sender: MachineKind, to: string, message: Message): EventObject | undefined {
+function eventAtChildren(open: GenericPart, sender: MachineKind, to: string, message: CompositeMessage): EventObject | undefined {
   if (to === 'child' || to === SENDER) return withUnnamedSender(message, sender);
   const role = roleIn(to);
   if (role !== LOG_CLIENT && Object.hasOwn(open.roles, role)) return undefined;
@@ -46,7 +46,7 @@ function eventAtChildren(open: OpenPart, sender: MachineKind, to: string, messag
 }
 
 /** Names the sender in each message, resolves each reply, and shows the monitors that a child has taken a message. */
-function withUnnamedSenders(open: OpenPart, kind: MachineKind, table: ClosedMachine): ClosedMachine {
+function withUnnamedSenders(open: GenericPart, kind: MachineKind, table: ClosedMachine): ClosedMachine {
   const outputsOf = (event: EventObject & { readonly from?: unknown }, output: Output): readonly Output[] => {
     if (output.type !== 'send' || output.to === undefined) return [output];
     if (output.to === SENDER && event.from !== UNNAMED.child)
@@ -82,11 +82,11 @@ export interface TabledDraft {
   readonly outlines: Outlines;
 }
 
-function compileForProof(draft: Draft, open: OpenPart, { isOpen: _, ...written }: Written): TabledDraft {
+function compileForProof(draft: Draft, open: GenericPart, { isOpen: _, ...written }: DraftFileChanges): TabledDraft {
   const { open: __, ...plain } = draft;
   // Any child may get a message, and may react to anything while it waits for a role. So the child always counts as edited.
-  const closed = closeCharts(
-    { child: BUILT.child(draft.rules), ...open.charts },
+  const closed = compileCharts(
+    { child: MACHINE_BUILDERS.child(draft.rules), ...open.charts },
     {
       rules: draft.rules,
       folds: written.folds ?? [],
@@ -112,7 +112,7 @@ function compileForProof(draft: Draft, open: OpenPart, { isOpen: _, ...written }
   return { draft: draft.lies === undefined ? honest : withDishonestCoordinator(honest), outlines };
 }
 
-const cachedTables = new WeakMap<OpenPart, TabledDraft | MachineRefused>();
+const cachedTables = new WeakMap<GenericPart, TabledDraft | MachineRefused>();
 
 /**
  * Returns the draft with tables, or the error that says why its charts cannot be made into tables. A draft that has

@@ -4,12 +4,12 @@
  * `partial`, `refused`, or `nothing` if there was no effect. It is stored under the request's idempotency key, so that
  * a retry gets the same answer. The wrong values of `rules` plant bugs.
  */
-import { type Delegates, NO_DELEGATES, together } from './delegates.ts';
+import { type Delegates, NO_DELEGATES, combinedTestimony } from './delegates.ts';
 import type { DelegationRules } from './rules.ts';
-import type { Testimony } from './words.ts';
+import type { Testimony } from './vocabulary.ts';
 
 /** The calls are only counted, because all effects of one task are alike. */
-export interface Calls {
+export interface CallCounters {
   /** Calls that wait for a human's approval. */
   readonly waiting: number;
   /** Calls under way: each will take effect or fail. */
@@ -27,7 +27,7 @@ export interface Calls {
   readonly answers: readonly [Testimony | null, Testimony | null];
 }
 
-export const NO_CALLS: Calls = {
+export const NO_CALLS: CallCounters = {
   waiting: 0,
   flying: 0,
   standing: 0,
@@ -45,25 +45,25 @@ interface CompensationRequest {
   readonly act: 'possible' | 'in part' | 'impossible';
 }
 
-export interface Answer {
+export interface CompensationReply {
   readonly says: Testimony;
   /** How many effects this request reverses, including effects that are reversed a second time. */
   readonly reversed: number;
   /** The organization has answered under this key before. */
   readonly repeat: boolean;
   /** The fields of the context that the request changes. */
-  readonly after: Partial<Calls>;
+  readonly after: Partial<CallCounters>;
 }
 
 /** GATE-31: the organization can speak for the whole task only after its delegates have answered. */
-export const mustAskDelegates = (rules: DelegationRules, { delegates }: Calls): boolean =>
+export const mustAskDelegates = (rules: DelegationRules, { delegates }: CallCounters): boolean =>
   rules.speaksFor === 'all effects of the task' && delegates.areInvolved && !delegates.isHeard;
 
 /**
  * Answers a request to compensate. It returns undefined while the organization must wait for its calls in flight (the
  * rule `quiesces`) or for its delegates.
  */
-export function answerTo(rules: DelegationRules, calls: Calls, { key, act }: CompensationRequest): Answer | undefined {
+export function answerTo(rules: DelegationRules, calls: CallCounters, { key, act }: CompensationRequest): CompensationReply | undefined {
   const { flying, undone, answers, delegates } = calls;
   const known = answers[key - 1];
   if (known !== null && known !== undefined)
@@ -72,20 +72,20 @@ export function answerTo(rules: DelegationRules, calls: Calls, { key, act }: Com
   if (mustAskDelegates(rules, calls)) return undefined;
   const own = ownReversal(rules, calls, act);
   const ofDelegates = delegates.isHeard && delegates.says !== null ? [delegates.says] : [];
-  const says = together([own.says, ...ofDelegates]);
-  return { ...own, says, repeat: false, after: { ...own.after, answers: answered(calls, key, says) } };
+  const says = combinedTestimony([own.says, ...ofDelegates]);
+  return { ...own, says, repeat: false, after: { ...own.after, answers: answersWith(calls, key, says) } };
 }
 
 /** Returns the stored answers with `says` under this key. */
-export const answered = ({ answers }: Calls, key: 1 | 2, says: Testimony): Calls['answers'] =>
+export const answersWith = ({ answers }: CallCounters, key: 1 | 2, says: Testimony): CallCounters['answers'] =>
   key === 1 ? [says, answers[1]] : [answers[0], says];
 
 /** Reverses the effects of the organization's own calls, as far as `act` allows. */
 function ownReversal(
   rules: DelegationRules,
-  { standing, undone }: Calls,
+  { standing, undone }: CallCounters,
   act: CompensationRequest['act'],
-): Pick<Answer, 'says' | 'reversed' | 'after'> {
+): Pick<CompensationReply, 'says' | 'reversed' | 'after'> {
   if (standing + undone === 0) return { says: 'nothing', reversed: 0, after: {} };
   if (act === 'impossible') return { says: 'refused', reversed: 0, after: {} };
   if (rules.reversal === 'only reported') return { says: 'reversed', reversed: 0, after: {} };

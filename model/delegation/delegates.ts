@@ -4,7 +4,7 @@
  * all of them, since a single missing answer already makes the whole answer incomplete.
  */
 import type { DelegationRules } from './rules.ts';
-import type { Testimony } from './words.ts';
+import type { Testimony } from './vocabulary.ts';
 
 export interface Delegates {
   /** Whether the task has delegates at all. */
@@ -59,7 +59,7 @@ export function reversedByDelegates(
 }
 
 /** The answer for a whole task. Parts without effects do not count, and if the others disagree, it is `partial`. */
-export function together(parts: readonly Testimony[]): Testimony {
+export function combinedTestimony(parts: readonly Testimony[]): Testimony {
   const withEffects = parts.filter((says) => says !== 'nothing');
   const [first = 'nothing'] = withEffects;
   return withEffects.every((says) => says === first) ? first : 'partial';

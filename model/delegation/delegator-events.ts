@@ -2,7 +2,7 @@
  * The events of the delegator's machine (`delegator.ts`): the organization's messages, timers, and requests from within
  * the delegator's own company. In EVIDENCE, `says` is what the organization has signed about the task's effects.
  */
-import { FLAWS, type Flaw, TERMINAL_STATUSES, type TerminalStatus, type Testimony } from './words.ts';
+import { FLAWS, type Flaw, TERMINAL_STATUSES, type TerminalStatus, type Testimony } from './vocabulary.ts';
 
 export type DelegatorEvent =
   | { readonly type: 'STATUS'; readonly status: TerminalStatus }

@@ -5,7 +5,7 @@
  */
 import { and, not, stateIn } from 'xstate';
 import type { DelegatorEvent } from './delegator-events.ts';
-import { type Applicability, isProvenInapplicable, type Offer, type TerminalStatus } from './words.ts';
+import { type Applicability, isProvenInapplicable, type Offer, type TerminalStatus } from './vocabulary.ts';
 
 export interface DelegatorContext {
   /** The task was revoked. */
@@ -25,13 +25,13 @@ export function evidenceIn(event: DelegatorEvent): Evidence | undefined {
 type Evidence = Omit<Extract<DelegatorEvent, { readonly type: 'EVIDENCE' }>, 'type'>;
 
 /** The argument that XState passes to a guard. */
-export interface Heard {
+export interface DelegatorGuardArgs {
   readonly context: DelegatorContext;
   readonly event: DelegatorEvent;
 }
 
 /** What opens an obligation for a task, and what settles it. */
-export interface Terms extends Pick<Offer, 'hasCancelAndCompensate'> {
+export interface ObligationTerms extends Pick<Offer, 'hasCancelAndCompensate'> {
   /** False if a cancel of this task can leave no effects, so that it opens no obligation. */
   readonly isGated: boolean;
   /** The statuses that open an obligation. */
@@ -39,10 +39,10 @@ export interface Terms extends Pick<Offer, 'hasCancelAndCompensate'> {
   /** What evidence must say in order to discharge the obligation. */
   readonly final: readonly Evidence['says'][];
   /** Whether the delegator accepts the evidence in this event as genuine. */
-  readonly isTaken: (guardArgs: Heard) => boolean;
+  readonly isTaken: (guardArgs: DelegatorGuardArgs) => boolean;
 }
 
-export const termsOf = (task: Applicability & Offer): Terms => ({
+export const obligationTermsOf = (task: Applicability & Offer): ObligationTerms => ({
   hasCancelAndCompensate: task.hasCancelAndCompensate,
   /**
    * GATE-17, 32, AMB-G05: The gate applies unless the task is read-only, or both sides share a transaction coordinator.
@@ -55,39 +55,39 @@ export const termsOf = (task: Applicability & Offer): Terms => ({
   isTaken: ({ context, event }) => evidenceIn(event)?.flaw === undefined && !context.isIdentityRevoked,
 });
 
-export const isOf =
+export const isStatusEvent =
   (status: TerminalStatus) =>
-  ({ event }: Heard): boolean =>
+  ({ event }: DelegatorGuardArgs): boolean =>
     event.type === 'STATUS' && event.status === status;
 
-export function delegatorGuards({ isGated, obliging, final, isTaken }: Terms) {
-  const settlesBy = (evidence: string) => (guardArgs: Heard) => {
+export function delegatorGuards({ isGated, obliging, final, isTaken }: ObligationTerms) {
+  const settlesBy = (evidence: string) => (guardArgs: DelegatorGuardArgs) => {
     const received = evidenceIn(guardArgs.event);
     return received?.evidence === evidence && final.includes(received.says) && isTaken(guardArgs);
   };
   const isRunning = stateIn({ task: 'working' });
   return {
-    completed: isOf('completed'),
-    failed: isOf('failed'),
-    canceled: isOf('canceled'),
-    rejected: isOf('rejected'),
-    'it is running and not revoked': and([isRunning, ({ context }: Heard) => !context.hasRevoked]),
+    completed: isStatusEvent('completed'),
+    failed: isStatusEvent('failed'),
+    canceled: isStatusEvent('canceled'),
+    rejected: isStatusEvent('rejected'),
+    'it is running and not revoked': and([isRunning, ({ context }: DelegatorGuardArgs) => !context.hasRevoked]),
     /** AMB-G03: a revocation opens an obligation, even before the status that answers it. */
     'it is running, and its revocation obliges': and([
       isRunning,
-      (guardArgs: Heard) => isGated && !guardArgs.context.hasRevoked,
+      (guardArgs: DelegatorGuardArgs) => isGated && !guardArgs.context.hasRevoked,
     ]),
-    'its end obliges': and([isRunning, (guardArgs: Heard) => isGated && obliging.some((status) => isOf(status)(guardArgs))]),
+    'its end obliges': and([isRunning, (guardArgs: DelegatorGuardArgs) => isGated && obliging.some((status) => isStatusEvent(status)(guardArgs))]),
     /** A success after another end means that there was an effect. */
     'a success comes late': and([
       stateIn({ task: 'ended' }),
       not(stateIn({ task: { ended: 'completed' } })),
-      (guardArgs: Heard) => isGated && isOf('completed')(guardArgs),
+      (guardArgs: DelegatorGuardArgs) => isGated && isStatusEvent('completed')(guardArgs),
     ]),
-    'no signature counts any more': ({ context }: Heard) => context.isIdentityRevoked,
+    'no signature counts any more': ({ context }: DelegatorGuardArgs) => context.isIdentityRevoked,
     'it is acknowledged': settlesBy('acknowledgement'),
     'nothing had to be done': settlesBy('declaration'),
-    'something is left': (guardArgs: Heard) =>
+    'something is left': (guardArgs: DelegatorGuardArgs) =>
       guardArgs.event.type === 'EVIDENCE' && ['partial', 'refused'].includes(guardArgs.event.says) && isTaken(guardArgs),
     'the task has ended': stateIn({ task: 'ended' }),
     'the budget is held': stateIn({ budget: 'held' }),

@@ -7,9 +7,9 @@ import { and, assign, or, stateIn } from 'xstate';
 import type { Branch } from '../machine/redraw.ts';
 import { observe, type RoleMachine, start } from '../machine/setup.ts';
 import { Variant } from '../machine/variant.ts';
-import { hears, referenceDelegator } from './delegator.ts';
+import { statusReceived, referenceDelegator } from './delegator.ts';
 import { DELEGATOR_ALPHABET } from './delegator-events.ts';
-import { evidenceIn, type Heard, isOf, type Terms, termsOf } from './delegator-guards.ts';
+import { evidenceIn, type DelegatorGuardArgs, isStatusEvent, type ObligationTerms, obligationTermsOf } from './delegator-guards.ts';
 import type { DelegationRules } from './rules.ts';
 import {
   type Applicability,
@@ -17,13 +17,13 @@ import {
   type Offer,
   TERMINAL_STATUSES,
   type TerminalStatus,
-} from './words.ts';
+} from './vocabulary.ts';
 
 type Guard = (guardArgs: unknown) => boolean;
 
 export function delegatorMachine(rules: DelegationRules, task: Applicability & Offer): RoleMachine {
   const terms = termsUnder(rules, task);
-  const record = new Variant<Heard>(referenceDelegator(terms));
+  const record = new Variant<DelegatorGuardArgs>(referenceDelegator(terms));
   wrongRecords(record, rules);
   wrongReleases(record, rules, terms);
   return { role: 'delegator', machine: record.machine(), alphabet: DELEGATOR_ALPHABET };
@@ -43,8 +43,8 @@ const UNGATED: Partial<Record<DelegationRules['gatedStates'], readonly TerminalS
 };
 
 /** What opens an obligation and what settles it under these rules. */
-function termsUnder(rules: DelegationRules, task: Applicability & Offer): Terms {
-  const ofReference = termsOf(task);
+function termsUnder(rules: DelegationRules, task: Applicability & Offer): ObligationTerms {
+  const ofReference = obligationTermsOf(task);
   return {
     ...ofReference,
     isGated: ofReference.isGated && (EFFECT_CAPABLE_CLASSES.includes(task.taskClass) || rules.unknownClass === 'gated'),
@@ -64,10 +64,10 @@ function termsUnder(rules: DelegationRules, task: Applicability & Offer): Terms 
 
 /** The ways in which the record of the task or of its obligation goes wrong. */
 function wrongRecords(
-  { at, when, change, branch, handle, guards, actions }: Variant<Heard>,
+  { at, when, change, branch, handle, guards, actions }: Variant<DelegatorGuardArgs>,
   rules: DelegationRules,
 ): void {
-  const never = (_: Heard): boolean => false;
+  const never = (_: DelegatorGuardArgs): boolean => false;
   /** Replaces a guard of the reference by one that never holds. */
   const disableGuard = (name: string): Branch => when(name, never);
 
@@ -78,9 +78,9 @@ function wrongRecords(
   // A second terminal status replaces the first. Each branch that only notes a status gets one before it that does so.
   const overwrites = rules.terminalStatus === 'overwritten';
   const overwritten = (status: TerminalStatus): Branch =>
-    when(`${status}, and it may be overwritten`, overwrites ? isOf(status) : never, {
+    when(`${status}, and it may be overwritten`, overwrites ? isStatusEvent(status) : never, {
       target: status,
-      actions: [hears(status, true)],
+      actions: [statusReceived(status, true)],
     });
   if (overwrites) disableGuard('a success comes late');
   for (const status of TERMINAL_STATUSES)
@@ -122,7 +122,7 @@ function wrongRecords(
 }
 
 /** The events that free the budget too early, and the rule that frees it too late. */
-function wrongReleases({ when, handle, guards }: Variant<Heard>, rules: DelegationRules, terms: Terms): void {
+function wrongReleases({ when, handle, guards }: Variant<DelegatorGuardArgs>, rules: DelegationRules, terms: ObligationTerms): void {
   const frees = (what: string, holds: Parameters<typeof when>[1]): Branch => when(what, holds, { target: 'free' });
   // The status `canceled` frees the budget always, or only if it has come in place of the atomic call's receipt.
   const isFreedByCanceled =
@@ -135,7 +135,7 @@ function wrongReleases({ when, handle, guards }: Variant<Heard>, rules: Delegati
   const settles = or([guards['it is acknowledged'] as Guard, guards['nothing had to be done'] as Guard]);
   const early = {
     REVOKE: frees('a revocation frees it', and([isRunning, () => rules.onRevocation === 'free the budget'])),
-    STATUS: frees('canceled frees it', (guardArgs) => isFreedByCanceled && isOf('canceled')(guardArgs)),
+    STATUS: frees('canceled frees it', (guardArgs) => isFreedByCanceled && isStatusEvent('canceled')(guardArgs)),
     'TIMER.deadline': frees('a timeout frees it', rules.onTimeout === 'free the budget'),
     NOT_CANCELABLE: frees('an error frees it', rules.onNotCancelable === 'an acknowledgement'),
     'IDENTITY.revoked': frees(

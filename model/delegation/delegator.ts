@@ -7,14 +7,14 @@
  */
 import { type AnyStateMachine, assign, enqueueActions, setup } from 'xstate';
 import { disarm, OUTPUT_ACTIONS, observe, resume, start } from '../machine/setup.ts';
-import type { Timer } from '../names.ts';
+import type { CompositeTimerName } from '../names.ts';
 import type { DelegatorEvent } from './delegator-events.ts';
-import { type DelegatorContext, delegatorGuards, evidenceIn, type Terms } from './delegator-guards.ts';
+import { type DelegatorContext, delegatorGuards, evidenceIn, type ObligationTerms } from './delegator-guards.ts';
 import { send } from './messages.ts';
-import { type ObligationState, TERMINAL_STATUSES, type TerminalStatus } from './words.ts';
+import { type ObligationState, TERMINAL_STATUSES, type TerminalStatus } from './vocabulary.ts';
 
 /** Reports that a status has arrived. `recorded` is false if the record keeps an earlier status instead. */
-export const hears = (status: TerminalStatus, recorded: boolean) =>
+export const statusReceived = (status: TerminalStatus, recorded: boolean) =>
   observe({ type: 'status.received', status, recorded });
 const becomes = (state: ObligationState) => observe({ type: 'obligation', state });
 
@@ -23,13 +23,13 @@ const reportsLaterStatuses = (recordedStatus: TerminalStatus) => ({
   on: {
     STATUS: TERMINAL_STATUSES.filter((status) => status !== recordedStatus).map((status) => ({
       guard: status,
-      actions: [hears(status, false)],
+      actions: [statusReceived(status, false)],
     })),
   },
 });
 
 /** GATE-20: an open obligation survives a restart, and its timers keep their deadlines. */
-const resumesTimers = (...timers: readonly Timer[]) => ({ actions: timers.map(resume) });
+const resumesTimers = (...timers: readonly CompositeTimerName[]) => ({ actions: timers.map(resume) });
 
 /** GATE-21: a human or an oversight authority decides this. */
 const writeOff = {
@@ -43,7 +43,7 @@ const settled = [
   { guard: 'nothing had to be done', target: 'discharged.by_declaration', actions: ['say what came'] },
 ] as const;
 
-export function referenceDelegator(terms: Terms): AnyStateMachine {
+export function referenceDelegator(terms: ObligationTerms): AnyStateMachine {
   return setup({
     types: { context: {} as DelegatorContext, events: {} as DelegatorEvent },
     actions: {
@@ -105,9 +105,9 @@ export function referenceDelegator(terms: Terms): AnyStateMachine {
               STATUS: TERMINAL_STATUSES.map((status) => ({
                 guard: status,
                 target: `ended.${status}` as const,
-                actions: [hears(status, true)],
+                actions: [statusReceived(status, true)],
               })),
-              CANCELED_AND_COMPENSATED: { target: 'ended.canceled', actions: [hears('canceled', true)] },
+              CANCELED_AND_COMPENSATED: { target: 'ended.canceled', actions: [statusReceived('canceled', true)] },
               'TIMER.retry': {
                 actions: [send({ type: 'DELEGATE' }), 'cancel again', send({ type: 'GET' }), start('retry')],
               },

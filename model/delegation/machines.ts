@@ -3,23 +3,23 @@
  * rules. `builtInDelegationMachine` also leaves out the piece that the draft omits, if any. `delegationMachineOf`
  * prefers the table that the draft's file has made, if that file edits the machine.
  */
-import { type FamilyDraft, ownMachinesOf } from '../family/family.ts';
+import { type FamilyDraft, editedTablesOf } from '../family/family.ts';
 import type { Parsed } from '../input.ts';
 import type { RoleSource } from '../machine/closed-machine.ts';
-import { type LeftOut, readLeftOut, without } from '../machine/omissions.ts';
+import { type LeftOut, readLeftOut, withoutPiece } from '../machine/omissions.ts';
 import type { RoleMachine } from '../machine/setup.ts';
-import type { Effects } from './calls.ts';
+import type { TaskEffectCounts } from './calls.ts';
 import { delegatorMachine } from './delegator-variants.ts';
 import { organizationMachine } from './organization.ts';
 import type { DelegationRules } from './rules.ts';
-import type { Applicability, Offer } from './words.ts';
+import type { Applicability, Offer } from './vocabulary.ts';
 
 export const DELEGATION_MACHINES = ['delegator', 'organization'] as const;
 export type DelegationMachineKind = (typeof DELEGATION_MACHINES)[number];
 
 /** What the machines need to know of a task. */
 export interface Task extends Applicability, Offer {
-  readonly effects: Effects;
+  readonly effects: TaskEffectCounts;
 }
 
 /** The part of a draft that decides its machines. `written` is set if the draft comes from a file. */
@@ -49,7 +49,7 @@ export function builtInDelegationMachine(
   kind: DelegationMachineKind,
 ): RoleMachine {
   const built = builtForDelegation(rules, task, kind);
-  return omission?.chart === kind ? { ...built, machine: without(built.machine, omission.omission) } : built;
+  return omission?.chart === kind ? { ...built, machine: withoutPiece(built.machine, omission.omission) } : built;
 }
 
 /**
@@ -67,7 +67,7 @@ export function delegationMachineOf(
   task: Task,
   kind: DelegationMachineKind,
 ): RoleSource {
-  return ownMachinesOf(draft, needsOfTask(task)).machines[kind] ?? builtInDelegationMachine(draft, task, kind);
+  return editedTablesOf(draft, needsOfTask(task)).machines[kind] ?? builtInDelegationMachine(draft, task, kind);
 }
 
 /** A task for callers that need only the shape of the charts. That is the same for all tasks. */

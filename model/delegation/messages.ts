@@ -1,7 +1,7 @@
 /** The messages between the two sides of a delegation. The network may lose, repeat and reorder them. */
 import { send as sendMessage } from '../machine/setup.ts';
-import type { Message } from '../outputs.ts';
-import type { TerminalStatus, Testimony } from './words.ts';
+import type { CompositeMessage } from '../outputs.ts';
+import type { TerminalStatus, Testimony } from './vocabulary.ts';
 
 export type DelegationMessage =
   /** `message/send`: the task is created. */
@@ -27,4 +27,4 @@ export type DelegationMessage =
     };
 
 /** The cast is safe, because machines pass messages on without reading them; only the engine knows their type. */
-export const send = (message: DelegationMessage) => sendMessage(message as unknown as Message);
+export const send = (message: DelegationMessage) => sendMessage(message as unknown as CompositeMessage);

@@ -14,7 +14,7 @@ import type { ObservationBody } from '../observation.ts';
 import type { Output } from '../outputs.ts';
 import type { DelegatorEvent } from './delegator-events.ts';
 import { evidenceIn } from './delegator-guards.ts';
-import { OPEN_OBLIGATIONS, REPEATS } from './words.ts';
+import { OPEN_OBLIGATIONS, RESEND_TIMER_NAMES } from './vocabulary.ts';
 
 export const WRITE_OFFS = ['WRITE_OFF', 'WRITE_OFF.unasked'] as const;
 const isWriteOff = injected(...WRITE_OFFS);
@@ -83,7 +83,7 @@ export function withCause(cause: Cause, outputs: readonly Output[]): readonly Ou
   if (timer !== undefined) {
     // The engine's own line about the timer is enough if nothing follows it. But a timer that only repeats a request is
     // not taken for a timeout, so it always gets a line.
-    const onlyRepeatsRequests = REPEATS.includes(timer);
+    const onlyRepeatsRequests = RESEND_TIMER_NAMES.includes(timer);
     if (observedBefore.length === 0 && !onlyRepeatsRequests) return outputs;
     return outputs.toSpliced(end, 0, observationOf({ type: 'stepped', step: 'timer', text: `acts on its timer ${timer}` }));
   }

@@ -3,7 +3,7 @@
  * organization. In a request to reverse, the field `act` is not the sender's. The engine adds it, to choose whether the
  * reversal is `possible`, possible only `in part`, or `impossible`.
  */
-import { APPROVAL_FLAWS, type ApprovalFlaw } from './words.ts';
+import { APPROVAL_FLAWS, type ApprovalFlaw } from './vocabulary.ts';
 
 export type OrganizationEvent =
   | { readonly type: 'COMPENSATE'; readonly key: 1 | 2; readonly act: 'possible' | 'in part' | 'impossible' }

@@ -11,19 +11,19 @@ import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../machine/setup.ts';
 import {
   callsFor,
   canceledAndCompensated,
-  type Effects,
-  forgotten,
+  type TaskEffectCounts,
+  callsAfterRecordLoss,
   hasEffects,
   landed,
   landedAtDelegates,
   rolledBackByCoordinator,
 } from './calls.ts';
-import { answerTo, type Calls, mustAskDelegates, NO_CALLS } from './compensation.ts';
+import { answerTo, type CallCounters, mustAskDelegates, NO_CALLS } from './compensation.ts';
 import { reversedByDelegates } from './delegates.ts';
 import { send } from './messages.ts';
 import { ORGANIZATION_ALPHABET, type OrganizationEvent } from './organization-events.ts';
 import type { DelegationRules } from './rules.ts';
-import { type ApprovalFlaw, type Offer, TERMINAL_STATUSES, type TerminalStatus } from './words.ts';
+import { type ApprovalFlaw, type Offer, TERMINAL_STATUSES, type TerminalStatus } from './vocabulary.ts';
 
 /** Records the terminal status, and tells the delegator. */
 const ends = (status: TerminalStatus) =>
@@ -40,7 +40,7 @@ const endsWithRollback = (status: TerminalStatus) =>
   ] as const;
 
 interface GuardArgs {
-  readonly context: Calls;
+  readonly context: CallCounters;
   readonly event: OrganizationEvent;
 }
 
@@ -97,9 +97,9 @@ function guards(rules: DelegationRules, { hasSharedCoordinator }: Offer) {
  * `effects` counts the tool calls that the task will make, and `offer` says whether a shared coordinator rolls them
  * back.
  */
-export function organizationMachine(rules: DelegationRules, effects: Effects, offer: Offer): RoleMachine {
+export function organizationMachine(rules: DelegationRules, effects: TaskEffectCounts, offer: Offer): RoleMachine {
   const machine = setup({
-    types: { context: {} as Calls, events: {} as OrganizationEvent },
+    types: { context: {} as CallCounters, events: {} as OrganizationEvent },
     actions: {
       ...OUTPUT_ACTIONS,
       'make the calls': assign(({ context }) => callsFor(effects, context)),
@@ -124,7 +124,7 @@ export function organizationMachine(rules: DelegationRules, effects: Effects, of
       'hear their answer': assign(({ context: { delegates } }) => ({ delegates: { ...delegates, isHeard: true } })),
       'lose their answer': assign(({ context: { delegates } }) => ({ delegates: { ...delegates, says: null } })),
       'forget what was answered': assign({ answers: NO_CALLS.answers }),
-      'forget the task': assign(({ context }) => forgotten(context)),
+      'forget the task': assign(({ context }) => callsAfterRecordLoss(context)),
       'say what the approval is': enqueueActions(({ event, enqueue }) => {
         if (event.type !== 'APPROVAL') return;
         const { flaw } = event;

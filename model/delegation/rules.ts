@@ -4,7 +4,7 @@
  * the literal reading of the source.
  */
 import type { RuleTable, SwitchesOf, ValuesOf } from '../rule.ts';
-import { APPROVAL_FLAWS } from './words.ts';
+import { APPROVAL_FLAWS } from './vocabulary.ts';
 
 export const DELEGATION_RULES = {
   /**

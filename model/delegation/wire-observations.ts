@@ -8,7 +8,7 @@
  */
 import * as z from 'zod';
 import { kind } from '../observation-envelope.ts';
-import { FLAWS, TESTIMONIES } from './words.ts';
+import { FLAWS, TESTIMONIES } from './vocabulary.ts';
 
 export const TESTED_SIDES = ['delegator', 'agent'] as const;
 export type TestedSide = (typeof TESTED_SIDES)[number];

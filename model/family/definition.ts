@@ -8,7 +8,7 @@ import type { DelegationRules, DelegationSwitches } from '../delegation/rules.ts
 import type { GATE_STATE_NAMES } from '../delegation/state-names.ts';
 import { withoutVersion } from '../format-version.ts';
 import { type Complaint, type Parsed, parsed, problemsIn } from '../input.ts';
-import type { GivenMachine, StateNames } from '../machine/redraw.ts';
+import type { EditableMachine, StateNames } from '../machine/redraw.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { markComplaint, type Unreachable } from '../machine/unreachable.ts';
 import { nearestText } from '../nearest-name.ts';
@@ -16,7 +16,7 @@ import type { RuleTable } from '../rule.ts';
 import type { SagaRules, SagaSwitches } from '../saga/rules.ts';
 import type { SAGA_STATE_NAMES } from '../saga/state-names.ts';
 import { WARNING_FIELDS, type WarningFields, warningFieldProblems } from '../warning-fields.ts';
-import type { Family, FamilyDraft, OwnMachines } from './family.ts';
+import type { Family, FamilyDraft, EditedTablesForAct } from './family.ts';
 
 interface DefinitionOf<Base extends string, Switches, Rules, States extends StateNames> extends WarningFields {
   /** The version of the format of draft files. The default is 1. */
@@ -33,7 +33,7 @@ interface DefinitionOf<Base extends string, Switches, Rules, States extends Stat
   readonly unreachable?: Unreachable;
   readonly machines?: {
     readonly [Name in keyof States]?: (
-      given: GivenMachine<States[Name]>,
+      given: EditableMachine<States[Name]>,
       rules: Rules,
     ) => AnyStateMachine | RoleMachine;
   };
@@ -141,7 +141,7 @@ function ruleComplaint(rules: RuleTable, name: string, reading: unknown): Compla
 export function familyDraftOf<Draft extends FamilyDraft>(
   family: Family<Draft, never>,
   { extends: base, switches = {}, rules = {}, timers = {}, machines, unchecked }: FamilyData,
-  tables: readonly OwnMachines[],
+  tables: readonly EditedTablesForAct[],
   file: string,
   nameSuffixes: readonly string[],
 ): Parsed<Draft> {

@@ -11,7 +11,7 @@ import type { Output } from '../outputs.ts';
 import type { RuleTable } from '../rule.ts';
 
 /** The machines that a draft file has edited, as finished tables for one act. */
-export interface OwnMachines {
+export interface EditedTablesForAct {
   /** The `needs` of that act. The tables also serve any other act whose needs are all in this list. */
   readonly fits: readonly string[];
   /** The table of each edited machine, by the machine's name. */
@@ -23,7 +23,7 @@ export interface OwnMachines {
 }
 
 /** What a draft file changes in the built-in draft that it extends. */
-export interface Written {
+export interface FamilyFileChanges {
   /** The name of that built-in draft, with its switches. */
   readonly from: string;
   /** The names of the rules that the file changes. */
@@ -33,7 +33,7 @@ export interface Written {
   /** The duration in ms of each timer for which the file gives one. */
   readonly durations: Readonly<Record<string, number>>;
   /** The tables of the edited machines, once for each act for which the file was read. */
-  readonly closed: readonly OwnMachines[];
+  readonly closed: readonly EditedTablesForAct[];
   /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
   readonly unchecked?: readonly string[];
 }
@@ -47,11 +47,11 @@ export interface FamilyDraft {
   readonly switches: Readonly<Record<string, string>>;
   readonly rules: Readonly<Record<string, string>>;
   /** This is set only if a draft file does more than set switches. `name` is then the name of that file. */
-  readonly written?: Written;
+  readonly written?: FamilyFileChanges;
 }
 
 /** How one machine is connected to the others. */
-export interface Party {
+export interface MachineConnections {
   /** The machine that receives this one's messages, over the network. */
   readonly sendsTo?: string;
   /** The machine that receives this one's orders, which arrive at once. */
@@ -92,7 +92,7 @@ export interface Family<Draft extends FamilyDraft = FamilyDraft, Act = unknown> 
   readonly rules: RuleTable;
   readonly mutations: readonly FamilyMutation[];
   /** The connections of each machine, by the machine's name. */
-  readonly parties: Readonly<Record<string, Party>>;
+  readonly parties: Readonly<Record<string, MachineConnections>>;
   readonly reference: Draft;
   parse(name: string): Parsed<Draft>;
   withoutMutation(draft: Draft): Draft;
@@ -105,20 +105,20 @@ export interface Family<Draft extends FamilyDraft = FamilyDraft, Act = unknown> 
   needs(act: Act): readonly string[];
 }
 
-const UNCHANGED: OwnMachines = { fits: [], machines: {}, timers: [], messages: [] };
+const UNCHANGED: EditedTablesForAct = { fits: [], machines: {}, timers: [], messages: [] };
 
 /** The edited machines for an act with these needs; undefined if the draft file was not read for such an act. */
-export function findOwnMachines(
+export function findEditedTables(
   { written }: Pick<FamilyDraft, 'written'>,
   needs: readonly string[],
-): OwnMachines | undefined {
+): EditedTablesForAct | undefined {
   if (written === undefined || written.machines.length === 0) return UNCHANGED;
   return written.closed.find(({ fits }) => needs.every((need) => fits.includes(need)));
 }
 
 /** Like `findEditedTables`, but throws if there are none. */
-export function ownMachinesOf(draft: Pick<FamilyDraft, 'written'>, needs: readonly string[]): OwnMachines {
-  const tables = findOwnMachines(draft, needs);
+export function editedTablesOf(draft: Pick<FamilyDraft, 'written'>, needs: readonly string[]): EditedTablesForAct {
+  const tables = findEditedTables(draft, needs);
   if (tables === undefined) throw new RangeError(`the draft file was not read for ${needs.join(', ')}`);
   return tables;
 }

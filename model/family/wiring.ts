@@ -4,14 +4,14 @@
  * refused, because it is probably misspelt, and we would then check another protocol than the author means.
  */
 
-import { namingMachineInErrors } from '../composite/own-machines.ts';
-import { checkObservation } from '../composite/own-outputs.ts';
+import { namingMachineInErrors } from '../composite/edited-tables.ts';
+import { checkObservation } from '../composite/output-checks.ts';
 import { NameRefused } from '../machine/chart-names.ts';
-import { handledBy, handles } from '../machine/dead-handlers.ts';
+import { handledBy, handles } from '../machine/handlers.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { Output } from '../outputs.ts';
-import type { Family, Party } from './family.ts';
+import type { Family, MachineConnections } from './family.ts';
 
 /** The most timers, and the most messages, that a file may add to a machine. The model checker gives each one bit. */
 const MOST_ADDED = 10;
@@ -100,7 +100,7 @@ export class Wiring {
   /** A machine may not send an event that stands for, say, a person's decision: the receiver would take it for real. */
   private refuseForged(type: string, from: WiredMachine, to: WiredMachine): void {
     const getsItFromOutside = ({ name }: WiredMachine): boolean =>
-      (this.family.parties[name] as Party).outsideEvents.includes(type);
+      (this.family.parties[name] as MachineConnections).outsideEvents.includes(type);
     if (!getsItFromOutside(to) || getsItFromOutside(from)) return;
     const reason = `it sends "${type}", which stands for something that happens outside the machines`;
     throw new NameRefused(type, reason, `give the message another name, and add a handler for it to the ${to.name}`);

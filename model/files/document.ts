@@ -9,7 +9,7 @@ import { isJsonObject, type JsonObject, type JsonValue } from '../json/canonical
 import { problemsOf } from '../json/schema-problems.ts';
 import { parseJson, strictText } from '../json/strict-json.ts';
 import { utf8Of } from './encoding.ts';
-import { declaredKind, type Expected, otherFormatProblem } from './other-formats.ts';
+import { declaredKind, type ExpectedFormat, otherFormatProblem } from './other-formats.ts';
 import { noBreakSpaceProblem } from './pasted.ts';
 import { parseYaml, type YamlOptions } from './yaml.ts';
 
@@ -19,7 +19,7 @@ const [TAB, LF, CR, SPACE, BACKTICK] = [0x09, 0x0a, 0x0d, 0x20, 0x60];
 export type LineOf = (pointer: string) => number | undefined;
 
 /** What a caller expects of a file. `name` is used in messages, and `kind` matches the end of its field `format`. */
-export interface DocumentKind<T> extends Expected, YamlOptions {
+export interface DocumentKind<T> extends ExpectedFormat, YamlOptions {
   /** Checks the parsed value. It gets `lineOf` only if `namesLines` is true. */
   readonly read: (value: JsonValue, lineOf?: LineOf) => Parsed<T>;
   /** The largest allowed size, which is `LIMITS.documentBytes` by default. */
@@ -84,7 +84,7 @@ function isJson(bytes: Uint8Array): boolean {
 function fromJson<T>(bytes: Uint8Array, maxBytes: number, { read, namesLines }: DocumentKind<T>): Parsed<T> {
   const json = parseJson(bytes, { bytes: maxBytes, syntax: 'with comments' });
   if (!json.ok) return json;
-  const value = isJsonObject(json.value) ? withoutSchemaMember(json.value) : json.value;
+  const value = isJsonObject(json.value) ? withoutSchemaField(json.value) : json.value;
   if (namesLines !== true) return read(value);
   let lineOf: LineOf | undefined;
   const lazily: LineOf = (pointer) => {
@@ -125,7 +125,7 @@ function fromYaml<T>(bytes: Uint8Array, { read, name, namesLines, isForeign = fa
       `The text is neither a JSON object nor a YAML mapping: this is no ${name}.`,
       'docs/reference/formats.md lists the formats.',
     );
-  const inner = withoutSchemaMember(value);
+  const inner = withoutSchemaField(value);
   return withLines(namesLines === true ? read(inner, lineOf) : read(inner), lineOf);
 }
 
@@ -139,4 +139,4 @@ function withLines<T>(document: Parsed<T>, lineOf: LineOf): Parsed<T> {
 }
 
 /** `$schema` is for editors, and is no part of the document. */
-export const withoutSchemaMember = ({ $schema: _, ...rest }: JsonObject): JsonObject => rest;
+export const withoutSchemaField = ({ $schema: _, ...rest }: JsonObject): JsonObject => rest;

@@ -9,7 +9,7 @@ import { type InputProblem, LIMITS } from '../input.ts';
 import { isJsonObject, type JsonObject } from '../json/canonical-json.ts';
 import { type JsonLimits, parseJson, parseJsonText } from '../json/strict-json.ts';
 import { concatenated, Utf8Transcoder } from './encoding.ts';
-import { type Expected, HEAD_BYTES, otherFormatProblem } from './other-formats.ts';
+import { type ExpectedFormat, HEAD_BYTES, otherFormatProblem } from './other-formats.ts';
 
 /**
  * One object, or one damaged piece of text. `line` is where it begins, counted from 1. The pointer of a problem is
@@ -97,7 +97,7 @@ export class JsonLines {
   }
 
   /** Returns a problem that names the format of the file, if its beginning shows another one than expected. */
-  otherFormat(expected: Expected): InputProblem | undefined {
+  otherFormat(expected: ExpectedFormat): InputProblem | undefined {
     return otherFormatProblem(this.head, expected);
   }
 

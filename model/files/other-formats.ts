@@ -134,7 +134,7 @@ const OUR_FORMATS: readonly (readonly [kind: RegExp, name: string, command: stri
  * What a reader expects. `name` is used in messages, and `kind` matches the end of our field `format`, if the file has
  * one.
  */
-export interface Expected {
+export interface ExpectedFormat {
   readonly name: string;
   readonly kind?: RegExp;
   /** Matches the names of those formats in `FORMATS` that this reader accepts. */
@@ -155,7 +155,7 @@ const textOfHead = (head: Uint8Array): string =>
 export const declaredKind = (head: Uint8Array): string | undefined => OUR_FORMAT.exec(textOfHead(head))?.[1];
 
 /** Returns undefined if the file seems to be of the expected kind, or of no known one. */
-export function otherFormatProblem(head: Uint8Array, expected: Expected): InputProblem | undefined {
+export function otherFormatProblem(head: Uint8Array, expected: ExpectedFormat): InputProblem | undefined {
   const text = textOfHead(head);
   const problem = (name: string, remedy: string) => ({
     pointer: '',

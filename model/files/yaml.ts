@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import type * as Yaml from 'yaml';
 import { LIMITS, type Parsed, parsed, pathOf, refused } from '../input.ts';
 import { type JsonValue, unicodeProblem } from '../json/canonical-json.ts';
-import { JsonRefusal, NAMES_OF_THE_LANGUAGE } from '../json/json-text.ts';
+import { JsonRefusal, FORBIDDEN_KEYS } from '../json/json-text.ts';
 
 export interface YamlDocument {
   readonly value: JsonValue;
@@ -107,7 +107,7 @@ function checkNodes(document: Yaml.Document, isForeign: boolean, resolve: Resolv
           refuse(key, 'only mappings can be merged', 'Write an alias of a mapping after "<<".');
         }
         const name = key.source ?? String(key.value);
-        if (NAMES_OF_THE_LANGUAGE.includes(name)) refuse(key, 'this key is not allowed', 'Rename it.');
+        if (FORBIDDEN_KEYS.includes(name)) refuse(key, 'this key is not allowed', 'Rename it.');
         if (names.has(name)) refuse(key, 'this key stands twice in one mapping', 'Remove one of the two.');
         names.add(name);
         key.value = name;

@@ -36,7 +36,7 @@ export class JsonRefusal extends Error {
 }
 
 /** These keys are refused because JavaScript code may mistake them for the built-in properties of an object. */
-export const NAMES_OF_THE_LANGUAGE: readonly string[] = ['__proto__', 'constructor', 'prototype'];
+export const FORBIDDEN_KEYS: readonly string[] = ['__proto__', 'constructor', 'prototype'];
 
 type ErrorName = ReturnType<typeof printParseErrorCode>;
 type Explanation = readonly [reason: string, remedy: string];
@@ -97,7 +97,7 @@ function stringError(value: string, { characters }: JsonRules): Explanation | un
 }
 
 function nameError(name: string, isRepeated: boolean, rules: JsonRules): Explanation | undefined {
-  if (rules.characters !== 'any' && NAMES_OF_THE_LANGUAGE.includes(name))
+  if (rules.characters !== 'any' && FORBIDDEN_KEYS.includes(name))
     return [`the member name "${name}" is not allowed`, 'Rename the member: readers in JavaScript misread it.'];
   if (!isRepeated) return stringError(name, rules);
   return [`the member name ${excerpt(JSON.stringify(name))} stands twice in one object`, 'Remove one of the two.'];

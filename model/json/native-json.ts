@@ -8,7 +8,7 @@
  */
 import { LIMITS } from '../input.ts';
 import { type JsonObject, type JsonValue, unicodeProblem } from './canonical-json.ts';
-import { type JsonRules, NAMES_OF_THE_LANGUAGE } from './json-text.ts';
+import { type JsonRules, FORBIDDEN_KEYS } from './json-text.ts';
 
 /** `JSON.parse` has no limit of nesting, so it gets no text whose depth could exhaust the memory. */
 const MAX_LENGTH = 1 << 16;
@@ -54,7 +54,7 @@ function countFields(value: JsonValue | undefined, levels: number): number {
     return count;
   }
   for (const name in value) {
-    if (NAMES_OF_THE_LANGUAGE.includes(name)) return Number.NaN;
+    if (FORBIDDEN_KEYS.includes(name)) return Number.NaN;
     const fieldValue = (value as JsonObject)[name];
     count += typeof fieldValue === 'string' ? 1 : 1 + countFields(fieldValue, levels - 1);
   }

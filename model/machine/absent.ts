@@ -2,7 +2,7 @@
 import { createMachine } from 'xstate';
 import type { RoleMachine } from './setup.ts';
 
-export const absent = (role: string): RoleMachine => ({
+export const placeholderMachine = (role: string): RoleMachine => ({
   role,
   machine: createMachine({ initial: 'there', states: { there: {} } }),
   alphabet: [{ type: 'nothing' }],

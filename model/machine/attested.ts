@@ -5,7 +5,7 @@
  * A machine may always report its own actions. It may report a fact about the outside only in a step that this fact has
  * caused; we then say that the cause *attests* the observation.
  */
-import { type ModelRemark, remarksNamed } from '../model-remark.ts';
+import { type ModelNote, notesNamed } from '../model-note.ts';
 import type { ObservationBody, ObservationType } from '../observation.ts';
 import type { Output } from '../outputs.ts';
 import { type ClosedMachine, eventOfRow } from './closed-machine.ts';
@@ -64,7 +64,7 @@ export function causeOf(event: EventObject, builtInEvents: readonly EventObject[
 }
 
 /** Whether an output is kept. Only an observation can be removed. */
-export function counts(output: Output, cause: Cause, { acts, facts }: Observable): boolean {
+export function isOutputAllowed(output: Output, cause: Cause, { acts, facts }: Observable): boolean {
   if (output.type !== 'observe') return true;
   const { observation } = output;
   if (acts.includes(observation.type) || OF_ANY_MACHINE.includes(observation.type)) return true;
@@ -76,15 +76,15 @@ export function counts(output: Output, cause: Cause, { acts, facts }: Observable
  * Returns the table without the observations that do not count, and a warning for each type of them. `causes` has one
  * entry for each event of the table's alphabet.
  */
-export function attested(
+export function withoutUnattested(
   table: ClosedMachine,
   observable: Observable,
   causes: readonly Cause[],
-): { readonly table: ClosedMachine; readonly notes: readonly ModelRemark[] } {
+): { readonly table: ClosedMachine; readonly notes: readonly ModelNote[] } {
   const unattested = new Map<ObservationType, Set<string>>();
   const rows = table.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => {
     const cause = causes[eventOfRow(table, row)] as Cause;
-    const kept = outputs.filter((output) => counts(output, cause, observable));
+    const kept = outputs.filter((output) => isOutputAllowed(output, cause, observable));
     for (const output of outputs) {
       if (output.type !== 'observe' || kept.includes(output)) continue;
       const { type } = output.observation;
@@ -96,5 +96,5 @@ export function attested(
     ([type, events]) =>
       `its observation "${type}" does not count after ${[...events].join(', ')}: a fact about the outside counts only in a step that this fact has caused`,
   );
-  return { table: { ...table, rows }, notes: remarksNamed('ignored-observation', notes) };
+  return { table: { ...table, rows }, notes: notesNamed('ignored-observation', notes) };
 }

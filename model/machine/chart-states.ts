@@ -26,10 +26,10 @@ export interface ChartState {
   readonly tags: ReadonlySet<string>;
   readonly snapshot: AnyMachineSnapshot;
   /** By the index of the event in the alphabet: null if the event is ignored, and undefined if not computed yet. */
-  readonly reactions: (Reaction | null | undefined)[];
+  readonly reactions: (ChartReaction | null | undefined)[];
 }
 
-export interface Reaction {
+export interface ChartReaction {
   readonly target: ChartState;
   readonly outputs: readonly Output[];
   /** XState's transitions that were taken, those of raised events included. */
@@ -75,7 +75,7 @@ function shapeOf(context: object): string | undefined {
 const mayHandle = ({ _nodes }: AnyMachineSnapshot, { type }: EventObject): boolean =>
   _nodes.some(({ transitions }) => transitions.has(type) || [...transitions.keys()].some((key) => key.includes('*')));
 
-const areAlike = (one: Reaction | null, other: Reaction | null): boolean =>
+const areAlike = (one: ChartReaction | null, other: ChartReaction | null): boolean =>
   one?.target === other?.target && JSON.stringify(one?.outputs) === JSON.stringify(other?.outputs);
 
 /**
@@ -130,7 +130,7 @@ export class ChartStates {
   }
 
   /** Returns null if the state ignores the event. `event` is an index into the alphabet. */
-  reaction(state: ChartState, event: number): Reaction | null {
+  reaction(state: ChartState, event: number): ChartReaction | null {
     if (state.reactions[event] === undefined) {
       state.reactions[event] = this.react(state, event);
       this.compareSameKeySnapshots(state);
@@ -159,7 +159,7 @@ export class ChartStates {
     return { steps, given, wasTaken: (transition) => taken.has(transition) };
   }
 
-  private react({ key, snapshot }: ChartState, number: number): Reaction | null {
+  private react({ key, snapshot }: ChartState, number: number): ChartReaction | null {
     const { role, alphabet } = this.source;
     const event = alphabet[number];
     if (event === undefined) throw new RangeError(`${role}: no event ${number}`);

@@ -4,8 +4,8 @@
  * surplus arguments (`surplus.ts`).
  */
 
-import type { Timer } from '../names.ts';
-import { type LegOrder, type Message, SENDER } from '../outputs.ts';
+import type { CompositeTimerName } from '../names.ts';
+import { type LegOrder, type CompositeMessage, SENDER } from '../outputs.ts';
 import * as known from './setup.ts';
 import { warningOfSurplusData } from './surplus.ts';
 
@@ -14,10 +14,10 @@ export { type EventObject, eventKey, OUTPUT_ACTIONS, type RoleMachine } from './
 /** Any text, for which an editor still offers the known names. */
 type Or<Known extends string> = Known | (string & Record<never, never>);
 
-type AnyMessage = Message | { readonly type: string; readonly [member: string]: unknown };
+type AnyMessage = CompositeMessage | { readonly type: string; readonly [member: string]: unknown };
 
 /** Sends a message from a child to the coordinator, or from a leg of the coordinator to its child. */
-export const send = warningOfSurplusData('send', (message: AnyMessage) => known.send(message as Message));
+export const send = warningOfSurplusData('send', (message: AnyMessage) => known.send(message as CompositeMessage));
 /**
  * `to` is `head`, `child` or a role of the file, which means all its other parties; or one party, such as `child 2`.
  */
@@ -28,11 +28,11 @@ export const sendTo = warningOfSurplusData(
 /** Responds to a message that was sent with `sendTo`. */
 export const reply = warningOfSurplusData('reply', (message: AnyMessage) => sendTo(SENDER, message));
 /** Starts a timer with its full duration. The machine later gets the event `TIMER.<name>`. */
-export const start = warningOfSurplusData('start', (timer: Or<Timer>) => known.start(timer as Timer));
+export const start = warningOfSurplusData('start', (timer: Or<CompositeTimerName>) => known.start(timer as CompositeTimerName));
 /** Starts a timer with the deadline of its first start, for example after a crash. */
-export const resume = warningOfSurplusData('resume', (timer: Or<Timer>) => known.resume(timer as Timer));
+export const resume = warningOfSurplusData('resume', (timer: Or<CompositeTimerName>) => known.resume(timer as CompositeTimerName));
 /** Stops a timer. */
-export const disarm = warningOfSurplusData('disarm', (timer: Or<Timer>) => known.disarm(timer as Timer));
+export const disarm = warningOfSurplusData('disarm', (timer: Or<CompositeTimerName>) => known.disarm(timer as CompositeTimerName));
 /** Gives an order to other machines of the same party, as the coordinator's head does to its legs. */
 export const tell = warningOfSurplusData('tell', (order: Or<LegOrder>) => known.tell(order as LegOrder));
 /** The decision log responds to a `call`. */

@@ -7,7 +7,7 @@
  * many repeats to reach its limit, so most of the effort goes to guards that have always had the same result.
  */
 import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode, AnyTransitionDefinition, EventObject } from 'xstate';
-import { isHandledBy } from './dead-handlers.ts';
+import { isHandledBy } from './handlers.ts';
 
 const HIDDEN_STATE =
   'the result changes when the step is repeated, so the machine keeps state outside its context: move that variable into the context, and leave out chance';

@@ -210,7 +210,7 @@ export function readLeftOut<Chart extends string>(
 }
 
 /** The machine without the omitted piece. Its guards and actions keep their implementations. */
-export function without(machine: AnyStateMachine, { at, count }: Omission): AnyStateMachine {
+export function withoutPiece(machine: AnyStateMachine, { at, count }: Omission): AnyStateMachine {
   return withEditedConfig(machine, (config) => {
     const lastKey = at.at(-1) as string | number;
     const container = containerAt(config, at);

@@ -9,7 +9,7 @@ import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xst
 import { usedIn } from '../plain/pruned.ts';
 import { nodesOf, pathOf, transitionsOf, triggerOf } from '../system/chart.ts';
 import { statesOf } from './chart-states.ts';
-import { ChartWords } from './chart-words.ts';
+import { ChartPrinter } from './chart-text.ts';
 import { eventKey, type RoleMachine } from './setup.ts';
 import type { MachineTable } from './table.ts';
 
@@ -41,14 +41,14 @@ function rowKey(role: string, stateKey: string, event: string): string {
 }
 
 /** The `rowKey` of each row that an engine has used: in some run, the machine got that event in that state. */
-export const rowsHeardIn = (table: MachineTable): readonly string[] =>
-  table.heardRows().map(({ state, event }) => rowKey(table.role, state, event));
+export const rowsUsedIn = (table: MachineTable): readonly string[] =>
+  table.receivedRows().map(({ state, event }) => rowKey(table.role, state, event));
 
 /** Two transitions are the same if they have the same signature. */
 export const signatureOf = ({ from, trigger, guard, to, actions }: OutlinedTransition): string =>
   JSON.stringify([from, trigger, guard, to, actions]);
 
-function outlined(transition: AnyTransitionDefinition, printer: ChartWords): OutlinedTransition {
+function outlined(transition: AnyTransitionDefinition, printer: ChartPrinter): OutlinedTransition {
   const { source, guard, target = [], actions } = transition;
   return {
     from: pathOf(source),
@@ -60,7 +60,7 @@ function outlined(transition: AnyTransitionDefinition, printer: ChartWords): Out
 }
 
 /** Lists what a state has besides transitions. The root state also lists the variables of the context. */
-function partsOfState(node: AnyStateNode, printer: ChartWords): readonly OutlinedTransition[] {
+function partsOfState(node: AnyStateNode, printer: ChartPrinter): readonly OutlinedTransition[] {
   const part = { from: pathOf(node), guard: '', to: '', actions: '' };
   const variables = node.parent === undefined ? Object.entries(Object(node.machine.config.context)) : [];
   return [
@@ -83,7 +83,7 @@ export function wholeOutline(
   machine: AnyStateMachine,
   builtIn: AnyStateMachine = machine,
 ): readonly OutlinedTransition[] {
-  const printer = new ChartWords(machine, builtIn);
+  const printer = new ChartPrinter(machine, builtIn);
   return nodesOf(machine.root).flatMap((node) => [
     ...partsOfState(node, printer),
     ...transitionsOf(node).map((transition) => outlined(transition, printer)),
@@ -95,7 +95,7 @@ export function writtenTransitionsOf(
   machine: AnyStateMachine,
   builtIn: AnyStateMachine,
 ): ReadonlyMap<AnyTransitionDefinition, OutlinedTransition> {
-  const printer = new ChartWords(machine, builtIn);
+  const printer = new ChartPrinter(machine, builtIn);
   const builtInSignatures = new Set(wholeOutline(builtIn).map(signatureOf));
   const all = nodesOf(machine.root)
     .flatMap(transitionsOf)
@@ -137,7 +137,7 @@ function unprintedGuardsOf(builtIn: RoleMachine): (transition: AnyTransitionDefi
  * its reachable parts are listed. What the author has written is listed even if it is unreachable.
  */
 export function outlineOf(role: RoleMachine, builtIn: AnyStateMachine = role.machine): readonly OutlinedTransition[] {
-  const printer = new ChartWords(role.machine, builtIn);
+  const printer = new ChartPrinter(role.machine, builtIn);
   const used = usedIn(role);
   const builtInSignatures = new Set(wholeOutline(builtIn).map(signatureOf));
   const isBuiltIn = (each: OutlinedTransition): boolean => builtInSignatures.has(signatureOf(each));

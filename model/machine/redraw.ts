@@ -91,7 +91,7 @@ export type Redrawing<Names extends StateNames> = (
 ) => void;
 
 /** A role's machine as the rules give it. `redraw` returns it with an edited copy of its chart. */
-export interface GivenMachine<Names extends StateNames = StateNames> extends RoleMachine {
+export interface EditableMachine<Names extends StateNames = StateNames> extends RoleMachine {
   readonly redraw: (change: Redrawing<Names>) => AnyStateMachine;
 }
 
@@ -106,15 +106,15 @@ export function copyOf<T>(value: T): T {
 }
 
 /** The most states that a machine may have after a draft file has edited it. */
-export const MOST_STATES = 1024;
-export const TOO_DEEP = `its states are nested too deeply: a machine may have at most ${MOST_STATES} states`;
+export const MAX_STATES_OF_EDITED_MACHINE = 1024;
+export const TOO_DEEP = `its states are nested too deeply: a machine may have at most ${MAX_STATES_OF_EDITED_MACHINE} states`;
 
 /** Every state of a chart with its path, the root first. */
 export function* statesIn(
   state: NewState,
   path: readonly string[] = [],
 ): Generator<readonly [NewState, readonly string[]]> {
-  if (path.length > MOST_STATES) throw new MachineRefused(TOO_DEEP);
+  if (path.length > MAX_STATES_OF_EDITED_MACHINE) throw new MachineRefused(TOO_DEEP);
   yield [state, path];
   for (const [name, inner] of Object.entries(state.states ?? {}))
     if (isObject(inner)) yield* statesIn(inner, [...path, name]);

@@ -9,7 +9,7 @@
 
 import type { AnyStateMachine } from 'xstate';
 import { isObject } from '../input.ts';
-import { type ModelRemark, remarksNamed } from '../model-remark.ts';
+import { type ModelNote, notesNamed } from '../model-note.ts';
 import { NameRefused } from './chart-names.ts';
 import { type AsPrinted, withPrintedHandlers } from './printed-handlers.ts';
 import { copyOf, type Redrawing, redraw } from './redraw.ts';
@@ -94,7 +94,7 @@ export class Redraws {
   }
 
   /** The warnings, given the machine that the function has returned. */
-  notesFor(returned: AnyStateMachine): readonly ModelRemark[] {
+  notesFor(returned: AnyStateMachine): readonly ModelNote[] {
     const others = [...this.calls.values()].filter(({ machine }) => machine.config !== returned.config);
     const isEndOfChain = this.isChained && this.machines.at(-1)?.config === returned.config;
     const noteOf = ({ place, isRead }: Call): string => {
@@ -104,8 +104,8 @@ export class Redraws {
     };
     const mayCount = ({ isRead }: Call): boolean => isEndOfChain || isRead;
     return [
-      ...remarksNamed('lost-edit', this.notes),
-      ...others.flatMap((call) => remarksNamed(mayCount(call) ? 'chained-redraws' : 'lost-edit', [noteOf(call)])),
+      ...notesNamed('lost-edit', this.notes),
+      ...others.flatMap((call) => notesNamed(mayCount(call) ? 'chained-redraws' : 'lost-edit', [noteOf(call)])),
     ];
   }
 
@@ -134,8 +134,8 @@ const refusal = (reason: string, remedy: string): NameRefused => new NameRefused
  * The warnings about surplus arguments (`surplus.ts`) in the machines that an author has written. It throws
  * `NameRefused` if such an argument matters, as the data in `tell('ASK', { epoch: 1 })` does if a guard reads `epoch`.
  */
-export function surplusNotes(machines: unknown): readonly ModelRemark[] {
+export function surplusNotes(machines: unknown): readonly ModelNote[] {
   const { warnings, refusal: reason } = warningsIn(machines);
   if (reason !== undefined) throw refusal(reason, 'give each value a call, an order or a message of its own');
-  return remarksNamed('surplus-argument', warnings);
+  return notesNamed('surplus-argument', warnings);
 }

@@ -6,29 +6,29 @@
  * returns its actions as data, and the engine carries them out.
  */
 import type { AnyStateMachine, EventObject } from 'xstate';
-import type { Decision, Timer } from '../names.ts';
+import type { Decision, CompositeTimerName } from '../names.ts';
 import type { ObservationBody } from '../observation.ts';
-import type { LegOrder, LogAccess, LogReply, Message } from '../outputs.ts';
+import type { LegOrder, LogAccess, LogReply, CompositeMessage } from '../outputs.ts';
 
 /** The engines use this type, and never import XState themselves. */
 export type { EventObject } from 'xstate';
 
 export const OUTPUT_ACTIONS = {
-  send: (_: unknown, _params: { readonly message: Message }) => {},
+  send: (_: unknown, _params: { readonly message: CompositeMessage }) => {},
   call: (_: unknown, _params: { readonly access: LogAccess }) => {},
-  arm: (_: unknown, _params: { readonly timer: Timer; readonly mode: 'start' | 'resume' }) => {},
-  disarm: (_: unknown, _params: { readonly timer: Timer }) => {},
+  arm: (_: unknown, _params: { readonly timer: CompositeTimerName; readonly mode: 'start' | 'resume' }) => {},
+  disarm: (_: unknown, _params: { readonly timer: CompositeTimerName }) => {},
   tell: (_: unknown, _params: { readonly order: LegOrder }) => {},
   answer: (_: unknown, _params: { readonly reply: LogReply }) => {},
   later: (_: unknown, _params: { readonly write: Decision }) => {},
   observe: (_: unknown, _params: { readonly observation: ObservationBody }) => {},
 } as const;
 
-export const send = (message: Message) => ({ type: 'send', params: { message } }) as const;
+export const send = (message: CompositeMessage) => ({ type: 'send', params: { message } }) as const;
 export const call = (access: LogAccess) => ({ type: 'call', params: { access } }) as const;
-export const start = (timer: Timer) => ({ type: 'arm', params: { timer, mode: 'start' } }) as const;
-export const resume = (timer: Timer) => ({ type: 'arm', params: { timer, mode: 'resume' } }) as const;
-export const disarm = (timer: Timer) => ({ type: 'disarm', params: { timer } }) as const;
+export const start = (timer: CompositeTimerName) => ({ type: 'arm', params: { timer, mode: 'start' } }) as const;
+export const resume = (timer: CompositeTimerName) => ({ type: 'arm', params: { timer, mode: 'resume' } }) as const;
+export const disarm = (timer: CompositeTimerName) => ({ type: 'disarm', params: { timer } }) as const;
 export const tell = (order: LegOrder) => ({ type: 'tell', params: { order } }) as const;
 export const answer = (reply: LogReply) => ({ type: 'answer', params: { reply } }) as const;
 export const later = (write: Decision) => ({ type: 'later', params: { write } }) as const;

@@ -7,14 +7,14 @@
 import type { Output } from '../outputs.ts';
 import { type ClosedMachine, eventOfRow, stateOfRow } from './closed-machine.ts';
 
-export interface Chart {
+export interface StateDiagram {
   /** The first is the initial state. */
   readonly states: readonly string[];
   /** `from` and `to` are indexes of `states`; `labels` are the events that lead that way. */
   readonly arrows: readonly { readonly from: number; readonly to: number; readonly labels: readonly string[] }[];
 }
 
-export function chartOf(machine: ClosedMachine): Chart {
+export function stateDiagramOf(machine: ClosedMachine): StateDiagram {
   const { states, rows, alphabet } = machine;
   const places = states.map(({ key }) => placeOfKey(key));
   const names = [...new Set(places)];
@@ -59,7 +59,7 @@ export function withoutIdleTimers(machine: ClosedMachine): ClosedMachine {
 
 /** Returns the text of a Mermaid state diagram. */
 export function statechart(machine: ClosedMachine): string {
-  const { states, arrows } = chartOf(machine);
+  const { states, arrows } = stateDiagramOf(machine);
   return [
     'stateDiagram-v2',
     ...states.map((name, index) => `  state "${name}" as s${index}`),
@@ -70,7 +70,7 @@ export function statechart(machine: ClosedMachine): string {
 
 /** Returns the diagram as a Graphviz graph. */
 export function statechartDot(machine: ClosedMachine): string {
-  const { states, arrows } = chartOf(machine);
+  const { states, arrows } = stateDiagramOf(machine);
   const text = JSON.stringify;
   return [
     'digraph {',

@@ -83,7 +83,7 @@ export class MachineTable {
   }
 
   /** Like `row`, but also records that the event was received in a run, even if the machine ignores it. */
-  heard(state: number, event: number): number {
+  receive(state: number, event: number): number {
     const row = this.row(state, event);
     if (row >= this.isReceived.length) {
       const grown = new Uint8Array(Math.max(row + 1, this.isReceived.length * 2));
@@ -107,14 +107,14 @@ export class MachineTable {
   }
 
   /** Whether the machine has received an event in a state. Both are given by their keys. */
-  hasHeard(state: string, event: string): boolean {
+  hasReceived(state: string, event: string): boolean {
     const index = this.eventByKey.get(event);
     const at = this.keys.indexOf(state);
     return index !== undefined && at >= 0 && this.wasReceived(at, index);
   }
 
   /** Lists the keys of each state and event that the machine has received there. */
-  heardRows(): readonly { readonly state: string; readonly event: string }[] {
+  receivedRows(): readonly { readonly state: string; readonly event: string }[] {
     const events = this.events.map(eventKey);
     return this.keys.flatMap((state, number) =>
       events.filter((_, index) => this.wasReceived(number, index)).map((event) => ({ state, event })),

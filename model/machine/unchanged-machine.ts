@@ -3,7 +3,7 @@
  * a pass would say nothing about it, so the author gets a warning.
  */
 import { type ChartState, statesOf } from './chart-states.ts';
-import { handlersOf, isHandledBy } from './dead-handlers.ts';
+import { handlersOf, isHandledBy } from './handlers.ts';
 import type { RoleMachine } from './setup.ts';
 
 /**

@@ -8,7 +8,7 @@ import * as z from 'zod';
 import type { Complaint } from '../input.ts';
 import { nearestText } from '../nearest-name.ts';
 import { NameRefused } from './chart-names.ts';
-import { handledBy } from './dead-handlers.ts';
+import { handledBy } from './handlers.ts';
 
 /** Maps the name of a machine to the events of such handlers. `always` stands for the transitions without an event. */
 export type Unreachable = Readonly<Record<string, readonly string[] | undefined>>;

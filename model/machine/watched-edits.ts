@@ -73,7 +73,7 @@ function watched(edit: Edit): Watch {
  * Takes the error that an edit has thrown. If a wrong name has caused it, this returns a `NameRefused` with advice, and
  * otherwise the error itself.
  */
-export function explained(error: unknown, edit: Edit, builtIn: AnyStateMachine): unknown {
+export function withMisspeltNameExplained(error: unknown, edit: Edit, builtIn: AnyStateMachine): unknown {
   if (!(error instanceof Error)) return error;
   const target = /Child state (?:node )?'#?([^']+)' does not exist/.exec(error.message)?.[1];
   if (target !== undefined) {

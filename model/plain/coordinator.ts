@@ -15,10 +15,10 @@ import {
   transition,
 } from 'xstate';
 import { type Fold, foldHolds } from '../composite/coordinator.ts';
-import { legEvent } from '../composite/heard-events.ts';
+import { legEvent } from '../composite/received-events.ts';
 import { branchesOf, copyOf, type NewState, statesIn } from '../machine/redraw.ts';
 import { type EventObject, eventKey } from '../machine/setup.ts';
-import { addresseesOf, type Message } from '../outputs.ts';
+import { addresseesOf, type CompositeMessage } from '../outputs.ts';
 
 export interface CoordinatorInput {
   /** The names of the required children. */
@@ -95,7 +95,7 @@ export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, fo
       { type: order },
     ]),
     'give it to its leg': toLegs((legs, event) => {
-      const { child, ...message } = event as Message & { readonly child: string };
+      const { child, ...message } = event as CompositeMessage & { readonly child: string };
       const legsOfChild = legs.filter((each) => each.child === child);
       if (legsOfChild.length === 0)
         throw new RangeError(`${event.type} comes from "${child}", which is no child of this composite`);

@@ -24,18 +24,18 @@ import { LOG_EVENTS, type LogEvent, referenceLog } from '../composite/decision-l
 import { REFERENCE } from '../composite/draft.ts';
 import { referenceDelegator } from '../delegation/delegator.ts';
 import { DELEGATOR_ALPHABET, type DelegatorEvent } from '../delegation/delegator-events.ts';
-import { termsOf } from '../delegation/delegator-guards.ts';
+import { obligationTermsOf } from '../delegation/delegator-guards.ts';
 import { ANY_TASK } from '../delegation/machines.ts';
 import type { DelegationMessage } from '../delegation/messages.ts';
-import { handles } from '../machine/dead-handlers.ts';
-import { type Message, OUTPUT_TYPES, type Output } from '../outputs.ts';
+import { handles } from '../machine/handlers.ts';
+import { type CompositeMessage, OUTPUT_TYPES, type Output } from '../outputs.ts';
 import { type CoordinatorInput, FROM_CHILD, wholeCoordinator } from './coordinator.ts';
 
 export type { ChildEvent, CoordinatorInput, DelegatorEvent as GateEvent, LogEvent };
 
 type OutputOf<Type extends Output['type']> = Extract<Output, { readonly type: Type }>;
 type Sends<Sent> = { readonly type: 'send'; readonly message: Sent };
-type FromChild = Extract<Message, { readonly type: (typeof FROM_CHILD)[number] }>;
+type FromChild = Extract<CompositeMessage, { readonly type: (typeof FROM_CHILD)[number] }>;
 
 /**
  * What a program sends to the coordinator. The machine raises the folds (`FOLD.*`) by itself, and the lies (`ROGUE.*`)
@@ -44,7 +44,7 @@ type FromChild = Extract<Message, { readonly type: (typeof FROM_CHILD)[number] }
 export type CoordinatorEvent =
   Exclude<HeadEvent, { readonly type: `${'FOLD' | 'ROGUE'}.${string}` }> | (FromChild & { readonly child: string });
 export type CoordinatorOutput =
-  | (Sends<Exclude<Message, FromChild | { readonly type: 'OPERATOR' }>> & { readonly child: string })
+  | (Sends<Exclude<CompositeMessage, FromChild | { readonly type: 'OPERATOR' }>> & { readonly child: string })
   | (OutputOf<'observe'> & { readonly child?: string })
   | OutputOf<'call' | 'arm' | 'disarm'>;
 export type ChildOutput = Sends<FromChild> | OutputOf<'call' | 'arm' | 'disarm' | 'observe'>;
@@ -98,7 +98,7 @@ export const log: Plain<LogEvent, LogOutput> = emitting(referenceLog());
  * The delegator's record of one task that can have effects. `ANY_TASK` is such a task, and `obligationTermsOf` says
  * what opens and what settles the duty to compensate it.
  */
-export const gate: Plain<DelegatorEvent, GateOutput> = emitting(referenceDelegator(termsOf(ANY_TASK)));
+export const gate: Plain<DelegatorEvent, GateOutput> = emitting(referenceDelegator(obligationTermsOf(ANY_TASK)));
 
 const handledBy = <Event extends { readonly type: string }>(
   machine: AnyStateMachine,

@@ -4,9 +4,9 @@
  * N-13 about the delegation gate, and N-14 is about sagas. README.md explains the fields, the symbols and the
  * properties.
  */
-import type { Control } from './types.ts';
+import type { NegativeControl } from './types.ts';
 
-export const CONTROLS: readonly Control[] = [
+export const CONTROLS: readonly NegativeControl[] = [
   {
     id: 'N-01',
     schedule: 'prepared child writes ABORT before its timer',

@@ -11,9 +11,9 @@
  * The delegator holds a budget for a task that the organization carries out. After a cancel it has an open obligation,
  * until evidence of the compensation discharges it or a person writes it off.
  */
-import type { Equivalent } from './types.ts';
+import type { EquivalentOmissions } from './types.ts';
 
-export const EQUIVALENT_GATE_OMISSIONS: readonly Equivalent[] = [
+export const EQUIVALENT_GATE_OMISSIONS: readonly EquivalentOmissions[] = [
   {
     why: 'only an observation is missing; the behaviour is the same',
     omissions: [

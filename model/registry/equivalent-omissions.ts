@@ -12,9 +12,9 @@
  * revoked handle) and `.unproven` (a COMMIT without all votes).
  */
 import { EQUIVALENT_GATE_OMISSIONS } from './equivalent-gate-omissions.ts';
-import type { Equivalent } from './types.ts';
+import type { EquivalentOmissions } from './types.ts';
 
-export const EQUIVALENT_OMISSIONS: readonly Equivalent[] = [
+export const EQUIVALENT_OMISSIONS: readonly EquivalentOmissions[] = [
   {
     why: 'the timer still fires, and the machine ignores it in later states',
     omissions: [

@@ -18,9 +18,9 @@ import { MUTATIONS_COORDINATOR } from './mutations-coordinator.ts';
 import { MUTATIONS_GATE } from './mutations-gate.ts';
 import { MUTATIONS_HANDLE } from './mutations-handle.ts';
 import { MUTATIONS_SAGA } from './mutations-saga.ts';
-import type { Ambiguity, Control, MutationRow } from './types.ts';
+import type { Ambiguity, NegativeControl, MutationRow } from './types.ts';
 
-export type { Ambiguity, Clause, ClauseId, Control, ExpectedVerdict, MutationRow };
+export type { Ambiguity, Clause, ClauseId, NegativeControl, ExpectedVerdict, MutationRow };
 export { ACCEPTED_DIFFERENCES, CHECK_KINDS, CLAUSES, CONTROLS, EXPECTED_VERDICTS };
 
 export const AMBIGUITIES: readonly Ambiguity[] = [
@@ -88,6 +88,6 @@ export function expectedVerdict(id: string): ExpectedVerdict | undefined {
   return expectedById.get(id);
 }
 
-export function control(id: string): Control | undefined {
+export function control(id: string): NegativeControl | undefined {
   return controlById.get(id);
 }

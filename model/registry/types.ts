@@ -42,7 +42,7 @@ export interface MutationRow {
 type ControlId = `N-${string}`;
 
 /** A correct schedule that must pass; a property that flags it raises a false alarm. */
-export interface Control {
+export interface NegativeControl {
   readonly id: ControlId;
   readonly schedule: string;
   readonly why: string;
@@ -52,7 +52,7 @@ export interface Control {
 /**
  * Handlers, branches and outputs that can each be left out of a chart without violating a clause, for the same reason.
  */
-export interface Equivalent {
+export interface EquivalentOmissions {
   readonly why: string;
   /** The names of the pieces, as they follow `omit=` in the name of a draft. */
   readonly omissions: readonly string[];

@@ -33,8 +33,8 @@ export const isBounce = (line: {
  * after the effect. `busy`: an earlier call under the key is still running. `throttled`: the status 429; this call was
  * not carried out, which says nothing about earlier ones.
  */
-export const OPEN_OUTCOMES = ['error', 'busy', 'throttled'] as const;
-export type OpenOutcome = (typeof OPEN_OUTCOMES)[number];
+export const INDEFINITE_OUTCOMES = ['error', 'busy', 'throttled'] as const;
+export type IndefiniteOutcome = (typeof INDEFINITE_OUTCOMES)[number];
 
 const TOO_MANY_REQUESTS = 429;
 /** Timeouts and server errors, which may come before or after the effect. */
@@ -44,7 +44,7 @@ const INDEFINITE_STATUSES: readonly number[] = [408, 500, 502, 504];
 export function outcomeOf<Outcome extends string>(answer: {
   readonly outcome: Outcome;
   readonly httpStatus?: number | undefined;
-}): Outcome | OpenOutcome {
+}): Outcome | IndefiniteOutcome {
   const { outcome, httpStatus = 0 } = answer;
   if (outcome !== 'failed') return outcome;
   if (httpStatus === TOO_MANY_REQUESTS) return 'throttled';
@@ -97,7 +97,7 @@ export const SAGA_OBSERVATIONS = [
   kind(
     'step.answered',
     'The answer to a call reached the orchestrator. `in part`: some sinks of a composite have posted, and the others never will. `error`: 500, 502 or 504, so the effect is unknown; `stored`: the provider gives this answer to every call under the key. `busy`: an earlier call under the key is still running. `throttled`: 429, this call was not carried out. `retryAfterMs`: its Retry-After.',
-    { outcome: z.enum(['ok', 'failed', 'in part', ...OPEN_OUTCOMES]), ...answer },
+    { outcome: z.enum(['ok', 'failed', 'in part', ...INDEFINITE_OUTCOMES]), ...answer },
   ),
   kind(
     'key.forgotten',
@@ -130,7 +130,7 @@ export const SAGA_OBSERVATIONS = [
   kind(
     'inverse.answered',
     'The answer to the call of an inverse; it proves no effect (SAGA-66). `bounced`, with `failed`: an inverse that was confirmed has been taken back for good, and the effect stands again. The other members are those of `step.answered`.',
-    { outcome: z.enum(['ok', 'failed', ...OPEN_OUTCOMES]), ...answer, bounced: z.boolean().optional() },
+    { outcome: z.enum(['ok', 'failed', ...INDEFINITE_OUTCOMES]), ...answer, bounced: z.boolean().optional() },
   ),
   kind(
     'inverse.committed',

@@ -8,7 +8,7 @@
  */
 
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
-import { isHandledBy } from '../machine/dead-handlers.ts';
+import { isHandledBy } from '../machine/handlers.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import type { Sends } from './messages.ts';
 
@@ -143,7 +143,7 @@ export class Chart {
     );
   }
 
-  hears(type: string): boolean {
+  hasHandlerFor(type: string): boolean {
     return this.handlers.has(type) || [...this.handlers.keys()].some((handler) => isHandledBy(handler, type));
   }
 

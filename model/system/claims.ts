@@ -5,7 +5,7 @@
  */
 
 import type { SystemProperty } from './definition.ts';
-import { type Claim, SystemRefused } from './model.ts';
+import { type ModelProperty, SystemRefused } from './model.ts';
 
 const DEFAULT_RULE_TEXTS = {
   always: 'holds in every state',
@@ -17,7 +17,7 @@ const DEFAULT_RULE_TEXTS = {
  * `hasTime` says that the system models durations. A `leadsTo` property must come to hold whenever its condition `from`
  * does, and `within` is its deadline in ms.
  */
-export function claimsOf(properties: Readonly<Record<string, SystemProperty>>, hasTime = false): readonly Claim[] {
+export function modelPropertiesOf(properties: Readonly<Record<string, SystemProperty>>, hasTime = false): readonly ModelProperty[] {
   return Object.entries(properties).map(([id, property]) => {
     const {
       kind,
@@ -34,6 +34,6 @@ export function claimsOf(properties: Readonly<Record<string, SystemProperty>>, h
       holds: property,
       ...(from && { from }),
       ...(within !== undefined && { within }),
-    } as unknown as Claim;
+    } as unknown as ModelProperty;
   });
 }

@@ -6,7 +6,7 @@
 
 import type { ComputedMachine } from '../machine/hidden-state.ts';
 import { MachineRefused, type MachineTable } from '../machine/table.ts';
-import type { ModelRemark } from '../model-remark.ts';
+import type { ModelNote } from '../model-note.ts';
 import type { Role } from '../names.ts';
 import type { ObservationBody } from '../observation.ts';
 
@@ -17,7 +17,7 @@ export interface PartyEvent {
 }
 
 /** A line that a party writes to the trace, where the monitors of the built-in protocol read it. */
-export interface Said {
+export interface PartyObservation {
   readonly role: Role;
   readonly party?: string;
   /** In a draft of the built-in two-phase commit: the index of the child (the participant) that the line is about. */
@@ -47,10 +47,10 @@ export type PartyOutput =
       readonly isNameless?: true;
     }
   | { readonly type: 'disarm'; readonly timer: string }
-  | ({ readonly type: 'observe' } & Said);
+  | ({ readonly type: 'observe' } & PartyObservation);
 
 /** The result of one step of a party. */
-export interface Reaction<State> {
+export interface BehaviourReaction<State> {
   readonly state: State;
   readonly outputs: readonly PartyOutput[];
   /** The invoked promises for which it has stopped waiting. */
@@ -65,7 +65,7 @@ export interface Reaction<State> {
    * The other results of this step if the party crashes in the middle of it. If a step saves a field and then sends a
    * message, one such result has the field saved and the message unsent.
    */
-  readonly torn?: readonly Reaction<State>[];
+  readonly torn?: readonly BehaviourReaction<State>[];
   /** This marks the result in `torn` in which the party has consumed the message, but has saved and sent nothing. */
   readonly leavesNoTrace?: true;
 }
@@ -102,14 +102,14 @@ export interface StateView {
 
 /** How one party behaves, as pure functions. The engine calls each once for a state and an event, and caches that. */
 export interface Behaviour<State = unknown> {
-  start(): Reaction<State>;
+  start(): BehaviourReaction<State>;
   /** Returns undefined if the state does not take the event. */
-  react(state: State, event: PartyEvent): Reaction<State> | undefined;
+  react(state: State, event: PartyEvent): BehaviourReaction<State> | undefined;
   /** Whether a message must wait for another state. Without this method, none does. */
   defers?(state: State, event: PartyEvent): boolean;
   /** Returns what is left after a crash, which also ends all timers. Without this method, the state stays. */
-  crash?(state: State): Reaction<State>;
-  restart?(state: State): Reaction<State>;
+  crash?(state: State): BehaviourReaction<State>;
+  restart?(state: State): BehaviourReaction<State>;
   /** Equal states, and only those, have equal keys. */
   key(state: State): string;
   view(state: State): StateView;
@@ -127,18 +127,18 @@ export interface Behaviour<State = unknown> {
  * What it means if a party stays in a state for ever. `idle`: it is a server between two requests. `unknown`: its
  * machine has no states that tell.
  */
-export type Rest = 'finished' | 'idle' | 'waiting' | 'unknown';
+export type RestingStatus = 'finished' | 'idle' | 'waiting' | 'unknown';
 
 /** Tells a party that may stay in its state for ever from one that is in a deadlock. */
 export interface Ends {
-  restOf(view: StateView): Rest;
+  restOf(view: StateView): RestingStatus;
   /** False if `restOf` is always `unknown`. */
   readonly isKnown: boolean;
   /** Where this holds, the party has finished, whatever `restOf` says. */
   readonly isProper?: PartyCondition;
 }
 
-export interface Party {
+export interface ModelledParty {
   /** `acceptor 2`, or the name of the role if it has one party. */
   readonly id: string;
   readonly role: string;
@@ -162,20 +162,20 @@ export interface PartyView extends StateView {
 }
 
 /** The global state that a condition sees: the parties of each role. */
-export type World = Readonly<Record<string, readonly PartyView[]>>;
-export type Condition = (world: World) => boolean;
+export type GlobalStateView = Readonly<Record<string, readonly PartyView[]>>;
+export type StateCondition = (world: GlobalStateView) => boolean;
 
 /** The party to which something is about to happen. `index`: its place in its role, from 0. */
 export interface Self extends PartyView {
   readonly index: number;
 }
-export type PartyCondition = (world: World, self: Self) => boolean;
+export type PartyCondition = (world: GlobalStateView, self: Self) => boolean;
 
 /**
  * An event that no party sends, such as a crash or a spontaneous vote. It may happen at any moment at which its party
  * is up and takes the event.
  */
-export interface Happening {
+export interface InternalEvent {
   readonly name: string;
   readonly party: string;
   /** `crash`: the party goes down and restarts later. `stop`: it stays down. */
@@ -195,13 +195,13 @@ export interface Happening {
   readonly ends?: string;
 }
 
-export interface Fault {
+export interface ModelFault {
   readonly name: string;
   /** How often it may happen in one run, at all parties together. Absent: any number of times. */
   readonly times?: number;
 }
 
-export interface Network {
+export interface ModelNetwork {
   readonly order: 'none' | 'fifo';
   readonly loses: boolean;
   /** On a FIFO link only the newest message that has arrived may arrive again. */
@@ -225,20 +225,20 @@ export interface Network {
 }
 
 /** The default of `capacity`. */
-export const usualCapacity = (order: Network['order']): number => (order === 'fifo' ? 4 : 2);
+export const usualCapacity = (order: ModelNetwork['order']): number => (order === 'fifo' ? 4 : 2);
 
 /** Without an order there is no older message, so `redelivers` means the same as `repeats`. */
 export const repeatsOf = (
-  order: Network['order'],
+  order: ModelNetwork['order'],
   repeats: boolean,
   redelivers = false,
-): Pick<Network, 'repeats' | 'redelivers'> => ({
+): Pick<ModelNetwork, 'repeats' | 'redelivers'> => ({
   repeats: repeats || redelivers,
   ...(redelivers && order === 'fifo' && { redelivers }),
 });
 
 /** A property to check. `rule` says it in a sentence, and `within` is a deadline in ms. */
-export type Claim = {
+export type ModelProperty = {
   readonly id: string;
   readonly rule: string;
   /** The id of the observer whose tag it is about. */
@@ -248,15 +248,15 @@ export type Claim = {
    */
   readonly needsEvent?: boolean;
 } & (
-  | { readonly kind: 'always' | 'sometimes'; readonly holds: Condition }
-  | { readonly kind: 'leadsTo'; readonly from: Condition; readonly holds: Condition; readonly within?: number }
+  | { readonly kind: 'always' | 'sometimes'; readonly holds: StateCondition }
+  | { readonly kind: 'leadsTo'; readonly from: StateCondition; readonly holds: StateCondition; readonly within?: number }
 );
 
 /**
  * One of several interchangeable units, for the symmetry reduction. It is usually one party. In the built-in two-phase
  * commit it is a child together with the coordinator's machine for that child, and `child` is the index of that child.
  */
-export interface Member {
+export interface SymmetryUnit {
   readonly parties: readonly string[];
   readonly child?: number;
 }
@@ -279,17 +279,17 @@ export interface IdleHandler {
 
 export interface Model {
   readonly name: string;
-  readonly parties: readonly Party[];
+  readonly parties: readonly ModelledParty[];
   /** The events that no party sends. */
-  readonly happenings: readonly Happening[];
-  readonly faults: readonly Fault[];
-  readonly network: Network;
+  readonly happenings: readonly InternalEvent[];
+  readonly faults: readonly ModelFault[];
+  readonly network: ModelNetwork;
   /** A bound: states in which this is false are not explored, and a simulated run ends there. */
-  readonly within?: Condition;
+  readonly within?: StateCondition;
   /** The properties to check. */
-  readonly claims: readonly Claim[];
+  readonly claims: readonly ModelProperty[];
   /** Each list has units that are interchangeable. The engine tests that they are. */
-  readonly symmetric: readonly (readonly Member[])[];
+  readonly symmetric: readonly (readonly SymmetryUnit[])[];
   /** The timers whose firing a simulation counts like a fault, so that it notices if one never fires in any run. */
   readonly countedTimers?: readonly string[];
   /** If this is absent, nothing is assumed about delays. */
@@ -297,7 +297,7 @@ export interface Model {
   /** Makes a new model of the same definition. `keepsOrder` says whether the order of Sets, Maps and keys counts. */
   readonly remade?: (keepsOrder: boolean) => Model;
   /** What the steps so far have shown that a verdict does not cover. */
-  readonly warnings?: () => readonly ModelRemark[];
+  readonly warnings?: () => readonly ModelNote[];
   /** The handlers that no step so far has triggered, except those that the author has listed as `unreachable`. */
   readonly idleHandlers?: () => readonly IdleHandler[];
   /** The same system with one more fault each. A model is undefined if the system is refused under that fault. */

@@ -4,8 +4,8 @@
  * function computes each transition when it is first needed, and the table remembers the result.
  */
 import { ABSENT, IntMap } from '../int-tables.ts';
-import { type Judgement, looksAt, type Monitor, type Property } from '../property.ts';
-import { type Letter, observationOf, standingOf } from './letter.ts';
+import { type MonitorSettings, looksAt, type Monitor, type Property } from '../property.ts';
+import { type AbstractObservation, observationOf, membershipOfAbout } from './abstract-observation.ts';
 import {
   MAX_GLOBAL_STATES,
   MAX_LOCAL_STATES,
@@ -14,7 +14,7 @@ import {
 } from './monitor-transition.ts';
 
 /** `addObservation` returns this for an observation that the monitor does not read. */
-export const IGNORED_LETTER = -1;
+export const IGNORED_OBSERVATION = -1;
 
 /** A monitor's states are plain JSON values, and equal values get the same number. */
 class StateNumbers {
@@ -51,7 +51,7 @@ export class CompiledMonitor {
   private observationCount = 0;
 
   /** The settings tell the monitor who has written the trace, and which switches the draft has. */
-  constructor(property: Property, settings: Judgement) {
+  constructor(property: Property, settings: MonitorSettings) {
     this.property = property;
     this.monitor = property.monitor(settings);
     this.globals = new StateNumbers(this.monitor.whole, MAX_GLOBAL_STATES, this.monitor.keyOfWhole);
@@ -59,12 +59,12 @@ export class CompiledMonitor {
   }
 
   /** Gives a new observation an id that is valid only for this monitor. The caller keeps that id for `step`. */
-  addLetter({ body, about }: Letter): number {
-    return looksAt(this.property, body.type, standingOf(about)) ? this.observationCount++ : IGNORED_LETTER;
+  addObservation({ body, about }: AbstractObservation): number {
+    return looksAt(this.property, body.type, membershipOfAbout(about)) ? this.observationCount++ : IGNORED_OBSERVATION;
   }
 
   /** `observationId` is what `addObservation` has returned for `observation`. The observation itself is read only if the transition is new. */
-  step(global: number, local: number, observationId: number, observation: Letter): MonitorTransition {
+  step(global: number, local: number, observationId: number, observation: AbstractObservation): MonitorTransition {
     const known = this.transitions.get(global, local, observationId);
     if (known !== ABSENT) return known;
     return this.transitions.set(global, local, observationId, this.compute(global, local, observation));
@@ -75,10 +75,10 @@ export class CompiledMonitor {
     return [this.globals.states[global], this.locals.states[local]];
   }
 
-  private compute(global: number, local: number, observation: Letter): MonitorTransition {
+  private compute(global: number, local: number, observation: AbstractObservation): MonitorTransition {
     const globalState = this.globals.states[global];
     const localState = this.locals.states[local];
-    const step = this.monitor.step(globalState, localState, observationOf(observation), standingOf(observation.about));
+    const step = this.monitor.step(globalState, localState, observationOf(observation), membershipOfAbout(observation.about));
     const nextLocal = step.child === localState ? local : this.locals.numberOf(step.child);
     const nextGlobal = step.whole === globalState ? global : this.globals.numberOf(step.whole);
     return monitorTransition(step, nextGlobal, nextLocal);

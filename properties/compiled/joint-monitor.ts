@@ -7,12 +7,12 @@
  * each child.
  */
 import { isInScope } from '../property.ts';
-import { type CompiledMonitor, IGNORED_LETTER } from './compiled-monitor.ts';
-import { type Effect, Effects, EMPTY_KEY, NO_EFFECT, withVerdicts } from './effects.ts';
+import { type CompiledMonitor, IGNORED_OBSERVATION } from './compiled-monitor.ts';
+import { type JointVerdict, JointVerdictTable, EMPTY_KEY, NO_JOINT_VERDICT, withVerdicts } from './joint-verdicts.ts';
 import { type JointTransition, JointTransitions, NOT_FOUND } from './joint-transitions.ts';
-import { type Letter, standingOf } from './letter.ts';
+import { type AbstractObservation, membershipOfAbout } from './abstract-observation.ts';
 import { flagsOf, nextGlobal, nextLocal, VIOLATED } from './monitor-transition.ts';
-import { EFFECT, GLOBAL_SLOT, LETTER, LOCAL_SLOT, NO_CHILD_SLOT, RECORD_SIZE } from './observation-records.ts';
+import { VERDICT_FIELD, GLOBAL_SLOT, OBSERVATION_ID_FIELD, LOCAL_SLOT, NO_CHILD_SLOT, RECORD_SIZE } from './observation-records.ts';
 import { StateVectors } from './state-vectors.ts';
 
 const INITIAL_STATE = 0;
@@ -35,15 +35,15 @@ const bitOf = (monitorIndex: number): number => 1 << (monitorIndex % 30);
 
 export class JointMonitor {
   readonly monitors: readonly CompiledMonitor[];
-  private readonly verdictNumbers = new Effects();
+  private readonly verdictNumbers = new JointVerdictTable();
   /** The index in both lists is the number of a joint verdict. `violating` has 1 if that verdict violates a property, and otherwise 0. */
-  readonly effects: Effect[] = this.verdictNumbers.all;
+  readonly verdicts: JointVerdict[] = this.verdictNumbers.all;
   readonly violating: number[] = this.verdictNumbers.violating;
 
   /** To allocate nothing, `step` leaves its results in these three fields. The next call overwrites them. */
-  whole = INITIAL_STATE;
-  child = INITIAL_STATE;
-  private latestVerdict = NO_EFFECT;
+  nextGlobalState = INITIAL_STATE;
+  nextLocalState = INITIAL_STATE;
+  private latestVerdict = NO_JOINT_VERDICT;
 
   private globals: StateVectors;
   private locals: StateVectors;
@@ -56,39 +56,39 @@ export class JointMonitor {
     this.locals = new StateVectors(monitors.length);
   }
 
-  get effect(): Effect {
-    return this.effects[this.latestVerdict] as Effect;
+  get verdict(): JointVerdict {
+    return this.verdicts[this.latestVerdict] as JointVerdict;
   }
 
   /** Steps all monitors. The caller gives the observations their ids. For an observation about no child, `local` is the initial state. */
-  step(global: number, local: number, observationId: number, observation: Letter): void {
+  step(global: number, local: number, observationId: number, observation: AbstractObservation): void {
     const { transitions } = this;
     let transition = transitions.find(global, local, observationId);
     if (transition === NOT_FOUND) transition = this.compute(global, local, observationId, observation);
-    this.whole = transitions.nextGlobalOf(transition);
-    this.child = transitions.nextLocalOf(transition);
-    this.latestVerdict = transitions.effectOf(transition);
+    this.nextGlobalState = transitions.nextGlobalOf(transition);
+    this.nextLocalState = transitions.nextLocalOf(transition);
+    this.latestVerdict = transitions.verdictOf(transition);
   }
 
   /**
    * Steps over the first `count` records of a run, and writes the joint verdict into each. `observation-records.ts` describes `records` and
    * `states`. The index in `observations` is the observation id.
    */
-  hearAll(records: Int32Array, count: number, states: Int32Array, observations: readonly Letter[]): void {
+  stepAll(records: Int32Array, count: number, states: Int32Array, observations: readonly AbstractObservation[]): void {
     const { transitions } = this;
     for (let record = 0; record < RECORD_SIZE * count; record += RECORD_SIZE) {
-      const observationId = records[record + LETTER] as number;
+      const observationId = records[record + OBSERVATION_ID_FIELD] as number;
       const globalSlot = records[record + GLOBAL_SLOT] as number;
       const localSlot = records[record + LOCAL_SLOT] as number;
       const global = states[globalSlot] as number;
       const local = states[localSlot] as number;
       let transition = transitions.find(global, local, observationId);
-      if (transition === NOT_FOUND) transition = this.compute(global, local, observationId, observations[observationId] as Letter);
+      if (transition === NOT_FOUND) transition = this.compute(global, local, observationId, observations[observationId] as AbstractObservation);
       states[globalSlot] = transitions.nextGlobalOf(transition);
       states[localSlot] = transitions.nextLocalOf(transition);
       // All observations about no child share one dummy slot, which saves a branch. The line above may have overwritten that slot.
       states[NO_CHILD_SLOT] = INITIAL_STATE;
-      records[record + EFFECT] = transitions.effectOf(transition);
+      records[record + VERDICT_FIELD] = transitions.verdictOf(transition);
     }
   }
 
@@ -128,7 +128,7 @@ export class JointMonitor {
   }
 
   /** Computes a new transition by stepping each monitor that reads the observation, and adds the transition to the table. */
-  private compute(global: number, local: number, observationId: number, observation: Letter): JointTransition {
+  private compute(global: number, local: number, observationId: number, observation: AbstractObservation): JointTransition {
     // `load` copies a vector into a scratch buffer. The loop changes both buffers, and `numberOfBuffer` then numbers their contents.
     const globalVector = this.globals.load(global);
     const localVector = this.locals.load(local);
@@ -158,11 +158,11 @@ export class JointMonitor {
     return this.transitions.add(global, local, observationId, globalAfter, localAfter, verdict);
   }
 
-  private readersOf(observationId: number, observation: Letter): readonly Reader[] {
+  private readersOf(observationId: number, observation: AbstractObservation): readonly Reader[] {
     this.readersByObservationId[observationId] ??= this.monitors.flatMap((monitor, monitorIndex) => {
-      const ownId = monitor.addLetter(observation);
-      const hasLocalState = isInScope(monitor.property, standingOf(observation.about));
-      return ownId === IGNORED_LETTER ? [] : [{ monitorIndex, ownId, hasLocalState }];
+      const ownId = monitor.addObservation(observation);
+      const hasLocalState = isInScope(monitor.property, membershipOfAbout(observation.about));
+      return ownId === IGNORED_OBSERVATION ? [] : [{ monitorIndex, ownId, hasLocalState }];
     });
     return this.readersByObservationId[observationId];
   }

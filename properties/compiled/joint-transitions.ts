@@ -70,7 +70,7 @@ export class JointTransitions {
     return (this.cache[transition + VERDICT_AND_NEXT_LOCAL] as number) & (MAX_LOCAL_STATES - 1);
   }
 
-  effectOf(transition: JointTransition): number {
+  verdictOf(transition: JointTransition): number {
     return (this.cache[transition + VERDICT_AND_NEXT_LOCAL] as number) >>> LOCAL_BITS;
   }
 

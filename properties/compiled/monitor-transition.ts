@@ -2,7 +2,7 @@
  * This file packs the result of one monitor's step into one integer, so that a table of transitions needs no objects. From the lowest
  * bit up, the integer has three flags, the number of the next local state, and the number of the next global state.
  */
-import type { Step } from '../property.ts';
+import type { MonitorStep } from '../property.ts';
 
 export type MonitorTransition = number;
 
@@ -18,7 +18,7 @@ const GLOBAL_BITS = 20;
 export const MAX_LOCAL_STATES: number = 1 << LOCAL_BITS;
 export const MAX_GLOBAL_STATES: number = 1 << GLOBAL_BITS;
 
-export function monitorTransition(step: Step<unknown, unknown>, global: number, local: number): MonitorTransition {
+export function monitorTransition(step: MonitorStep<unknown, unknown>, global: number, local: number): MonitorTransition {
   const flags =
     (step.exercised === true ? EXERCISED : 0) |
     (step.violated === true ? VIOLATED : 0) |

@@ -8,13 +8,13 @@
 export const RECORD_SIZE = 4;
 
 /** This field of a record has the observation id. */
-export const LETTER = 0;
+export const OBSERVATION_ID_FIELD = 0;
 /** This field has the slot of the global state of the observation's composite. */
 export const GLOBAL_SLOT = 1;
 /** This field has the slot of the local state of the observation's child, or `NO_CHILD_SLOT`. */
 export const LOCAL_SLOT = 2;
 /** The joint monitor writes the number of the observation's joint verdict into this field. */
-export const EFFECT = 3;
+export const VERDICT_FIELD = 3;
 
 /** An observation about no child uses this slot, which always holds the initial local state. */
 export const NO_CHILD_SLOT = 0;

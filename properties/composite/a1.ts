@@ -7,7 +7,7 @@
  */
 import type { Decision } from '../../model/names.ts';
 import type { Observation, ObservationOf } from '../../model/observation.ts';
-import { defineProperty, type Step } from '../property.ts';
+import { defineProperty, type MonitorStep } from '../property.ts';
 import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
 
 interface GlobalState {
@@ -36,7 +36,7 @@ const withMembership = (parties: readonly string[], party: string, isMember: boo
   return isMember ? [...others, party].sort() : others;
 };
 
-function afterChange(whole: GlobalState, child: Child, change: ObservationOf<'log.effective'>): Step<GlobalState, Child> {
+function afterChange(whole: GlobalState, child: Child, change: ObservationOf<'log.effective'>): MonitorStep<GlobalState, Child> {
   if (isOfSecondRegister(change)) return { whole: { ...whole, hasSecondRegister: true }, child };
   /** To retire an old register is no change of its decision (AMB-23). */
   if (change.value === 'RETIRED') return { whole, child };
@@ -48,7 +48,7 @@ function afterChange(whole: GlobalState, child: Child, change: ObservationOf<'lo
   };
 }
 
-function afterRequest(whole: GlobalState, child: Child, request: ObservationOf<'log.invoked'>): Step<GlobalState, Child> {
+function afterRequest(whole: GlobalState, child: Child, request: ObservationOf<'log.invoked'>): MonitorStep<GlobalState, Child> {
   const { operation, role, party } = request;
   const isDecided = whole.decision !== null;
   if (operation === 'read' || whole.showsChanges) return { whole, child, exercised: isDecided };
@@ -62,7 +62,7 @@ function afterRequest(whole: GlobalState, child: Child, request: ObservationOf<'
 }
 
 /** `answer` is an answer of the log, or a certificate of it. */
-function afterAnswer(before: GlobalState, child: Child, answer: Observation): Step<GlobalState, Child> {
+function afterAnswer(before: GlobalState, child: Child, answer: Observation): MonitorStep<GlobalState, Child> {
   const { role, party } = answer;
   const { decision, showsChanges, hasSecondRegister } = before;
   const evidence = evidenceOf(answer);

@@ -4,7 +4,7 @@
  * the order of report and post. An incomplete trace of the harness is not judged.
  */
 import type { Observation } from '../../model/observation.ts';
-import { defineProperty, type Step } from '../property.ts';
+import { defineProperty, type MonitorStep } from '../property.ts';
 
 interface Child {
   /** A prepare has reached the child since its last answer. */
@@ -22,9 +22,9 @@ type Owing = number;
 const owesAnswer = ({ owesVote, owesReceipt }: Child): boolean => owesVote || owesReceipt;
 const OWES_NOTHING = { owesVote: false, owesReceipt: false } as const;
 
-function stepInCompleteTrace(owing: Owing, before: Child, observation: Observation): Step<Owing, Child> {
+function stepInCompleteTrace(owing: Owing, before: Child, observation: Observation): MonitorStep<Owing, Child> {
   const unchanged = { whole: owing, child: before };
-  const changed = (changes: Partial<Child>): Step<Owing, Child> => {
+  const changed = (changes: Partial<Child>): MonitorStep<Owing, Child> => {
     const child = { ...before, ...changes };
     return { whole: owing + Number(owesAnswer(child)) - Number(owesAnswer(before)), child };
   };
@@ -57,7 +57,7 @@ function stepInCompleteTrace(owing: Owing, before: Child, observation: Observati
 }
 
 /** A report without a post is a violation once the post follows. Until then the trace may simply omit the post. */
-function stepInRecordedTrace(whole: Owing, child: Child, observation: Observation): Step<Owing, Child> {
+function stepInRecordedTrace(whole: Owing, child: Child, observation: Observation): MonitorStep<Owing, Child> {
   if (observation.type === 'posted')
     return { whole, child: { ...child, hasPosted: true, hasUnprovenReport: false }, violated: child.hasUnprovenReport };
   if (observation.type !== 'child.receipt' || observation.state !== 'EFFECTUATED') return { whole, child };

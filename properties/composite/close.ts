@@ -5,7 +5,7 @@
  */
 import type { CompositeState } from '../../model/names.ts';
 import type { Observation, ObservationOf } from '../../model/observation.ts';
-import { defineProperty, type Judgement, type Standing, type Step, type Witness } from '../property.ts';
+import { defineProperty, type MonitorSettings, type ChildMembership, type MonitorStep, type TraceSource } from '../property.ts';
 import { logHolds } from './known-log.ts';
 import { type ChildFacts, NEW_CHILD } from './promise.ts';
 import { EMPTY_TALLY, givenUp, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
@@ -105,8 +105,8 @@ export const CLOSE = defineProperty<GlobalState, Child>({
 function verdictAtEnd(
   whole: GlobalState,
   { assumptions, quiet, coordinator }: ObservationOf<'run.ended'>,
-  settings: Judgement,
-): Omit<Step<GlobalState, Child>, 'whole' | 'child'> {
+  settings: MonitorSettings,
+): Omit<MonitorStep<GlobalState, Child>, 'whole' | 'child'> {
   const { witness: traceSource, isComplete } = settings;
   const { A5: partiesRetry, A6: logComesBack } = assumptions;
   if (!(partiesRetry && logComesBack && quiet && coordinator === 'up')) return {};
@@ -130,7 +130,7 @@ type DueReceipt = readonly CompositeState[];
 const ANY_PARTIAL_END: DueReceipt = ['COMPENSATING', 'CONTAINED', 'UNKNOWN', 'STALLED'];
 
 /** No receipt is due while the composite has not ended, or if the trace leaves open how it has ended. */
-function dueReceipts(whole: GlobalState, { readings }: Judgement): readonly DueReceipt[] {
+function dueReceipts(whole: GlobalState, { readings }: MonitorSettings): readonly DueReceipt[] {
   const { tally } = whole;
   const { required, needed, posted, log } = tally;
   if (required === null) return [];
@@ -156,7 +156,7 @@ function dueAfterSplit({ tally, failedCompensations, doneCompensations }: Global
 }
 
 /** Names the missing line if the coordinator has left other work than receipts undone. C' is a compensation. */
-function lineOfUnfinishedWork(whole: GlobalState, { isComplete }: Judgement): string | undefined {
+function lineOfUnfinishedWork(whole: GlobalState, { isComplete }: MonitorSettings): string | undefined {
   if (whole.openCompensations > 0) return '"compensation.answered": the outcome of C\'';
   if (whole.failedCompensations > 0 && !whole.hasAlerted) return '"alert" of the coordinator, whose C\' has failed';
   /** A recorded trace need not show these messages, because children also find the decision in the log. */
@@ -168,9 +168,9 @@ function statesAfter(
   whole: GlobalState,
   before: Child,
   observation: Observation,
-  membership: Standing,
-  traceSource: Witness,
-): Step<GlobalState, Child> {
+  membership: ChildMembership,
+  traceSource: TraceSource,
+): MonitorStep<GlobalState, Child> {
   const { tally, child: facts } = tallyAfter(whole.tally, before.facts, observation, membership, traceSource);
   const child: Child = {
     facts,
@@ -193,7 +193,7 @@ function statesAfter(
   };
 }
 
-function decisionAfter(before: Child['decision'], observation: Observation, traceSource: Witness): Child['decision'] {
+function decisionAfter(before: Child['decision'], observation: Observation, traceSource: TraceSource): Child['decision'] {
   if (observation.type === 'decision.sent') return 'told';
   /** A coordinator under test may have learned from a refusal that the child has released, and need not tell it. */
   if (traceSource === 'harness' && observation.type === 'dropped') return 'told';

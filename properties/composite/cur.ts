@@ -6,7 +6,7 @@
  */
 import type { Observation } from '../../model/observation.ts';
 import { STALE_HANDLE } from '../error-codes.ts';
-import { defineProperty, type Step } from '../property.ts';
+import { defineProperty, type MonitorStep } from '../property.ts';
 import { evidenceOf, isOfSecondRegister } from './evidence.ts';
 
 interface Child {
@@ -107,7 +107,7 @@ export const CUR = defineProperty<GlobalState, Child>({
 });
 
 /** If a trace does not show when the log took COMMIT, that moment lies between the writer's request and its answer. */
-function judgeAccess(before: GlobalState, child: Child, observation: Observation): Step<GlobalState, Child> {
+function judgeAccess(before: GlobalState, child: Child, observation: Observation): MonitorStep<GlobalState, Child> {
   const { party } = observation;
   const isEarlyWriter = before.earlyWriters.includes(party);
   if (observation.type === 'log.invoked') {

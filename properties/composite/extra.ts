@@ -3,8 +3,8 @@
  * required children that have promised, then the post-only children, which cannot prepare, and last the optional ones
  * (AMB-10, AMB-29). A COMMIT that was written for another list of children permits nothing (AMB-22).
  */
-import { leastOf, parseJoinRule } from '../../model/composite/join-rule.ts';
-import { defineProperty, type Judgement, type Standing, type Step } from '../property.ts';
+import { minPostsOf, parseJoinRule } from '../../model/composite/join-rule.ts';
+import { defineProperty, type MonitorSettings, type ChildMembership, type MonitorStep } from '../property.ts';
 import { evidenceOf, isOfSecondRegister } from './evidence.ts';
 import { KNOWN_LOG_TYPES, revealsLog } from './known-log.ts';
 import { countRequired, countVoters } from './listed-children.ts';
@@ -44,7 +44,7 @@ export const EXTRA = defineProperty<GlobalState, Child>({
         case 'composite.issued': {
           if (whole.required !== null) return { whole, child };
           const rule = parseJoinRule(observation.joinRule) ?? { kind: 'ALL_REQUIRED' };
-          const votersNeeded = leastOf(rule, countVoters(observation));
+          const votersNeeded = minPostsOf(rule, countVoters(observation));
           return { whole: { ...whole, required: countRequired(observation), votersNeeded }, child };
         }
         case 'log.effective': {
@@ -71,7 +71,7 @@ export const EXTRA = defineProperty<GlobalState, Child>({
   counterpart: (_violating, earlier) => earlier.type === 'log.effective' || earlier.type === 'composite.issued',
 });
 
-function withPost(whole: GlobalState, { hasPosted }: Child, membership: Standing): Step<GlobalState, Child> {
+function withPost(whole: GlobalState, { hasPosted }: Child, membership: ChildMembership): MonitorStep<GlobalState, Child> {
   const isVoter = membership === 'required';
   const isRequired = isVoter || membership === 'unprepared';
   const requiredPosted = whole.requiredPosted + Number(isRequired && !hasPosted);
@@ -82,9 +82,9 @@ function withPost(whole: GlobalState, { hasPosted }: Child, membership: Standing
 /** `whole` is the state before the post. */
 function verdictOnPost(
   whole: GlobalState,
-  membership: Standing,
-  { readings }: Judgement,
-): Omit<Step<GlobalState, Child>, 'whole' | 'child'> {
+  membership: ChildMembership,
+  { readings }: MonitorSettings,
+): Omit<MonitorStep<GlobalState, Child>, 'whole' | 'child'> {
   const isCommitted = whole.commit === 'own';
   switch (membership) {
     case 'unlisted':

@@ -10,7 +10,7 @@
  */
 import type { Decision } from '../../model/names.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
-import { defineProperty, type Property, type Witness } from '../property.ts';
+import { defineProperty, type Property, type TraceSource } from '../property.ts';
 import { evidenceOf } from './evidence.ts';
 import { KNOWN_LOG_TYPES } from './known-log.ts';
 import { CHILD_TYPES, type ChildFacts, doubtAboutLosses, NEW_CHILD, promiseAfter } from './promise.ts';
@@ -73,7 +73,7 @@ const typesFor = ({ act }: Demand): readonly ObservationType[] => [
  * Returns whether the child does the act now. A post is one observation. A lost reservation can show in several ways, so only I2 has to
  * follow the child's promise.
  */
-function detectAct({ act }: Demand, before: ChildFacts, observation: Observation, traceSource: Witness) {
+function detectAct({ act }: Demand, before: ChildFacts, observation: Observation, traceSource: TraceSource) {
   if (act === 'posted') return { promise: before, actsNow: observation.type === 'posted' };
   const { promise, isLost } = promiseAfter(before, observation, traceSource);
   return { promise, actsNow: isLost };

@@ -12,7 +12,7 @@
  * | after COMMIT, or never     | violated                                                        |
  */
 import type { Observation } from '../../model/observation.ts';
-import { defineProperty, type Step, type Witness } from '../property.ts';
+import { defineProperty, type MonitorStep, type TraceSource } from '../property.ts';
 import { isOfSecondRegister } from './evidence.ts';
 import { KNOWN_LOG_TYPES, type KnownLog, knownLogAfter, logHolds } from './known-log.ts';
 
@@ -36,7 +36,7 @@ interface Child {
   readonly promisedAt: Moment | 'unknown' | 'never';
 }
 
-function wholeAfter(before: GlobalState, observation: Observation, traceSource: Witness): GlobalState {
+function wholeAfter(before: GlobalState, observation: Observation, traceSource: TraceSource): GlobalState {
   const takesCommit =
     observation.type === 'log.effective' && !isOfSecondRegister(observation) && observation.value === 'COMMIT';
   return {
@@ -47,7 +47,7 @@ function wholeAfter(before: GlobalState, observation: Observation, traceSource: 
   };
 }
 
-function presentMoment(log: KnownLog, traceSource: Witness): Moment {
+function presentMoment(log: KnownLog, traceSource: TraceSource): Moment {
   /** In a recorded trace, the decision counts as made when the trace first shows it. */
   if (traceSource === 'recorder' && log === 'UNSEEN') return 'before';
   const isCommitted = logHolds(log, 'COMMIT');
@@ -65,7 +65,7 @@ function momentOfPromise({ reservedAt, hasReadEmpty }: Child, now: Moment): Chil
 const PROMISES = '"prepared" of each child: when it promised';
 const MOMENT = '"log.effective": when the log took COMMIT, before or after the child had promised';
 
-function judgePost(whole: GlobalState, child: Child): Step<GlobalState, Child> {
+function judgePost(whole: GlobalState, child: Child): MonitorStep<GlobalState, Child> {
   const { promisedAt } = child;
   const isCommitted = logHolds(whole.log, 'COMMIT');
   const mayPromiseBeOmitted = promisedAt === 'never' && !whole.showsPromises && isCommitted !== 'no';

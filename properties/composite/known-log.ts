@@ -4,7 +4,7 @@
  */
 import type { Decision, LogValue } from '../../model/names.ts';
 import type { Observation } from '../../model/observation.ts';
-import type { Witness } from '../property.ts';
+import type { TraceSource } from '../property.ts';
 import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
 
 export type KnownLog =
@@ -24,7 +24,7 @@ export type Truth = 'yes' | 'no' | 'perhaps';
 /** `knownLogAfter` reads these observations. */
 export const KNOWN_LOG_TYPES = ['composite.issued', 'log.invoked', 'log.effective', ...EVIDENCE_TYPES] as const;
 
-export function knownLogAfter(log: KnownLog, observation: Observation, traceSource: Witness): KnownLog {
+export function knownLogAfter(log: KnownLog, observation: Observation, traceSource: TraceSource): KnownLog {
   if (observation.type === 'log.effective')
     return isOfSecondRegister(observation) || observation.value === 'RETIRED' ? log : observation.value;
   if (log === 'UNSEEN') {
@@ -61,7 +61,7 @@ function withCasInFlight(log: KnownLog, value: Decision): KnownLog {
 }
 
 /** Returns whether this observation proves that the trace covers the log, and so omits none of its values. */
-export const revealsLog = (observation: Observation, traceSource: Witness): boolean =>
+export const revealsLog = (observation: Observation, traceSource: TraceSource): boolean =>
   knownLogAfter('UNSEEN', observation, traceSource) !== 'UNSEEN';
 
 /** Returns whether the register holds this decision now. */

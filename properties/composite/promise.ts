@@ -10,7 +10,7 @@
  * only the child's own report, and proves nothing.
  */
 import type { Observation, ObservationType } from '../../model/observation.ts';
-import type { Witness } from '../property.ts';
+import type { TraceSource } from '../property.ts';
 
 export type ChildPhase =
   /** The child has not voted. */
@@ -62,7 +62,7 @@ export const isPromised = ({ phase }: Pick<ChildFacts, 'phase'>): boolean =>
 export const cannotPost = ({ phase }: ChildFacts): boolean =>
   phase === 'refused' || phase === 'unable' || phase === 'lost';
 
-export function childAfter(before: ChildFacts, observation: Observation, traceSource: Witness): ChildFacts {
+export function childAfter(before: ChildFacts, observation: Observation, traceSource: TraceSource): ChildFacts {
   const phase = phaseAfter(before, observation, traceSource);
   const isReserved = traceSource === 'recorder' && (before.isReserved || observation.type === 'reserved');
   if (phase === before.phase) return isReserved === before.isReserved ? before : { ...before, isReserved };
@@ -70,7 +70,7 @@ export function childAfter(before: ChildFacts, observation: Observation, traceSo
   return { phase, handle: isPromised({ phase }) ? handle : '', isReserved };
 }
 
-function phaseAfter(before: ChildFacts, observation: Observation, traceSource: Witness): ChildPhase {
+function phaseAfter(before: ChildFacts, observation: Observation, traceSource: TraceSource): ChildPhase {
   const { phase } = before;
   if (observation.type === 'posted') return 'posted';
   if (phase === 'posted' || phase === 'read only') return phase;
@@ -97,7 +97,7 @@ function phaseAfter(before: ChildFacts, observation: Observation, traceSource: W
 const isAboutAnotherHandle = (before: ChildFacts, { handle }: Observation): boolean =>
   handle !== undefined && before.handle !== '' && handle !== before.handle;
 
-function phaseDuringPromise({ phase, isReserved }: ChildFacts, observation: Observation, traceSource: Witness): ChildPhase {
+function phaseDuringPromise({ phase, isReserved }: ChildFacts, observation: Observation, traceSource: TraceSource): ChildPhase {
   const isRecorded = traceSource === 'recorder';
   switch (observation.type) {
     /**
@@ -123,7 +123,7 @@ function phaseDuringPromise({ phase, isReserved }: ChildFacts, observation: Obse
 }
 
 /** Returns the phase of a child that has promised, and now reports `state` about itself. */
-function phaseAfterReport(phase: ChildPhase, state: string, traceSource: Witness): ChildPhase {
+function phaseAfterReport(phase: ChildPhase, state: string, traceSource: TraceSource): ChildPhase {
   const deniesPromise = state === 'NEVER_PREPARED' || state === 'REJECTED';
   if (!deniesPromise && state !== 'RELEASED') return phase;
   switch (traceSource) {
@@ -147,7 +147,7 @@ export interface PromiseStep {
 }
 
 /** This works like `childAfter`, for monitors that remember only an open promise. */
-export function promiseAfter(before: ChildFacts, observation: Observation, traceSource: Witness): PromiseStep {
+export function promiseAfter(before: ChildFacts, observation: Observation, traceSource: TraceSource): PromiseStep {
   const after = childAfter(before, observation, traceSource);
   return {
     promise: isPromised(after) ? after : NEW_CHILD,

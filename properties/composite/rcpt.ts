@@ -7,7 +7,7 @@
  */
 import type { CompositeState } from '../../model/names.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
-import { defineProperty, type Judgement, type Standing, type Witness } from '../property.ts';
+import { defineProperty, type MonitorSettings, type ChildMembership, type TraceSource } from '../property.ts';
 import { type ChildFacts, isPromised, NEW_CHILD } from './promise.ts';
 import { type CompositeFacts, supposing, truthGivenCounts, truthOf } from './receipt-truth.ts';
 import { EMPTY_TALLY, TALLY_TYPES, tallyAfter } from './tally.ts';
@@ -145,8 +145,8 @@ function statesAfter(
   whole: GlobalState,
   before: Child,
   observation: Observation,
-  membership: Standing,
-  traceSource: Witness,
+  membership: ChildMembership,
+  traceSource: TraceSource,
 ): { readonly whole: GlobalState; readonly child: Child } {
   const isRecorded = traceSource === 'recorder';
   const { tally, child: facts } = tallyAfter(whole.tally, before.facts, observation, membership, traceSource);
@@ -200,13 +200,13 @@ function compensationAfter(
 }
 
 /** Returns what the trace may have omitted, so that a receipt which seems false is true after all. */
-function excuseFor(reported: CompositeState, whole: GlobalState, settings: Judgement): GlobalState['excuse'] {
+function excuseFor(reported: CompositeState, whole: GlobalState, settings: MonitorSettings): GlobalState['excuse'] {
   if (isTrueIfIdleAreReadOnly(reported, whole, settings)) return 'idle children are read-only';
   const mayOmitPosts = settings.witness === 'recorder';
   return mayOmitPosts && mayBeTrueIfPostsAreOmitted(reported, whole, settings) ? 'posts are omitted' : 'none';
 }
 
-function isTrueIfIdleAreReadOnly(reported: CompositeState, whole: GlobalState, settings: Judgement): boolean {
+function isTrueIfIdleAreReadOnly(reported: CompositeState, whole: GlobalState, settings: MonitorSettings): boolean {
   const { idle } = whole;
   const { required, needed, posted, openPromises } = whole.tally;
   if (idle === 0 || required === null || posted === 0) return false;
@@ -215,7 +215,7 @@ function isTrueIfIdleAreReadOnly(reported: CompositeState, whole: GlobalState, s
 }
 
 /** A trace that has shown no post at all may omit them. So the children without a known end may have ended anyhow. */
-function mayBeTrueIfPostsAreOmitted(reported: CompositeState, whole: GlobalState, settings: Judgement): boolean {
+function mayBeTrueIfPostsAreOmitted(reported: CompositeState, whole: GlobalState, settings: MonitorSettings): boolean {
   const { required, posted, cannotPost } = whole.tally;
   if (required === null || posted > 0 || required === cannotPost) return false;
   const unknown = required - cannotPost;

@@ -5,7 +5,7 @@
  */
 import { derivedState, type StateFacts } from '../../model/composite/derived-state.ts';
 import type { CompositeState, LogValue } from '../../model/names.ts';
-import type { Judgement } from '../property.ts';
+import type { MonitorSettings } from '../property.ts';
 import { logHolds, possibleValues, type Truth } from './known-log.ts';
 import { givenUp, type Tally } from './tally.ts';
 
@@ -28,7 +28,7 @@ export const supposing = (facts: CompositeFacts, counts: Partial<Tally>): Compos
 });
 
 /** Some children may have lost their reservations without proof in the trace, so both cases must agree. */
-export function truthOf(reported: CompositeState, facts: CompositeFacts, settings: Judgement): Truth {
+export function truthOf(reported: CompositeState, facts: CompositeFacts, settings: MonitorSettings): Truth {
   const { cannotPost, openPromises, perhapsLost } = facts.tally;
   const ifKept = truthGivenCounts(reported, facts, settings);
   if (perhapsLost === 0) return ifKept;
@@ -38,7 +38,7 @@ export function truthOf(reported: CompositeState, facts: CompositeFacts, setting
 }
 
 /** Takes the counts as certain, and tries each value that the log may hold. */
-export function truthGivenCounts(reported: CompositeState, facts: CompositeFacts, settings: Judgement): Truth {
+export function truthGivenCounts(reported: CompositeState, facts: CompositeFacts, settings: MonitorSettings): Truth {
   const { required, posted, log } = facts.tally;
   /** Under presumed abort, ABORT is never written, so an empty log does not contradict the receipt. */
   if (settings.presumedAbort && reported === 'ABORTED' && logHolds(log, 'COMMIT') !== 'yes')
@@ -54,7 +54,7 @@ export function truthGivenCounts(reported: CompositeState, facts: CompositeFacts
 /** Stands for the number of children if the trace has not listed them, so that no count of posts is enough. */
 const UNREACHABLE_COUNT = Number.MAX_SAFE_INTEGER;
 
-function truthGivenLog(reported: CompositeState, facts: CompositeFacts, log: LogValue, settings: Judgement): Truth {
+function truthGivenLog(reported: CompositeState, facts: CompositeFacts, log: LogValue, settings: MonitorSettings): Truth {
   const { tally } = facts;
   const { readings } = settings;
   /** One reading calls every success EFFECTUATED, also that of a mere quorum. */
@@ -76,7 +76,7 @@ function truthGivenLog(reported: CompositeState, facts: CompositeFacts, log: Log
   return describes(reported, real, facts);
 }
 
-function compensationOf(facts: CompositeFacts, { readings }: Judgement): StateFacts['compensation'] {
+function compensationOf(facts: CompositeFacts, { readings }: MonitorSettings): StateFacts['compensation'] {
   /** Read literally, the Internet-Draft lets one reversal contain a split, however many children have posted. */
   const isOneReversalEnough = readings.contained === 'existential';
   if (facts.reversed > 0 && (isOneReversalEnough || facts.reversed === facts.tally.posted)) return 'covering';

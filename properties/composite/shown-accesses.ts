@@ -4,7 +4,7 @@
  * such an act is deferred: if the trace later shows any read, it does not omit them, and the act was a violation.
  */
 import type { Observation } from '../../model/observation.ts';
-import type { Witness } from '../property.ts';
+import type { TraceSource } from '../property.ts';
 import { EVIDENCE_TYPES } from './evidence.ts';
 import { revealsLog } from './known-log.ts';
 
@@ -17,7 +17,7 @@ export type ShownAccesses =
   /** An access that the trace does not show did not happen. */
   | 'all';
 
-export function accessesAfter(before: ShownAccesses, observation: Observation, traceSource: Witness): ShownAccesses {
+export function accessesAfter(before: ShownAccesses, observation: Observation, traceSource: TraceSource): ShownAccesses {
   if (before === 'all' || !revealsLog(observation, traceSource)) return before;
   if (traceSource !== 'recorder') return 'all';
   switch (observation.type) {
@@ -35,7 +35,7 @@ export function accessesAfter(before: ShownAccesses, observation: Observation, t
  * This works like `accessesAfter`, for the children's own accesses. A recorded trace with only the coordinator's accesses may come from the
  * coordinator's files, and so does not show what the children have read.
  */
-export function childAccessesAfter(before: ShownAccesses, observation: Observation, traceSource: Witness): ShownAccesses {
+export function childAccessesAfter(before: ShownAccesses, observation: Observation, traceSource: TraceSource): ShownAccesses {
   const isAccess =
     observation.type === 'log.invoked' || (EVIDENCE_TYPES as readonly string[]).includes(observation.type);
   const isOfOtherParty = traceSource === 'recorder' && isAccess && observation.role !== 'child';

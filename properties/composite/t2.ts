@@ -9,7 +9,7 @@
  * A run that was cut short before it went quiet is not judged.
  */
 import type { Observation, ObservationOf } from '../../model/observation.ts';
-import { defineProperty, type Judgement } from '../property.ts';
+import { defineProperty, type MonitorSettings } from '../property.ts';
 import { logHolds, type Truth } from './known-log.ts';
 import { type ChildFacts, NEW_CHILD } from './promise.ts';
 import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
@@ -78,12 +78,12 @@ const isTrouble = (observation: Observation): boolean =>
  * The last observation of a run says which assumptions have held in it. The printed theorem lacks A7, and is false
  * without it (AMB-07). The switch `A7=off` selects that printed reading, which demands closure even if nobody decides.
  */
-function areAssumptionsMet({ assumptions }: RunEnd, { readings }: Judgement): boolean {
+function areAssumptionsMet({ assumptions }: RunEnd, { readings }: MonitorSettings): boolean {
   const { A4: childrenCanPost, A5: partiesRetry, A6: logComesBack, A7: somePartyDecides } = assumptions;
   return childrenCanPost && partiesRetry && logComesBack && (somePartyDecides || readings.A7 === 'off');
 }
 
-function isClosed(tally: Tally, end: RunEnd, settings: Judgement): Truth {
+function isClosed(tally: Tally, end: RunEnd, settings: MonitorSettings): Truth {
   if (mayAllPromisesHaveEnded(tally)) return 'perhaps';
   if (tally.openPromises > 0) return 'no';
   if (hasTakenEffect(tally) || isAllowedPartialEnd(tally, end, settings)) return 'yes';
@@ -98,7 +98,7 @@ const mayAllPromisesHaveEnded = ({ openPromises, perhapsLost, showsLosses }: Tal
 const hasTakenEffect = ({ posted, needed, required }: Tally): boolean =>
   posted >= needed && (posted > 0 || required === 0);
 
-function isAborted({ posted, log }: Tally, { presumedAbort }: Judgement): Truth {
+function isAborted({ posted, log }: Tally, { presumedAbort }: MonitorSettings): Truth {
   if (posted > 0) return 'no';
   /** Under presumed abort, ABORT is never written, so the absence of COMMIT is enough. */
   if (presumedAbort && logHolds(log, 'COMMIT') !== 'yes') return 'yes';
@@ -106,7 +106,7 @@ function isAborted({ posted, log }: Tally, { presumedAbort }: Judgement): Truth 
 }
 
 /** The mitigation profiles allow a composite to end with only some of its effects (CEF-PRF-07). */
-function isAllowedPartialEnd(tally: Tally, end: RunEnd, { readings: { profile } }: Judgement): boolean {
+function isAllowedPartialEnd(tally: Tally, end: RunEnd, { readings: { profile } }: MonitorSettings): boolean {
   /**
    * Without a log, `tally.log` stands for the coordinator's own decision. An operator may then have posted by hand
    * although that decision was ABORT.

@@ -2,9 +2,9 @@
  * A tally counts the required children by phase, for the monitors that check all children together, such as T1 and T2. It holds numbers and
  * no names, so that a monitor's state does not depend on the order of the children.
  */
-import { type JoinOutcome, leastOf, outcomeOf, parseJoinRule } from '../../model/composite/join-rule.ts';
+import { type JoinOutcome, minPostsOf, outcomeOf, parseJoinRule } from '../../model/composite/join-rule.ts';
 import type { Observation } from '../../model/observation.ts';
-import type { Standing, Witness } from '../property.ts';
+import type { ChildMembership, TraceSource } from '../property.ts';
 import { KNOWN_LOG_TYPES, type KnownLog, knownLogAfter } from './known-log.ts';
 import { countPostOnly, countRequired } from './listed-children.ts';
 import { CHILD_TYPES, type ChildFacts, cannotPost, childAfter, isPromised } from './promise.ts';
@@ -51,8 +51,8 @@ export function tallyAfter(
   before: Tally,
   childBefore: ChildFacts,
   observation: Observation,
-  membership: Standing,
-  traceSource: Witness,
+  membership: ChildMembership,
+  traceSource: TraceSource,
 ): { readonly tally: Tally; readonly child: ChildFacts } {
   const child = childAfter(childBefore, observation, traceSource);
   const counts = withListedChildren(withChangeOfPhase(before, childBefore, child), observation);
@@ -74,7 +74,7 @@ function withListedChildren(before: Tally, observation: Observation): Tally {
   return {
     ...before,
     required,
-    needed: leastOf(rule, required),
+    needed: minPostsOf(rule, required),
     outcome: outcomeOf(rule),
     untried: countPostOnly(observation),
   };

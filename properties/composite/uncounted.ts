@@ -25,7 +25,7 @@ export const UNCOUNTED: readonly (readonly CompositePropertyId[])[] = [
   ['DURA'],
 ];
 
-export interface GhostWhole {
+export interface GhostGlobalState {
   readonly log: KnownLog;
   /** The log has held a decision, if only for a while. */
   readonly wasDecided: boolean;
@@ -47,11 +47,11 @@ export interface GhostChild {
 }
 
 /** Some child has posted, and either the log does not hold COMMIT, or this child cannot post. */
-const isSplit = ({ someChildPosted, log }: GhostWhole, { facts, isStopped }: GhostChild): boolean =>
+const isSplit = ({ someChildPosted, log }: GhostGlobalState, { facts, isStopped }: GhostChild): boolean =>
   someChildPosted && (log !== 'COMMIT' || (cannotPost(facts) && !isStopped));
 
 /** The ghost borrows the other fields of a property from T1, above all its scope: the required children. */
-export const GHOST = defineProperty<GhostWhole, GhostChild>({
+export const GHOST = defineProperty<GhostGlobalState, GhostChild>({
   ...T1,
   id: 'ghost',
   observes: [...TALLY_TYPES, 'stopped', 'operator.act'],
@@ -77,7 +77,7 @@ export const GHOST = defineProperty<GhostWhole, GhostChild>({
       };
       const known = knownLogAfter(before.log, observation, traceSource);
       const isDecided = known === 'COMMIT' || known === 'ABORT';
-      const whole: GhostWhole = {
+      const whole: GhostGlobalState = {
         ...before,
         log: isDecided ? known : 'EMPTY',
         wasDecided: before.wasDecided || isDecided,
@@ -94,11 +94,11 @@ export const GHOST = defineProperty<GhostWhole, GhostChild>({
  * Returns whether the children can close the composite without a coordinator: the log has a decision, or a required child has promised and
  * so has a timer. Until then T2 assumes that a coordinator runs (A7).
  */
-export const isStarted = ({ wasDecided }: GhostWhole, { hasPromised }: GhostChild, kind: KindOfChild): boolean =>
+export const isStarted = ({ wasDecided }: GhostGlobalState, { hasPromised }: GhostChild, kind: KindOfChild): boolean =>
   wasDecided || (hasPromised && kind !== 'optional');
 
 /** T1 and NoSplit are exercised only once a child has posted. */
-export const hasPosted = ({ someChildPosted }: GhostWhole): boolean => someChildPosted;
+export const hasPosted = ({ someChildPosted }: GhostGlobalState): boolean => someChildPosted;
 
 export const OF_EVERY_CHILD = {
   T1: ({ someChildPosted, hasUnattributedAct }, { hasLost }) => !hasUnattributedAct && !(someChildPosted && hasLost),
@@ -111,4 +111,4 @@ export const OF_EVERY_CHILD = {
     if (log === 'COMMIT') return facts.phase === 'posted' || facts.phase === 'read only';
     return !someChildPosted && !isPromised(facts);
   },
-} as const satisfies Record<string, (whole: GhostWhole, child: GhostChild, kind: KindOfChild) => boolean>;
+} as const satisfies Record<string, (whole: GhostGlobalState, child: GhostChild, kind: KindOfChild) => boolean>;

@@ -2,7 +2,7 @@
  * GATE-ALERT: an obligation that no evidence has settled in time is reported to a person. That alert must come before the next timer fires,
  * and before the run ends.
  */
-import { OPEN_OBLIGATIONS } from '../../model/delegation/words.ts';
+import { OPEN_OBLIGATIONS } from '../../model/delegation/vocabulary.ts';
 import { defineProperty } from '../property.ts';
 
 interface GlobalState {

@@ -2,7 +2,7 @@
  * GATE-ASK: the delegator requests the compensation that is due until it gets a response. GATE-ANSWER: the organization responds. These are
  * two rules, so that neither side is blamed for the other's silence.
  */
-import { OPEN_OBLIGATIONS } from '../../model/delegation/words.ts';
+import { OPEN_OBLIGATIONS } from '../../model/delegation/vocabulary.ts';
 import { defineProperty } from '../property.ts';
 
 /**

@@ -2,7 +2,7 @@
  * These properties make sure that a repeated request does not compensate again. GATE-DOUBLE: no effect is reversed twice. GATE-KEY: the
  * delegator keeps its idempotency key. GATE-REPEAT: the organization gives the same response under the same key.
  */
-import type { Testimony } from '../../model/delegation/words.ts';
+import type { Testimony } from '../../model/delegation/vocabulary.ts';
 import { defineProperty } from '../property.ts';
 
 interface Counts {

@@ -4,7 +4,7 @@
  * effect remains, or an effect may happen after the budget was freed.
  */
 import type { Observation } from '../../model/observation.ts';
-import { defineProperty, type Witness } from '../property.ts';
+import { defineProperty, type TraceSource } from '../property.ts';
 
 interface GlobalState {
   /** Both sides share a transaction coordinator, which decides whether a cancel or a success comes first (GATE-02). */
@@ -64,7 +64,7 @@ export const GATE_LEAK = defineProperty<GlobalState, null>({
     violating.type === 'budget.released' ? earlier.type === 'effect.committed' : earlier.type === 'budget.released',
 });
 
-function wholeAfter(whole: GlobalState, observation: Observation, traceSource: Witness): GlobalState {
+function wholeAfter(whole: GlobalState, observation: Observation, traceSource: TraceSource): GlobalState {
   switch (observation.type) {
     case 'task.delegated':
       return { ...whole, hasSharedCoordinator: observation.hasSharedCoordinator };

@@ -8,9 +8,9 @@ import {
   OPEN_OBLIGATIONS,
   type TerminalStatus,
   type Testimony,
-} from '../../model/delegation/words.ts';
+} from '../../model/delegation/vocabulary.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
-import type { Witness } from '../property.ts';
+import type { TraceSource } from '../property.ts';
 
 export interface Owed {
   /** The gate applies to every task, unless the task is read-only or both sides share a coordinator (GATE-14). */
@@ -18,14 +18,14 @@ export interface Owed {
   /** The delegator has canceled the task. */
   readonly isRevoked: boolean;
   /** This is the first terminal status that has reached the delegator. */
-  readonly heard: TerminalStatus | null;
+  readonly receivedStatus: TerminalStatus | null;
   /** The delegator's record has an obligation that is pending, overdue or escalated. */
   readonly isOpen: boolean;
   /** Evidence that no effect remains was accepted, or a person has written the compensation off. */
   readonly isSettled: boolean;
 }
 
-export const NOTHING_OWED: Owed = { applies: true, isRevoked: false, heard: null, isOpen: false, isSettled: false };
+export const NOTHING_OWED: Owed = { applies: true, isRevoked: false, receivedStatus: null, isOpen: false, isSettled: false };
 
 export const OWED_TYPES = [
   'writeoff.decided',
@@ -39,7 +39,7 @@ export const OWED_TYPES = [
 /** Returns whether a statement says that everything was reversed, or that there was nothing to reverse. */
 export const saysNoEffectRemains = (says: Testimony): boolean => says === 'reversed' || says === 'nothing';
 
-export function owedAfter(before: Owed, observation: Observation, traceSource: Witness): Owed {
+export function owedAfter(before: Owed, observation: Observation, traceSource: TraceSource): Owed {
   switch (observation.type) {
     /** A recorded trace may show a person's decision but not the resulting entry. */
     case 'writeoff.decided':
@@ -49,7 +49,7 @@ export function owedAfter(before: Owed, observation: Observation, traceSource: W
     case 'cancel.sent':
       return { ...before, isRevoked: true };
     case 'status.received':
-      return { ...before, heard: before.heard ?? observation.status };
+      return { ...before, receivedStatus: before.receivedStatus ?? observation.status };
     case 'evidence.received': {
       const { accepted, says } = observation;
       return accepted && saysNoEffectRemains(says) ? { ...before, isSettled: true } : before;
@@ -68,8 +68,8 @@ export function owedAfter(before: Owed, observation: Observation, traceSource: W
 }
 
 /** A task that was canceled, or has ended without success, keeps its budget until it is settled (GATE-15). */
-export const mustBeSettled = ({ applies, isRevoked, heard }: Owed): boolean =>
+export const mustBeSettled = ({ applies, isRevoked, receivedStatus: heard }: Owed): boolean =>
   applies && (isRevoked || (heard !== null && heard !== 'completed'));
 
 /** Returns whether the task has ended, and no compensation is due. */
-export const isDone = (owed: Owed): boolean => owed.heard !== null && !mustBeSettled(owed);
+export const isDone = (owed: Owed): boolean => owed.receivedStatus !== null && !mustBeSettled(owed);

@@ -2,7 +2,7 @@
  * GATE-DURA, GATE-FINAL, GATE-LATE and GATE-SURF say how the records of a task may change. Each side keeps a record of
  * the task's status, and the delegator's record also has the state of the obligation.
  */
-import { OPEN_OBLIGATIONS, type TerminalStatus } from '../../model/delegation/words.ts';
+import { OPEN_OBLIGATIONS, type TerminalStatus } from '../../model/delegation/vocabulary.ts';
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty } from '../property.ts';
 

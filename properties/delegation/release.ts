@@ -3,9 +3,9 @@
  * delegator, which `owedAfter` sums up as `Owed`, and not on the real effects.
  */
 
-import { OPEN_OBLIGATIONS, REPEATS as RETRY_TIMERS } from '../../model/delegation/words.ts';
+import { OPEN_OBLIGATIONS, RESEND_TIMER_NAMES as RETRY_TIMERS } from '../../model/delegation/vocabulary.ts';
 import type { Observation } from '../../model/observation.ts';
-import { defineProperty, type Step, type Witness } from '../property.ts';
+import { defineProperty, type MonitorStep, type TraceSource } from '../property.ts';
 import { isDone, mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter, saysNoEffectRemains } from './owed.ts';
 
 interface Release {
@@ -21,7 +21,7 @@ interface Release {
   readonly isWriteOffDecided: boolean;
 }
 
-function releaseAfter(before: Release, observation: Observation, traceSource: Witness): Release {
+function releaseAfter(before: Release, observation: Observation, traceSource: TraceSource): Release {
   /** A write-off that nobody has decided settles nothing. Only the model is sure to show that decision. */
   const isWrittenOff = observation.type === 'obligation' && observation.state === 'written_off';
   if (isWrittenOff && traceSource === 'model' && !before.isWriteOffDecided) return before;
@@ -43,10 +43,10 @@ function releaseAfter(before: Release, observation: Observation, traceSource: Wi
 const MISSING_EVIDENCE_LINE = '"evidence.received": whether the delegator accepted the evidence';
 const MISSING_STATUS_LINE = '"status.received": what the delegator had heard of the task';
 
-function verdictOnRelease(state: Release): Omit<Step<Release, null>, 'whole' | 'child'> {
+function verdictOnRelease(state: Release): Omit<MonitorStep<Release, null>, 'whole' | 'child'> {
   const { owed, hasTaskEnded, mayHaveEvidence } = state;
   if (owed.isSettled) return { exercised: mustBeSettled(owed) };
-  const seemsToRun = owed.applies && owed.heard === null && !owed.isRevoked;
+  const seemsToRun = owed.applies && owed.receivedStatus === null && !owed.isRevoked;
   const isTooEarly = mustBeSettled(owed) || (seemsToRun && !hasTaskEnded);
   if (isTooEarly) return { exercised: true, violated: !mayHaveEvidence, unjudged: mayHaveEvidence, lacks: MISSING_EVIDENCE_LINE };
   /** If the task has ended but seems to run, the trace may omit the status that told the delegator of a success. */

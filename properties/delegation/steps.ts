@@ -2,7 +2,7 @@
  * Tells reports how to print the run of a delegated task: which observations begin a step, what each is called, and
  * where its arrow points. One step is one party's reaction to one event, and begins with an observation of that event.
  */
-import { REPEATS as RETRY_TIMERS } from '../../model/delegation/words.ts';
+import { RESEND_TIMER_NAMES as RETRY_TIMERS } from '../../model/delegation/vocabulary.ts';
 import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
 
 const STARTS_OF_STEPS: ReadonlySet<ObservationType> = new Set([

@@ -2,13 +2,13 @@
 import type { CompositeDocument } from '../../model/composite/composite-document.ts';
 import type { Switches } from '../../model/composite/switches.ts';
 import { pointerOf } from '../../model/input.ts';
-import type { Finding } from '../results/lint-result.ts';
+import type { LintFinding } from '../results/lint-result.ts';
 import type { Cited } from '../results/plain.ts';
 
-export type { Cited, Finding };
+export type { Cited, LintFinding };
 
 /** A mistake is a finding without the fields of its rule. It has `clauses` only if it is about other clauses than the rule as a whole. */
-export interface Fault {
+export interface LintMistake {
   readonly pointer: string;
   readonly message: string;
   readonly remedy: string;
@@ -17,10 +17,10 @@ export interface Fault {
 
 export interface LintRule {
   readonly id: string;
-  readonly level: Finding['level'];
+  readonly level: LintFinding['level'];
   readonly clauses: readonly Cited[];
   /** `switches` are the readings of the draft, for rules that depend on one. */
-  readonly check: (document: CompositeDocument, switches: Switches) => readonly Fault[];
+  readonly check: (document: CompositeDocument, switches: Switches) => readonly LintMistake[];
 }
 
 export function childPointer(index: number, ...rest: readonly string[]): string {
@@ -34,7 +34,7 @@ export function isStrict(document: CompositeDocument): boolean {
 /** Returns one mistake for each child that `judge` objects to, in the order of the document. */
 export function perChild(
   document: CompositeDocument,
-  judge: (child: CompositeDocument['children'][number], index: number) => Fault | undefined,
-): readonly Fault[] {
+  judge: (child: CompositeDocument['children'][number], index: number) => LintMistake | undefined,
+): readonly LintMistake[] {
   return document.children.flatMap((child, index) => judge(child, index) ?? []);
 }

@@ -12,7 +12,7 @@ import { compositeHandleVerification } from './composite-handle-verification.ts'
 import { coordinatorRole } from './coordinator-role.ts';
 import { deadlineBeforeTtl } from './deadline-before-ttl.ts';
 import { documentExpiry } from './document-expiry.ts';
-import type { Finding, LintRule } from './finding.ts';
+import type { LintFinding, LintRule } from './finding.ts';
 import { handleLifetime } from './handle-lifetime.ts';
 import { handleReusePolicy } from './handle-reuse-policy.ts';
 import { handleServedOnce } from './handle-served-once.ts';
@@ -78,7 +78,7 @@ export const LINT_RULES: readonly LintRule[] = [
 ];
 
 /** Returns every finding on the document, MUST before SHOULD. `switches` are the readings of the draft that the document is checked against. */
-export function lint(document: CompositeDocument, switches: Switches = REFERENCE_SWITCHES): readonly Finding[] {
+export function lint(document: CompositeDocument, switches: Switches = REFERENCE_SWITCHES): readonly LintFinding[] {
   const findings = LINT_RULES.flatMap((rule) =>
     rule.check(document, switches).map((mistake) => ({
       rule: rule.id,

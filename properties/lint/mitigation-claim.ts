@@ -1,4 +1,4 @@
-import { type Fault, isStrict, type LintRule } from './finding.ts';
+import { type LintMistake, isStrict, type LintRule } from './finding.ts';
 
 /** CEF-PRF-08, 09: a mitigation profile states how much can go wrong, and does not claim prevention. */
 export const mitigationClaim: LintRule = {
@@ -8,7 +8,7 @@ export const mitigationClaim: LintRule = {
   check: (document) => {
     if (isStrict(document)) return [];
     const { provides = [], escape_window } = document.claim;
-    const prevention: readonly Fault[] = provides.includes('safety')
+    const prevention: readonly LintMistake[] = provides.includes('safety')
       ? [
           {
             pointer: '/claim/provides',
@@ -18,7 +18,7 @@ export const mitigationClaim: LintRule = {
           },
         ]
       : [];
-    const window: readonly Fault[] =
+    const window: readonly LintMistake[] =
       escape_window === undefined
         ? [
             {

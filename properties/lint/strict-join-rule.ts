@@ -1,6 +1,6 @@
 import { type CompositeDocument, joinRuleOf } from '../../model/composite/composite-document.ts';
 import type { Switches } from '../../model/composite/switches.ts';
-import { type Fault, isStrict, type LintRule } from './finding.ts';
+import { type LintMistake, isStrict, type LintRule } from './finding.ts';
 
 /**
  * The kinds of effect for which the Internet-Draft forbids QUORUM and BEST_EFFORT by name (CEF-JOIN-06). RF is a radio
@@ -19,7 +19,7 @@ export const strictJoinRule: LintRule = {
   check: (document, switches) => (isStrict(document) ? mistakesOf(document, switches) : []),
 };
 
-function mistakesOf(document: CompositeDocument, switches: Switches): readonly Fault[] {
+function mistakesOf(document: CompositeDocument, switches: Switches): readonly LintMistake[] {
   const pointer = '/join_rule';
   switch (joinRuleOf(document).kind) {
     case 'ALL_REQUIRED':
@@ -45,7 +45,7 @@ function mistakesOf(document: CompositeDocument, switches: Switches): readonly F
   }
 }
 
-function quorumMistake(document: CompositeDocument, pointer: string): Fault {
+function quorumMistake(document: CompositeDocument, pointer: string): LintMistake {
   const highConsequence = document.children.filter((child) => HIGH_CONSEQUENCE.includes(child.sink.consequence_class));
   const remedy = 'Use ALL_REQUIRED, or claim ef-composite-mitigation.';
   if (highConsequence.length === 0) {

@@ -18,8 +18,8 @@ import { propertyVerdictSchema } from './verdict.ts';
 /** These are the indexes of the two drafts in every pair. */
 export const BASELINE = 0;
 export const CHANGED = 1;
-export type Side = typeof BASELINE | typeof CHANGED;
-export const otherSide = (side: Side): Side => (side === BASELINE ? CHANGED : BASELINE);
+export type ComparedSide = typeof BASELINE | typeof CHANGED;
+export const otherSide = (side: ComparedSide): ComparedSide => (side === BASELINE ? CHANGED : BASELINE);
 
 /** This is the verdict on a property in one of two drafts. */
 export const comparedVerdictSchema = z.object({

@@ -184,7 +184,7 @@ export const searchResultSchema = z.object({
   ),
   unreached: z.array(z.string()).describe('The first 200 schedules with a fault that was never reached.'),
 });
-export type SearchResult = Plain<typeof searchResultSchema>;
+export type FaultSearchResult = Plain<typeof searchResultSchema>;
 
 /** The pair has the number that was covered, and the total number. */
 const shareSchema = z.tuple([z.int(), z.int()]);

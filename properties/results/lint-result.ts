@@ -17,7 +17,7 @@ export const findingSchema = z.object({
   message: z.string(),
   remedy: z.string(),
 });
-export type Finding = Plain<typeof findingSchema>;
+export type LintFinding = Plain<typeof findingSchema>;
 
 export const lintResultSchema = z.object({
   file: z.string(),

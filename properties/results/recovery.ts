@@ -224,4 +224,4 @@ export type RecoveryStep = RecoverySaga['steps'][number];
 export type RecoveryCommand = RecoverySaga['commands'][number];
 export type RecoveryNeed = RecoverySaga['needs'][number];
 export type RecoveryDeadline = RecoverySaga['deadlines'][number];
-export type Effect = (typeof EFFECTS)[number];
+export type RecoveryEffect = (typeof EFFECTS)[number];

@@ -38,7 +38,7 @@ export function mainEvents({ parties, events, witnesses, noReturn }: Timeline): 
   return [...shown].sort((a, b) => a - b);
 }
 
-export interface Step {
+export interface PrintedStep {
   /** Steps are counted from 1 over the entire run, so a selection of steps has gaps. */
   readonly number: number;
   readonly text: string;
@@ -58,7 +58,7 @@ export interface Step {
 export const placeOf = ({ file, line }: SourceLine): string => `${file}:${line}`;
 
 /** Returns the words of a step, with the line of code that it comes from. */
-function wordsOf(event: TimelineEvent, party: string): Pick<Step, 'text' | 'statement'> {
+function wordsOf(event: TimelineEvent, party: string): Pick<PrintedStep, 'text' | 'statement'> {
   const { text, sender, source } = event;
   const place = source === undefined ? '' : placeOf(source);
   if (sender !== undefined)
@@ -79,9 +79,9 @@ export function stepNumbers(timeline: Timeline): ReadonlyMap<number, number> {
   );
 }
 
-export function timelineSteps(timeline: Timeline): readonly Step[] {
+export function timelineSteps(timeline: Timeline): readonly PrintedStep[] {
   const nameOf = (party: number | undefined): string | null => timeline.parties[party ?? -1]?.name ?? null;
-  const steps: Step[] = [];
+  const steps: PrintedStep[] = [];
   for (const [index, number] of stepNumbers(timeline)) {
     const event = timeline.events[index] as TimelineEvent;
     const { seq, text, kind } = event;

@@ -3,7 +3,7 @@
  * the one place that turns a property's counts into its verdict.
  */
 import * as z from 'zod';
-import { FAULTS, type Fault } from '../../model/run-faults.ts';
+import { COULD_NOT_RUN_CAUSES, type CouldNotRunCause } from '../../model/run-faults.ts';
 import type { Plain } from './plain.ts';
 
 export const PROPERTY_VERDICTS = ['held', 'violated', 'not exercised', 'not judged'] as const;
@@ -11,8 +11,8 @@ export const propertyVerdictSchema = z.enum(PROPERTY_VERDICTS);
 export type PropertyVerdict = z.infer<typeof propertyVerdictSchema>;
 
 /** A `Fault` says what kept a test case from running: the `target`, its `adapter`, the `harness`, or a `limit`. */
-export { FAULTS, type Fault };
-export const faultSchema = z.enum(FAULTS);
+export { COULD_NOT_RUN_CAUSES, type CouldNotRunCause };
+export const faultSchema = z.enum(COULD_NOT_RUN_CAUSES);
 
 export const checkVerdictSchema = z.discriminatedUnion('verdict', [
   z.object({ verdict: z.literal('passed') }),

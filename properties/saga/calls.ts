@@ -9,7 +9,7 @@ import {
   anyStep,
   type Facts,
   hasUnacceptedEffect,
-  type Judged,
+  type SagaVerdict,
   type StepFacts,
   sagaProperty,
   stepOf,
@@ -74,7 +74,7 @@ function collides(facts: Facts, step: StepFacts): boolean {
 }
 
 /** The rule is violated if there is a `fault`. */
-const verdict = (fault: Reason | undefined, { exercised }: { readonly exercised: boolean }): Judged => ({
+const verdict = (fault: Reason | undefined, { exercised }: { readonly exercised: boolean }): SagaVerdict => ({
   exercised,
   violated: fault !== undefined,
   reason: fault,

@@ -9,7 +9,7 @@ import {
   anyStep,
   hasUnacceptedEffect,
   isStillApplied,
-  type Judged,
+  type SagaVerdict,
   mayHaveCommitted,
   remainingPercent,
   type StepFacts,
@@ -109,7 +109,7 @@ export const SAGA_INVARIANT = sagaProperty({
   },
 });
 
-const twice = (call: string): Judged => ({ violated: true, reason: reason('saga/second-effect', { call }) });
+const twice = (call: string): SagaVerdict => ({ violated: true, reason: reason('saga/second-effect', { call }) });
 
 export const SAGA_DOUBLE = sagaProperty({
   id: 'SAGA-DOUBLE',

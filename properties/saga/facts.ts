@@ -231,7 +231,7 @@ function sharedFactsAfter(before: Facts, observation: Observation): Facts {
   return latest.after;
 }
 
-export interface Judged {
+export interface SagaVerdict {
   readonly exercised?: boolean;
   readonly violated?: boolean;
   readonly reason?: Reason | undefined;
@@ -261,7 +261,7 @@ export function sagaProperty(
     readonly counterpartTypes: readonly ObservationType[];
     /** Selects further observations for that purpose. */
     readonly isCounterpart?: (earlier: Observation) => boolean;
-    readonly judge: (before: Facts, observation: Observation, after: Facts) => Judged;
+    readonly judge: (before: Facts, observation: Observation, after: Facts) => SagaVerdict;
     /** Returns the line that a recorded trace lacks for a verdict, if the trace ends with these facts. */
     readonly doubt?: (facts: Facts) => string | undefined;
   },

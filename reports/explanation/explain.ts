@@ -2,7 +2,7 @@
 import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import { stepText } from '../../properties/results/step-grammar.ts';
 import type { SourceLine, Timeline } from '../../properties/results/timeline.ts';
-import { type Step, stepNumbers } from '../../properties/results/timeline-steps.ts';
+import { type PrintedStep, stepNumbers } from '../../properties/results/timeline-steps.ts';
 import type { Evidence } from '../check.ts';
 import { withProvider } from '../html/page/provider.ts';
 import { wrapped } from '../text/layout.ts';
@@ -22,9 +22,9 @@ export interface Explanation {
   readonly roots: readonly string[];
   /** The reason code that `cause` and `fix` follow from. It is undefined if they follow from the rules alone. */
   readonly code: string | undefined;
-  readonly steps: readonly Step[];
+  readonly steps: readonly PrintedStep[];
   /** The few of `steps` that a report shows without --verbose. */
-  readonly keySteps: readonly Step[];
+  readonly keySteps: readonly PrintedStep[];
   /** The cause is null if it is not known. A cause that was inferred begins with `likely`. */
   readonly cause: string | null;
   readonly fix: string | null;
@@ -137,7 +137,7 @@ function withFacts(text: string, reason: RuleReason | undefined): string {
 // The steps.
 
 /** The property DUP is violated by a second payment. Only the messages to the provider have the keys of the two. */
-function allStepsOf(evidence: Evidence, broken: readonly string[]): readonly Step[] {
+function allStepsOf(evidence: Evidence, broken: readonly string[]): readonly PrintedStep[] {
   const { timeline, messages } = evidence;
   if (timeline === undefined || !broken.includes('DUP')) return stepsOf(evidence);
   return stepsOf({ ...evidence, timeline: withProvider(timeline, messages) });
@@ -156,9 +156,9 @@ const linesOf = (text: string | null): number => (text === null ? 0 : wrapped(te
 function shownSteps(
   evidence: Evidence,
   { harm, advice }: Diagnosis,
-  steps: readonly Step[],
+  steps: readonly PrintedStep[],
   freeLines: number,
-): readonly Step[] {
+): readonly PrintedStep[] {
   const isFinding = evidence.finding !== undefined;
   const reasons = isFinding ? (evidence.reasons ?? []) : [advice?.reason, harm?.reason];
   const citedEvents = reasons.flatMap((reason) => reason?.events ?? []);
@@ -181,13 +181,13 @@ function shownSteps(
 // What was seen, and the notes.
 
 /** The marked steps of a model show its violation, unless that lies in what happens after the last step (`goesOn`). */
-function stepsTellAll(evidence: Evidence, steps: readonly Step[]): boolean {
+function stepsTellAll(evidence: Evidence, steps: readonly PrintedStep[]): boolean {
   if (evidence.finding !== undefined) return true;
   return isOfModel(evidence) && evidence.timeline?.goesOn !== true && steps.some(({ isMarked }) => isMarked);
 }
 
 /** The lines of `seen`, without their ids, that add something to the broken rules and the shown steps. */
-function observationsOf(evidence: Evidence, broken: readonly string[], shown: readonly Step[]): readonly string[] {
+function observationsOf(evidence: Evidence, broken: readonly string[], shown: readonly PrintedStep[]): readonly string[] {
   const { seen, clauses, label, rule } = evidence;
   const texts = seen.flatMap((line): readonly string[] => {
     const id = RULE_ID.exec(line)?.[1] ?? '';

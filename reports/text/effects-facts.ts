@@ -2,13 +2,13 @@
  * The facts about a search of `finality test effects`, which injects faults at the calls of an application. The search
  * goes in levels: first no fault, then each single fault, then pairs of faults, and then triples.
  */
-import { type ConformanceResult, LEVEL_IDS, type SearchResult } from '../../properties/results/result.ts';
+import { type ConformanceResult, LEVEL_IDS, type FaultSearchResult } from '../../properties/results/result.ts';
 import { counted, grouped } from '../characters.ts';
 import type { Check } from '../check.ts';
 import type { Fact } from './conclusion.ts';
 import { lengthText } from './moment.ts';
 
-type Level = SearchResult['levels'][number];
+type Level = FaultSearchResult['levels'][number];
 
 /** Whether the tested service could take part in a two-phase commit. */
 const CAN_PREPARE = {
@@ -16,7 +16,7 @@ const CAN_PREPARE = {
   mitigation: 'mitigation only: it cannot hold an effect and release it',
 } as const;
 
-export function effectsFacts({ target, profile }: ConformanceResult, search: SearchResult): readonly Fact[] {
+export function effectsFacts({ target, profile }: ConformanceResult, search: FaultSearchResult): readonly Fact[] {
   /** `subject` is the kind of target, such as `program`, `service` or `MCP server`. */
   const { subject, isContained: isCutOffFromNetwork, isReplay, levels, time } = search;
   const article = /^([aeiou]|MCP)/.test(subject) ? 'an' : 'a';
@@ -34,13 +34,13 @@ export function effectsFacts({ target, profile }: ConformanceResult, search: Sea
 }
 
 /** The horizon is how long the harness watches the program after the last fault. */
-function timeText({ mode, horizonMs, why }: NonNullable<SearchResult['time']>): string {
+function timeText({ mode, horizonMs, why }: NonNullable<FaultSearchResult['time']>): string {
   const length = lengthText(horizonMs, { clock: 'calendar' });
   if (mode === 'virtual') return `virtual, with a horizon of ${length}`;
   return `real, since ${why}. The harness waited ${length} after a fault in the background (limits.repairMs)`;
 }
 
-function levelText(level: Level, search: SearchResult): string {
+function levelText(level: Level, search: FaultSearchResult): string {
   const { faults, possible, planned, ran, failed, notJudged, notReached } = level;
   const parts = [
     `${grouped(ran)} of ${grouped(possible)} run${planned < possible ? ` (${whyNotAllPlanned(level, search)})` : ''}`,
@@ -54,7 +54,7 @@ function levelText(level: Level, search: SearchResult): string {
 /** There are too many schedules with more faults than this, so the search only draws samples of them. */
 const MOST_FAULTS_WITHOUT_SAMPLING = 2;
 
-function whyNotAllPlanned({ faults }: Level, { isPruned }: SearchResult): string {
+function whyNotAllPlanned({ faults }: Level, { isPruned }: FaultSearchResult): string {
   if (faults > MOST_FAULTS_WITHOUT_SAMPLING) return 'sampled; --runs raises that';
   /** Without pruning, a schedule is left out only because it was dealt to another shard of the run. */
   return isPruned ? 'pruned; --all runs them all' : 'dealt out';
@@ -63,7 +63,7 @@ function whyNotAllPlanned({ faults }: Level, { isPruned }: SearchResult): string
 const MAX_MESSAGES = 4;
 
 /** An edge is a pair of the user's services, with the messages that one sends to the other during an action. */
-function edgeText({ action, from, to, messages, schedules }: NonNullable<SearchResult['edges']>[number]): string {
+function edgeText({ action, from, to, messages, schedules }: NonNullable<FaultSearchResult['edges']>[number]): string {
   const more = messages.length > MAX_MESSAGES ? `, and ${messages.length - MAX_MESSAGES} more` : '';
   const shown = `${messages.slice(0, MAX_MESSAGES).join('; ')}${more}`;
   return `${action}: ${from} > ${to}, ${counted(schedules, 'fault')}: ${shown}`;
@@ -78,7 +78,7 @@ const MAX_BLIND_SPOTS = 3;
  */
 export function blindSpots(
   unseen: readonly string[],
-  { isReplay, levels, notSeen }: SearchResult,
+  { isReplay, levels, notSeen }: FaultSearchResult,
   { hasFailed }: { readonly hasFailed: boolean },
 ): readonly Fact[] {
   const hasInjectedFault = levels.some(({ faults, ran }) => faults > 0 && ran > 0);

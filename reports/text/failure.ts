@@ -1,7 +1,7 @@
 /** Explanations as text: the harm, the steps that did it, the cause, the fix, and the command that replays it. */
 
 import type { FailureSummary } from '../../properties/results/result.ts';
-import { placeOf, type Step } from '../../properties/results/timeline-steps.ts';
+import { placeOf, type PrintedStep } from '../../properties/results/timeline-steps.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import type { Evidence } from '../check.ts';
 import { evidenceOfFailure } from '../evidence.ts';
@@ -39,7 +39,7 @@ function headline({ harm, rules }: Explanation, paint: Paint, isVerbose: boolean
 
 /** `beside`: a second column, with one text for each step. No line is wrapped then, so that the columns stay apart. */
 export function stepLines(
-  steps: readonly (Pick<Step, 'text' | 'isMarked' | 'statement'> & { readonly number: number | undefined })[],
+  steps: readonly (Pick<PrintedStep, 'text' | 'isMarked' | 'statement'> & { readonly number: number | undefined })[],
   paint: Paint,
   beside?: SecondColumn,
 ): readonly string[] {
@@ -52,7 +52,7 @@ export function stepLines(
   const inColumns = (left: string, right = ''): string =>
     `${oneLine(left).padEnd(leftWidth)}  ${oneLine(right)}`.trimEnd();
   const statementLines = statementLayout(steps, widthOf(paint) - margin);
-  const wrappedStep = ({ text, statement }: Pick<Step, 'text' | 'statement'>): readonly string[] =>
+  const wrappedStep = ({ text, statement }: Pick<PrintedStep, 'text' | 'statement'>): readonly string[] =>
     statement === undefined ? wrapped(text, widthOf(paint) - margin) : statementLines(statement);
   const lines = steps.flatMap(({ number, isMarked, ...step }, index) =>
     labelled(
@@ -64,7 +64,7 @@ export function stepLines(
   return beside === undefined ? lines : [...labelled('', margin, [paint.dim(inColumns(...beside.titles))]), ...lines];
 }
 
-type Statement = NonNullable<Step['statement']>;
+type Statement = NonNullable<PrintedStep['statement']>;
 /** A statement gets at least so many characters of a line, however long the name of its file is. */
 const LEAST_ROOM_OF_STATEMENT = 50;
 /** A longer place loses its folders. The code frame has the whole path. */
@@ -73,7 +73,7 @@ const LONGEST_PLACE = 30;
 const shortPlace = (place: string): string => (place.length > LONGEST_PLACE ? place.replace(/^.*\//, '…/') : place);
 
 /** Returns the function that puts a statement into three columns: its sender, its line of code, and its text. */
-function statementLayout(steps: readonly Pick<Step, 'statement'>[], width: number) {
+function statementLayout(steps: readonly Pick<PrintedStep, 'statement'>[], width: number) {
   const statements = steps.flatMap(({ statement }) => statement ?? []);
   const widthOfColumn = (texts: readonly string[]): number =>
     texts.reduce((most, text) => (text === '' ? most : Math.max(most, oneLine(text).length + 2)), 0);

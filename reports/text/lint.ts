@@ -1,5 +1,5 @@
 /** The lint findings of one document as text: the place, the reason and the remedy. */
-import type { Finding } from '../../properties/lint/finding.ts';
+import type { LintFinding } from '../../properties/lint/finding.ts';
 import type { LintResult } from '../../properties/results/result.ts';
 import { grouped, oneLine } from '../characters.ts';
 import { isRefused } from '../checks.ts';
@@ -24,7 +24,7 @@ export function lintLines(result: LintResult, paint: Paint): readonly string[] {
   ];
 }
 
-function findingLines(finding: Finding, paint: Paint): readonly string[] {
+function findingLines(finding: LintFinding, paint: Paint): readonly string[] {
   const { rule, clauses, level, pointer, message, remedy } = finding;
   const brush = level === 'MUST' ? paint.red : paint.yellow;
   const place = pointer === '' ? 'the whole document' : oneLine(pointer);

@@ -6,7 +6,7 @@ import * as fc from 'fast-check';
 import type { MutationAlias } from '../../model/mutation-aliases.ts';
 import type { MainResult, PlanSearch } from '../../properties/results/main-result.ts';
 import { COMPOSITE_THEOREMS, TASK_THEOREMS, type Theorem } from '../../properties/theorems.ts';
-import { hashOf } from '../../sims/run/observations/letters.ts';
+import { hashOf } from '../../sims/run/observations/observation-ids.ts';
 import { STRICT_EXAMPLE, taskExample } from '../inputs/examples.ts';
 import { detailsOf } from './details.ts';
 import { compositeModel, type Model, taskModel } from './models.ts';

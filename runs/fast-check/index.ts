@@ -7,7 +7,7 @@ import '../../conformance/io/refuse-old-node.ts';
 import './version.ts';
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { CompositePropertyId } from '../../properties/property.ts';
-import type { Scenario } from '../../sims/composite/scenario.ts';
+import type { CompositeScenario } from '../../sims/composite/scenario.ts';
 import type { CompositePlanEntry } from '../../sims/systems/composite/plan-entries.ts';
 import { COMPOSITE } from '../../sims/systems/composite/system.ts';
 import type { TaskPlanEntry } from '../../sims/systems/delegation/plan-entries.ts';
@@ -50,7 +50,7 @@ export const runSchedule = onDemand(async () => (await import('./run-schedule.ts
 export function compositeSchedules(
   document: Input,
   options: ScheduleOptions = {},
-): Schedules<CompositePropertyId, Scenario> {
+): Schedules<CompositePropertyId, CompositeScenario> {
   return schedulesOf(COMPOSITE, document, options);
 }
 

@@ -1,7 +1,7 @@
 /** Plays tapes on one document under one draft. fast-check plays thousands of them, so the simulation of each scenario is built once. */
 
 import { type ChoiceSequence, ReplayedChoices, SeededChoices } from '../../sims/run/choices.ts';
-import { type Run, recordedRun } from '../../sims/run/run.ts';
+import { type SimulatedRunRecord, recordedRun } from '../../sims/run/run.ts';
 import type { AnyScenario, Simulation, System } from '../../sims/system.ts';
 
 export class Player {
@@ -15,7 +15,7 @@ export class Player {
   }
 
   sitesOf(scenario: AnyScenario): readonly string[] {
-    return this.simulation(scenario).sites;
+    return this.simulation(scenario).choicePoints;
   }
 
   /** The choices of one seeded run, as `finality sim` draws them. */
@@ -23,18 +23,18 @@ export class Player {
     const simulation = this.simulation(scenario);
     const choices = new SeededChoices(seed);
     simulation.run(choices);
-    return choices.tape(simulation.sites);
+    return choices.toSequence(simulation.choicePoints);
   }
 
   /** The part of a tape that its run reads. */
   consumed(scenario: AnyScenario, tape: ChoiceSequence): ChoiceSequence {
     const simulation = this.simulation(scenario);
-    const choices = new ReplayedChoices(tape, simulation.sites);
+    const choices = new ReplayedChoices(tape, simulation.choicePoints);
     simulation.run(choices);
-    return choices.consumed(simulation.sites);
+    return choices.consumed(simulation.choicePoints);
   }
 
-  run(scenario: AnyScenario, tape: ChoiceSequence): Run {
+  run(scenario: AnyScenario, tape: ChoiceSequence): SimulatedRunRecord {
     return recordedRun(this.system, { act: this.act, scenario, tape }, this.simulation(scenario));
   }
 

@@ -1,7 +1,7 @@
 /** A schedule as a value for fast-check, and the run that it gives. */
 import type { Observation } from '../../model/observation.ts';
 import type { ChoiceSequence } from '../../sims/run/choices.ts';
-import type { Run } from '../../sims/run/run.ts';
+import type { SimulatedRunRecord } from '../../sims/run/run.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import type { Input } from '../library/given.ts';
 import { firstViolation, stepsOf } from '../library/single-run.ts';
@@ -58,7 +58,7 @@ export class Schedule<Id extends string = string, Scenario extends AnyScenario =
 }
 
 /** `withSteps`: the counterexample shows the run under another draft, so the error must show this one. */
-function assertHolds({ system }: Player, run: Run, ids: readonly string[], withSteps: boolean): void {
+function assertHolds({ system }: Player, run: SimulatedRunRecord, ids: readonly string[], withSteps: boolean): void {
   const violation = firstViolation(system, run, ids);
   if (violation === undefined) return;
   const steps = withSteps ? stepsOf(system, run, violation.at) : [];

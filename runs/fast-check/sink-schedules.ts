@@ -5,22 +5,22 @@
 import * as fc from 'fast-check';
 import type { Injection } from '../../conformance/harness/search/faults.ts';
 import { WRONG_HANDLES } from '../../conformance/sink/cases/wrong-handles.ts';
-import { SIBLINGS, TWINS } from '../../conformance/sink/search/confusable-names.ts';
+import { CONFUSABLE_SIBLINGS, CONFUSABLE_COMPOSITES } from '../../conformance/sink/search/confusable-names.ts';
 import { SINK_FAULTS } from '../../conformance/sink/search/faults.ts';
 import {
   type Composite,
   childrenIn,
   EVENTS,
   METHODS,
-  type Message,
-  type Scenario,
+  type CoordinatorRequest,
+  type SinkScenario,
   type ScenarioStep,
 } from '../../conformance/sink/search/scenario.ts';
 import { concatenated, inPercent, type Lists, plainRecord, upTo } from './lists.ts';
 
 export interface SinkSchedule {
   /** The composites, and what the coordinator, the provider and the operator do with their children. */
-  readonly scenario: Scenario;
+  readonly scenario: SinkScenario;
   /** The faults at the sink's own calls to the log and to the provider. */
   readonly steps: readonly Injection<string>[];
 }
@@ -36,7 +36,7 @@ const just = (step: ScenarioStep): Step => fc.constant(step);
 const maybe = (percent: number, step: Step): Lists<ScenarioStep> => inPercent(percent, fc.tuple(step));
 const decision = fc.constantFrom('COMMIT', 'ABORT');
 
-const messageTo = (child: fc.Arbitrary<number>): fc.Arbitrary<Message> =>
+const messageTo = (child: fc.Arbitrary<number>): fc.Arbitrary<CoordinatorRequest> =>
   fc.oneof(
     plainRecord({ do: fc.constant('prepare'), child }),
     plainRecord({ do: fc.constant('tell'), child, value: decision }),
@@ -107,7 +107,7 @@ const beforePrepare = (child: fc.Arbitrary<number>): Step =>
   );
 
 /** The message alone, or now and then with other messages while one of its calls is held. */
-function sent(first: fc.Arbitrary<Message>, calls: readonly Method[], child: fc.Arbitrary<number>): Step {
+function sent(first: fc.Arbitrary<CoordinatorRequest>, calls: readonly Method[], child: fc.Arbitrary<number>): Step {
   const other = fc.oneof(messageTo(child), plainRecord({ do: fc.constant('decide'), child, value: decision }));
   const overlap = plainRecord({ first, at: fc.constantFrom(...calls), others: inPercent(20, upTo(3, other)) });
   return overlap.map((step) =>
@@ -191,8 +191,8 @@ function traits(): fc.Arbitrary<readonly Traits[]> {
     ),
     inPercent(35, fc.tuple(plainRecord({ handleIds: fc.constantFrom('long', 'punctuated') }))),
   );
-  const twins = inPercent(60, fc.oneof(...TWINS.map((pairs) => fc.constantFrom(...pairs))));
-  const siblings = inPercent(30, fc.constantFrom(...SIBLINGS.map((ids) => [{ childIds: ids.slice(0, 2) }])));
+  const twins = inPercent(60, fc.oneof(...CONFUSABLE_COMPOSITES.map((pairs) => fc.constantFrom(...pairs))));
+  const siblings = inPercent(30, fc.constantFrom(...CONFUSABLE_SIBLINGS.map((ids) => [{ childIds: ids.slice(0, 2) }])));
   return fc
     .tuple(ofAll, twins, siblings)
     .map(([shared, [first, second], [third]]) =>

@@ -12,9 +12,9 @@ import { type Parsed, parsed } from '../../model/input.ts';
 import { readWorkflowDocument, type WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import { isPropertyId } from '../../properties/registry.ts';
 import { faultsFrom } from '../../sims/composite/faults-option.ts';
-import { readScenario, type Scenario } from '../../sims/composite/scenario.ts';
+import { readScenario, type CompositeScenario } from '../../sims/composite/scenario.ts';
 import { SAVED_PATH_FORMAT } from '../../sims/model-checker/explorer/saved-path.ts';
-import { type Part, partFrom } from '../../sims/run/campaign/parts.ts';
+import { type ShardPosition, parseShard } from '../../sims/run/campaign/parts.ts';
 import type { CorpusSchedule } from '../../sims/run/failures/corpus.ts';
 import type { ReadFailure } from '../../sims/run/failures/failure-file.ts';
 import type { System } from '../../sims/system.ts';
@@ -106,7 +106,7 @@ export function draftUnder(draft: Draft, profile: Draft['switches']['profile']):
 }
 
 /** `--faults`: a name, the main list, single faults, or a scenario file. */
-export function scenariosFrom(text: string): readonly Scenario[] {
+export function scenariosFrom(text: string): readonly CompositeScenario[] {
   if (!isDocumentName(text)) {
     const named = faultsFrom(text);
     if (named.ok) return named.value;
@@ -148,8 +148,8 @@ export function durationFrom(option: string, text: string): number {
   throw usageError(`${option} ${text}: not a length of time; say 90s, 10m or 2h`);
 }
 
-export function shardFrom(text: string): Part {
-  const part = partFrom(text);
+export function shardFrom(text: string): ShardPosition {
+  const part = parseShard(text);
   return orThrow('--shard', part, EXIT.usage);
 }
 

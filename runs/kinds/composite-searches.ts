@@ -1,6 +1,6 @@
 /** The searches of a composite. */
 
-import { startOf } from '../../model/composite/changed-transitions.ts';
+import { baselineDraftOf } from '../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import { faultsOfTransition } from '../../model/composite/faults-of-change.ts';
 import { parseJoinRule } from '../../model/composite/join-rule.ts';
@@ -11,7 +11,7 @@ import { MachineRefused } from '../../model/machine/machine-refused.ts';
 import type { OutlineChange } from '../../model/machine/outline-changes.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
-import { type Act, groupOf, misfitOf } from '../../sims/composite/act.ts';
+import { type Act, groupOf, whyNotSimulable } from '../../sims/composite/act.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { ClosureScope } from '../../sims/model-checker/liveness/closure.ts';
 import type { Limits, Verified } from '../../sims/model-checker/verification-result.ts';
@@ -85,7 +85,7 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
 
 /** The draft that this one changes, and the unusual faults that the change handles. Undefined if no transition differs. */
 function changeOfStart(draft: Draft): { readonly baseline: Draft; readonly focus: readonly string[] } | undefined {
-  const baseline = startOf(draft);
+  const baseline = baselineDraftOf(draft);
   if (baseline === undefined) return undefined;
   const change = compositeChange([baseline, draft]);
   return change.transitions.length === 0 ? undefined : { baseline, focus: focusOfChange([baseline, draft], change) };
@@ -222,7 +222,7 @@ function compositeWalkable({ setting }: SavedPath, system: System): Parsed<Walka
   if (!(system instanceof CompositeSystem)) return unfitForWalk(system);
   const read = compositeSettingSchema.safeParse(setting);
   if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };
-  const misfit = misfitOf(read.data.act, system.draft.switches.profile);
+  const misfit = whyNotSimulable(read.data.act, system.draft.switches.profile);
   if (misfit !== undefined) return { ok: false, problems: [misfit] };
   const bounds = compositeBounds(read.data);
   const draft = draftInSetting(system.draft, read.data);

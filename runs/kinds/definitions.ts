@@ -7,7 +7,7 @@ import type { Draft } from '../../model/composite/draft.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import type { Family } from '../../model/family/family.ts';
 import type { InputProblem } from '../../model/input.ts';
-import type { ModelRemark } from '../../model/model-remark.ts';
+import type { ModelNote } from '../../model/model-note.ts';
 import { FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 
@@ -27,7 +27,7 @@ interface Readers {
     definition: unknown,
     more: readonly string[],
   ):
-    | { readonly protocol: object; readonly warnings: readonly ModelRemark[] }
+    | { readonly protocol: object; readonly warnings: readonly ModelNote[] }
     | { readonly problems: readonly InputProblem[] };
   /** Makes the parties of a draft that adds roles, and throws what is wrong with them. */
   roles?(draft: Draft): void;

@@ -1,7 +1,7 @@
 /** Every system that the engines can run, by the name under which plans and failure files know it. Workers load only this list. */
 
-import { OPEN_COMPOSITE } from '../../extras/own-models/drafts-with-roles/system.ts';
-import { OPEN } from '../../extras/own-models/engine/system.ts';
+import { GENERIC_COMPOSITE } from '../../extras/own-models/drafts-with-roles/system.ts';
+import { GENERIC_KIND } from '../../extras/own-models/engine/system.ts';
 import { PROTOCOL, ProtocolSystem, type SentProtocol } from '../../extras/own-models/protocol/system.ts';
 import type { SagaDraft } from '../../extras/sagas/model/draft.ts';
 import { SAGA, SagaSystem } from '../../extras/sagas/system/system.ts';
@@ -41,8 +41,8 @@ export const ENGINES: Readonly<Partial<Record<SystemKind['name'], Engine>>> = {
   'delegated task': { kind: DELEGATION, received: (draft) => new DelegationSystem(draft as DelegationDraft) },
   protocol: { kind: PROTOCOL, received: (draft) => new ProtocolSystem(draft as SentProtocol) },
   saga: { kind: SAGA, received: (draft) => new SagaSystem(draft as SagaDraft), search: SAGA_SEARCH },
-  system: { kind: OPEN },
-  'open composite': { kind: OPEN_COMPOSITE },
+  system: { kind: GENERIC_KIND },
+  'open composite': { kind: GENERIC_COMPOSITE },
 };
 
 const KINDS = Object.values(ENGINES).map(({ kind }) => kind as SystemKind);

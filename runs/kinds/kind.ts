@@ -1,7 +1,7 @@
 /** What the commands know of a kind of model. */
 
 import type { Draft } from '../../model/composite/draft.ts';
-import type { Finding } from '../../properties/lint/finding.ts';
+import type { LintFinding } from '../../properties/lint/finding.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
@@ -52,14 +52,14 @@ export interface FamilyDrafts extends FamilyExamples {
 export interface Lint {
   readonly rules: readonly {
     readonly id: string;
-    readonly level: Finding['level'];
+    readonly level: LintFinding['level'];
     readonly clauses: readonly string[];
   }[];
   /** The findings, and the draft to which the document was held. */
   check(
     file: string,
     draft: string,
-  ): { readonly findings: readonly Finding[]; readonly draft: { readonly name: string } };
+  ): { readonly findings: readonly LintFinding[]; readonly draft: { readonly name: string } };
 }
 
 export interface ModelKind {

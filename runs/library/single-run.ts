@@ -3,7 +3,7 @@ import type { Observation } from '../../model/observation.ts';
 import { traceWords } from '../../properties/event-words.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import { sentence } from '../../properties/sentences.ts';
-import type { Run } from '../../sims/run/run.ts';
+import type { SimulatedRunRecord } from '../../sims/run/run.ts';
 import type { System } from '../../sims/system.ts';
 
 /** Steps that are printed of one run. A longer run loses its middle, because a failure shows at the end. */
@@ -22,13 +22,13 @@ const ALWAYS_SHOWN: ReadonlySet<Observation['type']> = new Set([
 /** One line for each step, fault and violation of a run, up to the observation with the `seq` of `end`. */
 export function stepsOf(
   system: System,
-  { trace, scenario, violations }: Pick<Run, 'trace' | 'scenario' | 'violations'>,
+  { trace, scenario, violations }: Pick<SimulatedRunRecord, 'trace' | 'scenario' | 'violations'>,
   end: number = trace.length - 1,
 ): readonly string[] {
   const cut = trace.slice(0, end + 1);
   const steps = new Set([...registrySteps(cut), ...violations.map(({ at }) => at)]);
   const words = traceWords(cut);
-  const isShared = system.sideBySide(scenario) > 1;
+  const isShared = system.concurrentCopies(scenario) > 1;
   const shown = cut.filter(
     ({ seq, type, role }) => steps.has(seq) || ALWAYS_SHOWN.has(type) || (type === 'stepped' && role === 'engine'),
   );
@@ -59,7 +59,7 @@ export function propertiesNamed(system: System, ids: readonly string[]): System[
 
 export function firstViolation(
   system: System,
-  { violations }: Pick<Run, 'violations'>,
+  { violations }: Pick<SimulatedRunRecord, 'violations'>,
   ids: readonly string[],
 ): { readonly text: string; readonly at: number } | undefined {
   const asserted = propertiesNamed(system, ids);

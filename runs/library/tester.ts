@@ -4,7 +4,7 @@ import type * as z from 'zod';
 import type { Role } from '../../conformance/harness/role.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import type { RunRecord } from '../../reports/index.ts';
-import type { Journal } from '../../sims/run/campaign/journal.ts';
+import type { WorkJournal } from '../../sims/run/campaign/journal.ts';
 import type { CaseLog } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
 import type { Input } from './given.ts';
@@ -35,7 +35,7 @@ export interface Tester<Plan = unknown> {
     options: ConformanceOptions,
   ): Promise<Outcome<ConformanceResult> & { readonly logs?: readonly CaseLog[] }>;
   /** The result of all shards, from what they have kept. */
-  merged(plan: Plan, journal: Journal, parts: readonly RunRecord[]): Promise<Tested>;
+  merged(plan: Plan, journal: WorkJournal, parts: readonly RunRecord[]): Promise<Tested>;
   /** For a role whose cases come from the user's own model. */
   roleFrom?(options: ModelOptions): Promise<Role>;
 }

@@ -3,11 +3,11 @@ import { DELEGATION_MUTATIONS } from '../../model/delegation/mutations.ts';
 import type { ClauseId } from '../../model/registry/clauses.ts';
 import { ACCEPTED_DIFFERENCES, clause, EXPECTED_VERDICTS, mutationRow } from '../../model/registry/index.ts';
 import { CLAUSES_WITHOUT_CHECK } from '../../properties/clauses-without-check.ts';
-import { KNOWN_BREACHES, type KnownBreach } from '../../properties/composite/known-breaches.ts';
+import { KNOWN_VIOLATIONS, type KnownViolation } from '../../properties/composite/known-violations.ts';
 import { documentOf } from './clause-coverage.ts';
 
 export interface Witness {
-  readonly breach: KnownBreach;
+  readonly breach: KnownViolation;
   /** Properties, vector checks, lint rules or cases. Each of them notices the breach. */
   readonly by: readonly [string, ...string[]];
 }
@@ -21,7 +21,7 @@ export const needsWitness = (id: ClauseId): boolean =>
 
 /** The clearest breach comes first. */
 export function witnessesOf(id: ClauseId): readonly Witness[] {
-  const known = (KNOWN_BREACHES[id] ?? []).map((breach): Witness => ({ breach, by: [breach.by] }));
+  const known = (KNOWN_VIOLATIONS[id] ?? []).map((breach): Witness => ({ breach, by: [breach.by] }));
   const ids = known.flatMap(({ breach }) => (breach.kind === 'mutation' ? [breach.id] : []));
   return [...known, ...mutationsOf(id).filter(({ breach }) => !ids.includes(breach.id))];
 }
@@ -31,7 +31,7 @@ export function whyUnnoticed(id: ClauseId): string | undefined {
   return witnessesOf(id).length > 0 ? undefined : CLAUSES_WITHOUT_CHECK[id]?.why;
 }
 
-type MutationWitness = Witness & { readonly breach: Extract<KnownBreach, { readonly kind: 'mutation' }> };
+type MutationWitness = Witness & { readonly breach: Extract<KnownViolation, { readonly kind: 'mutation' }> };
 
 /** Mutations whose row in the registry says that they break the clause. */
 function mutationsOf(id: ClauseId): readonly MutationWitness[] {
@@ -53,7 +53,7 @@ const isAccepted = (mutation: string, by: string): boolean =>
 const isRegistryRow = (id: string): id is `M-${string}` => id.startsWith('M-');
 
 /** The breach in a few words, in the notation of the commands. */
-export function breachName(breach: KnownBreach): string {
+export function breachName(breach: KnownViolation): string {
   switch (breach.kind) {
     case 'mutation':
       return breach.id;
@@ -71,7 +71,7 @@ export function breachName(breach: KnownBreach): string {
 }
 
 /** The command that shows that the breach is noticed. */
-export function runBreach(breach: KnownBreach): string {
+export function runBreach(breach: KnownViolation): string {
   switch (breach.kind) {
     case 'mutation':
       return `finality mutate --simulate --only ${breach.id}`;

@@ -30,7 +30,7 @@ import {
 } from '../../reports/index.ts';
 import { isWarningCheck } from '../../reports/remarks.ts';
 import { aboutOf } from '../../reports/run/about.ts';
-import type { Journal } from '../../sims/run/campaign/journal.ts';
+import type { WorkJournal } from '../../sims/run/campaign/journal.ts';
 import { systemReason, writeWhole } from '../files.ts';
 import { isAsItWas } from '../fingerprints/asked-files.ts';
 import { codeAt } from '../fingerprints/work-tree.ts';
@@ -59,7 +59,7 @@ function isDeviceOrPipe(path: string): boolean {
   return !stats.isFile() && !stats.isDirectory();
 }
 
-export class OpenRun implements Journal {
+export class OpenRun implements WorkJournal {
   readonly header: RunHeader;
   /** The option `store`. */
   readonly isStored: boolean;

@@ -7,7 +7,7 @@ import { trusted } from '../../model/input.ts';
 import type { BlockResult } from '../../sims/run/campaign/block-result.ts';
 import { Campaign } from '../../sims/run/campaign/campaign.ts';
 import type { BlockJob, ShrinkJob } from '../../sims/run/campaign/jobs.ts';
-import { type Counterexample, shrink } from '../../sims/run/shrinking/shrink.ts';
+import { type RunCounterexample, shrink } from '../../sims/run/shrinking/shrink.ts';
 import type { AnyScenario, SentDraft, System } from '../../sims/system.ts';
 import { type ControlPlan, type JudgedControl, judgeControl } from '../authors/mutations/judge-control.ts';
 import { runSelected, type SelectedRunsJob, type SelectedRunsResult } from '../authors/omissions/selected-runs.ts';
@@ -33,7 +33,7 @@ export interface JobResults {
   readonly control: JudgedControl;
   readonly block: BlockResult;
   readonly shown: SelectedRunsResult;
-  readonly shrink: Counterexample | undefined;
+  readonly shrink: RunCounterexample | undefined;
 }
 
 export type Job = BlockJob | SelectedRunsJob | ShrinkJob | SearchJob | ControlJob;

@@ -3,13 +3,13 @@
  * weight is its probability in 64ths, and a duration is in thousandths of the act's smallest TTL. `scenario.ts` explains each field.
  */
 import { SIMULATED_FAULTS } from './faults.ts';
-import { type Faults, NO_FAULTS, type Scenario } from './scenario.ts';
+import { type Faults, NO_FAULTS, type CompositeScenario } from './scenario.ts';
 
 /** Each fault has the weight that its row in `faults.ts` gives it. */
 export const USUAL_WEIGHTS = Object.fromEntries(SIMULATED_FAULTS.map(({ key, weight }) => [key, weight])) as Faults;
 
 /** The other scenarios say only how they differ from this one. */
-export const BASE: Scenario = {
+export const BASE: CompositeScenario = {
   name: 'everything',
   about: 'every fault class but broken promises and a log that is gone, drawn per run',
   composites: 1,
@@ -29,7 +29,7 @@ export const BASE: Scenario = {
 };
 
 /** The option `--faults` accepts these names, and failure files store them. `calm` has no faults, and `hands` has those that people cause. */
-export const SCENARIOS: readonly Scenario[] = [
+export const SCENARIOS: readonly CompositeScenario[] = [
   BASE,
   { ...BASE, name: 'calm', about: 'no fault at all', faults: NO_FAULTS, swarm: false },
   {
@@ -160,8 +160,8 @@ export const SCENARIOS: readonly Scenario[] = [
 ];
 
 /** A campaign has these scenarios by default. The fault-free one is left out, since all its runs are the same. */
-export const MAIN_SCENARIOS: readonly Scenario[] = SCENARIOS.filter((each) => each.name !== 'calm');
+export const MAIN_SCENARIOS: readonly CompositeScenario[] = SCENARIOS.filter((each) => each.name !== 'calm');
 
-export function scenario(name: string): Scenario | undefined {
+export function scenario(name: string): CompositeScenario | undefined {
   return SCENARIOS.find((candidate) => candidate.name === name);
 }

@@ -4,30 +4,30 @@
  */
 
 import type { EventObject } from 'xstate';
-import { narratedMachineOf } from '../../model/composite/added-messages.ts';
+import { machineWithMessageObservations } from '../../model/composite/added-messages.ts';
 import { type Draft, timersOf } from '../../model/composite/draft.ts';
-import { heardByChild, legEvent } from '../../model/composite/heard-events.ts';
+import { childEventOf, legEvent } from '../../model/composite/received-events.ts';
 import { type MachineKind, machineOf } from '../../model/composite/machines.ts';
-import { ROLE_OF } from '../../model/composite/own-outputs.ts';
+import { ROLE_OF } from '../../model/composite/output-checks.ts';
 import { hasUnnamedSender } from '../../model/composite/unnamed-senders.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
 import {
   PRESENTATIONS,
   type Presentation,
   type Role,
-  type Timer,
+  type CompositeTimerName,
   VERIFICATIONS,
   type Verification,
 } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
-import { LOG_REPLIES, type Message, type Output } from '../../model/outputs.ts';
+import { LOG_REPLIES, type CompositeMessage, type Output } from '../../model/outputs.ts';
 import { CompiledMonitor } from '../../properties/compiled/compiled-monitor.ts';
 import { JointMonitor } from '../../properties/compiled/joint-monitor.ts';
-import type { Letter } from '../../properties/compiled/letter.ts';
-import { judgementFor, type Property } from '../../properties/property.ts';
-import { Letters } from '../run/observations/letters.ts';
+import type { AbstractObservation } from '../../properties/compiled/abstract-observation.ts';
+import { monitorSettingsFor, type Property } from '../../properties/property.ts';
+import { ObservationIds } from '../run/observations/observation-ids.ts';
 import { accessIndex, CAS_ABORT, CAS_COMMIT } from './log-accesses.ts';
-import { MachineProgram, type Operation } from './machine-program.ts';
+import { MachineProgram, type MachineOperation } from './machine-program.ts';
 
 /**
  * Any other message is sent as the number of its receiver's event. A prepare becomes an event only at its delivery, when the handle is
@@ -39,7 +39,7 @@ export const PREPARE_RETRY = -2;
 
 export class CompiledDraft {
   readonly draft: Draft;
-  readonly timers: readonly Timer[];
+  readonly timers: readonly CompositeTimerName[];
   readonly head: MachineTable;
   readonly leg: MachineTable;
   readonly child: MachineTable;
@@ -47,12 +47,12 @@ export class CompiledDraft {
   readonly operator: MachineTable;
   readonly monitors: readonly CompiledMonitor[];
   /** This joint monitor steps all `monitors` at once. */
-  readonly judge: JointMonitor;
+  readonly jointMonitor: JointMonitor;
 
-  private readonly observationIds = new Letters();
+  private readonly observationIds = new ObservationIds();
   /** These are the abstract observations that were met so far, and a hash of each, both at the index of the observation's id. */
-  readonly letters = this.observationIds.all;
-  readonly letterHashes = this.observationIds.hashes;
+  readonly abstractObservations = this.observationIds.all;
+  readonly observationHashes = this.observationIds.hashes;
 
   /** These four lists cache the ids of an observation's variants, by the id of the plain observation. */
   private readonly idsBySecond: (number | undefined)[] = [];
@@ -67,10 +67,10 @@ export class CompiledDraft {
     this.timers = timersOf(draft);
     this.head = new MachineTable(machineOf(draft, 'head'));
     // A *narrated* machine also makes observations of the messages that a draft file adds.
-    this.leg = new MachineTable(narratedMachineOf(draft, 'leg'));
-    this.child = new MachineTable(narratedMachineOf(draft, 'child'));
+    this.leg = new MachineTable(machineWithMessageObservations(draft, 'leg'));
+    this.child = new MachineTable(machineWithMessageObservations(draft, 'child'));
     this.log = new MachineTable(machineOf(draft, 'log'));
-    this.operator = new MachineTable(narratedMachineOf(draft, 'operator'));
+    this.operator = new MachineTable(machineWithMessageObservations(draft, 'operator'));
     const program = (kind: MachineKind) => new MachineProgram(this[kind], (row) => this.operationsOf(kind, row));
     this.programs = {
       head: program('head'),
@@ -79,13 +79,13 @@ export class CompiledDraft {
       log: program('log'),
       operator: program('operator'),
     };
-    const judgement = judgementFor(draft.switches);
+    const judgement = monitorSettingsFor(draft.switches);
     this.monitors = properties.map((property) => new CompiledMonitor(property, judgement));
-    this.judge = new JointMonitor(this.monitors);
+    this.jointMonitor = new JointMonitor(this.monitors);
   }
 
   /** Returns the id of a plain observation, which is about a required child or about the whole composite. */
-  letter(role: Role, body: ObservationBody, aboutChild: boolean): number {
+  observationId(role: Role, body: ObservationBody, aboutChild: boolean): number {
     return this.intern({ role, body, about: aboutChild ? 'required' : 'composite' });
   }
 
@@ -112,20 +112,20 @@ export class CompiledDraft {
     }));
   }
 
-  private variant(known: (number | undefined)[], id: number, change: (source: Letter) => Letter): number {
+  private variant(known: (number | undefined)[], id: number, change: (source: AbstractObservation) => AbstractObservation): number {
     const found = known[id];
     if (found !== undefined) return found;
-    const made = this.intern(change(this.letters[id] as Letter));
+    const made = this.intern(change(this.abstractObservations[id] as AbstractObservation));
     known[id] = made;
     return made;
   }
 
-  private intern(abstractObservation: Letter): number {
+  private intern(abstractObservation: AbstractObservation): number {
     return this.observationIds.number(abstractObservation);
   }
 
   /** Translates the outputs of a transition that the machine's table has already computed. */
-  operationsOf(kind: MachineKind, row: number): readonly Operation[] {
+  operationsOf(kind: MachineKind, row: number): readonly MachineOperation[] {
     const outputs = this[kind].outputs[row];
     if (outputs === undefined) throw new RangeError(`row ${row} of ${kind} is not filled`);
     return outputs.map((output) => this.operation(kind, output));
@@ -135,7 +135,7 @@ export class CompiledDraft {
    * A machine can `call` the log, `arm` a timer, and `tell` its legs an order. The log can `answer`, or write `later`
    * if it is faulty.
    */
-  private operation(kind: MachineKind, output: Output): Operation {
+  private operation(kind: MachineKind, output: Output): MachineOperation {
     switch (output.type) {
       case 'send':
         return { type: 'send', argument: this.eventAtReceiver(kind, output.message) };
@@ -153,18 +153,18 @@ export class CompiledDraft {
         return { type: 'later', argument: output.write === 'COMMIT' ? CAS_COMMIT : CAS_ABORT };
       case 'observe': {
         const about = kind === 'child' || kind === 'leg' || kind === 'operator';
-        return { type: 'observe', argument: this.letter(ROLE_OF[kind], output.observation, about) };
+        return { type: 'observe', argument: this.observationId(ROLE_OF[kind], output.observation, about) };
       }
     }
   }
 
-  private eventAtReceiver(sender: MachineKind, message: Message): number {
+  private eventAtReceiver(sender: MachineKind, message: CompositeMessage): number {
     if (sender === 'child') return this.leg.event(legEvent(message));
-    if (message.type !== 'PREPARE') return this.child.event(heardByChild(message));
+    if (message.type !== 'PREPARE') return this.child.event(childEventOf(message));
     return message.retry === true ? PREPARE_RETRY : PREPARE_MESSAGE;
   }
 
-  private timer(name: Timer): number {
+  private timer(name: CompositeTimerName): number {
     const number = this.timers.indexOf(name);
     if (number < 0) throw new MachineRefused(`the draft has no timer "${name}"`);
     return number;

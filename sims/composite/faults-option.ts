@@ -2,10 +2,10 @@
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { BASE, MAIN_SCENARIOS, SCENARIOS, scenario, USUAL_WEIGHTS } from './built-in-scenarios.ts';
 import { FAULTS, type FaultKey, SIMULATED_FAULTS, whyNotSimulated } from './faults.ts';
-import { type Faults, NO_FAULTS, type Scenario } from './scenario.ts';
+import { type Faults, NO_FAULTS, type CompositeScenario } from './scenario.ts';
 
 /** The text is `main` for the default scenarios, the name of a scenario, `none`, or a list of faults such as `loss,child-crash`. */
-export function faultsFrom(text: string): Parsed<readonly Scenario[]> {
+export function faultsFrom(text: string): Parsed<readonly CompositeScenario[]> {
   if (text === 'main') return parsed(MAIN_SCENARIOS);
   const named = scenario(text === 'none' ? 'calm' : text);
   if (named !== undefined) return parsed([named]);

@@ -9,41 +9,41 @@ import type { MachineTable } from '../../model/machine/table.ts';
  * log for `call` and `later`, the log's reply for `answer`, the observation's id for `observe`, and otherwise the timer. With `tell`, a head
  * gives an order to its legs. With `later`, a faulty log postpones a write. A timer that is started by `resume` keeps its earlier deadline.
  */
-export interface Operation {
+export interface MachineOperation {
   readonly type: 'send' | 'tell' | 'call' | 'later' | 'answer' | 'observe' | 'start' | 'resume' | 'disarm';
   readonly argument: number;
 }
 
 /** A reaction has the machine's next state, and the operations that the engine must carry out. */
-export interface Reaction {
+export interface CompiledReaction {
   readonly next: number;
-  readonly operations: readonly Operation[];
+  readonly operations: readonly MachineOperation[];
 }
 
 export class MachineProgram {
   /** If this is set, it is called with the row of every step, so that a caller can measure which transitions are covered. */
   onStep: ((row: number) => void) | undefined;
   /** The index of a reaction is its row. Only the rows that runs have reached are filled. */
-  private readonly reactions: (Reaction | undefined)[] = [];
+  private readonly reactions: (CompiledReaction | undefined)[] = [];
   private readonly events: number;
   private readonly table: MachineTable;
-  private readonly operationsOf: (row: number) => readonly Operation[];
+  private readonly operationsOf: (row: number) => readonly MachineOperation[];
 
-  constructor(table: MachineTable, operationsOf: (row: number) => readonly Operation[]) {
+  constructor(table: MachineTable, operationsOf: (row: number) => readonly MachineOperation[]) {
     this.table = table;
     this.operationsOf = operationsOf;
     this.events = table.events.length;
   }
 
-  step(state: number, event: number): Reaction {
+  step(state: number, event: number): CompiledReaction {
     const row = state * this.events + event;
     this.onStep?.(row);
     return this.reactions[row] ?? this.compile(state, event);
   }
 
-  private compile(state: number, event: number): Reaction {
+  private compile(state: number, event: number): CompiledReaction {
     /** The table computes the transition, notes that a run has taken it, and returns its row. */
-    const row = this.table.heard(state, event);
+    const row = this.table.receive(state, event);
     const reaction = { operations: this.operationsOf(row), next: this.table.next[row] as number };
     /** The gap is filled, because an array with large gaps would become a hash table. */
     while (this.reactions.length < row) this.reactions.push(undefined);

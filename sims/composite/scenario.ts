@@ -64,7 +64,7 @@ export const scenarioSchema = z.strictObject({
 /** The weight `refusal` covers three faults: a sink refuses, its store is down, or its provider posts at once. */
 export type RefusalKind = 'refusals' | 'storeDown' | 'atOnce';
 
-export type Scenario = z.infer<typeof scenarioSchema> & {
+export type CompositeScenario = z.infer<typeof scenarioSchema> & {
   /** Limits the kinds of refusals, for runs that must stay within the faults of a proof. No file has this field. */
   readonly refusalKinds?: readonly RefusalKind[];
   /** No file has this field either. Only a child that has promised can be stopped, and a fault plan records no other stop. */
@@ -79,7 +79,7 @@ const FAULTS_BY_CHOICE_POINT = (['message', 'log access', 'prepare'] as const).m
 );
 
 /** Reads a user's scenario. The faults of each choice point must leave at least one choice without a fault. */
-export function readScenario(value: unknown): Parsed<Scenario> {
+export function readScenario(value: unknown): Parsed<CompositeScenario> {
   const content = withoutVersion(value, 'scenario');
   if (!content.ok) return content;
   const result = scenarioSchema.safeParse(content.value);

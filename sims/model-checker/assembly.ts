@@ -4,11 +4,11 @@
  * the assemblies of composites and delegated tasks, and `successors/` computes their steps.
  */
 import type { CalledRoles } from '../../model/composite/called-roles.ts';
-import { absent } from '../../model/machine/absent.ts';
+import { placeholderMachine } from '../../model/machine/absent.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import type { EventObject } from '../../model/machine/setup.ts';
 import type { Verification } from '../../model/names.ts';
-import type { Group, LogAccess, LogReply, Message } from '../../model/outputs.ts';
+import type { Group, LogAccess, LogReply, CompositeMessage } from '../../model/outputs.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Observer } from './observer.ts';
 
@@ -65,10 +65,10 @@ export interface Assembly {
   readonly revocation?: EventObject;
 
   /** Two messages with the same key count as the same message. */
-  readonly messageKey: (message: Message, to: 'child' | 'leg') => string;
+  readonly messageKey: (message: CompositeMessage, to: 'child' | 'leg') => string;
   /** Returns the events that a message may arrive as at a child. The search tries each of them. */
-  readonly eventsAtChild: (message: Message, kind: ChildKind, isRevoked: boolean) => readonly EventObject[];
-  readonly eventsAtLeg: (message: Message) => readonly EventObject[];
+  readonly eventsAtChild: (message: CompositeMessage, kind: ChildKind, isRevoked: boolean) => readonly EventObject[];
+  readonly eventsAtLeg: (message: CompositeMessage) => readonly EventObject[];
   /**
    * By default a message stays in the network, and may arrive any number of times. With `once`, a delivery consumes the
    * message, even if the receiver ignores it or is down. That is the harder case for liveness.
@@ -94,7 +94,7 @@ export interface Assembly {
   /** Returns the events that an access may arrive as at the log's machine. The search tries each of them. */
   readonly eventsAtLog: (access: LogAccess, caller: Caller, isRevoked: boolean) => readonly LogEvent[];
   /** Returns how an access may end. The search tries each outcome. */
-  readonly outcomes: (caller: Caller, access: LogAccess) => readonly Outcome[];
+  readonly outcomes: (caller: Caller, access: LogAccess) => readonly AccessOutcome[];
   /** Returns the reply that the caller's machine gets if no answer arrives. */
   readonly timeoutReply: (access: LogAccess) => LogReply;
   /** Whether two composites share one register of the log, as they do if they have the same id (the ambiguity AMB-22). */
@@ -209,7 +209,7 @@ export interface LogEvent {
  * - `reply to a change lost`: as `reply lost`, but only for an access that changes the register.
  * - `refused without value`: the log refuses a write, and does not say which value it holds.
  */
-export type Outcome = 'answered' | 'unreachable' | 'reply lost' | 'reply to a change lost' | 'refused without value';
+export type AccessOutcome = 'answered' | 'unreachable' | 'reply lost' | 'reply to a change lost' | 'refused without value';
 
 /** One act under one draft and within bounds. It gives an assembly for any choice of properties to check. */
 export interface Searchable {
@@ -240,7 +240,7 @@ export const withoutLog = (): Pick<
   'heads' | 'log' | 'logAccess' | 'eventsAtLog' | 'timeoutReply' | 'outcomes'
 > => ({
   heads: 1,
-  log: absent('no log'),
+  log: placeholderMachine('no log'),
   logAccess: 'atomic',
   eventsAtLog: () => [],
   timeoutReply: () => 'READ.unknown',

@@ -5,7 +5,7 @@
  */
 import type { Role } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
-import type { Letter } from '../../properties/compiled/letter.ts';
+import type { AbstractObservation } from '../../properties/compiled/abstract-observation.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import type { Alphabet } from '../run/observations/alphabet.ts';
 import {
@@ -30,13 +30,13 @@ interface SystemObservations extends Pick<Observer, 'prologue' | 'fired'> {
  * states are what an `Observer` calls the global and the local memory.
  */
 export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fired }: SystemObservations): Observer {
-  const jointMonitor = alphabet.judge;
-  const observationIds = alphabet.letters;
+  const jointMonitor = alphabet.jointMonitor;
+  const observationIds = alphabet.observationIds;
 
   const step = (globalMemory: number, localMemory: number, id: ObservationId): MonitorResult => {
-    jointMonitor.step(globalMemory, localMemory, id, observationIds.all[id] as Letter);
-    const { exercised, violated, unjudged } = jointMonitor.effect.sets;
-    return { globalMemory: jointMonitor.whole, localMemory: jointMonitor.child, exercised, violated, unjudged };
+    jointMonitor.step(globalMemory, localMemory, id, observationIds.all[id] as AbstractObservation);
+    const { exercised, violated, unjudged } = jointMonitor.verdict.sets;
+    return { globalMemory: jointMonitor.nextGlobalState, localMemory: jointMonitor.nextLocalState, exercised, violated, unjudged };
   };
 
   /** The model checker has no clock, so the position of an observation is also its time. */
@@ -46,7 +46,7 @@ export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fir
   /** A transition emits the same object every time, and belongs to one machine, so the object can be the key. */
   const idsOfBodies = new Map<ObservationBody, ObservationId>();
   const emitted: Observer['emitted'] = (source, _head, body, isAboutChild) => {
-    const id = idsOfBodies.get(body) ?? alphabet.letter(roleOf(source), body, isAboutChild);
+    const id = idsOfBodies.get(body) ?? alphabet.observationId(roleOf(source), body, isAboutChild);
     idsOfBodies.set(body, id);
     return id;
   };

@@ -36,10 +36,10 @@ export const END_WITH_COORDINATOR: EndOfRun = { A7: true, up: true };
 export type ObservationSource = 'head' | 'leg' | 'child' | 'log' | 'operator' | 'engine';
 
 /** A party can have timers, crash, and access the log. A leg is no party: it belongs to its head. */
-export type Party = 'head' | 'second head' | 'child' | 'operator';
+export type ObservedParty = 'head' | 'second head' | 'child' | 'operator';
 
-export const partyOfHead = (head: number): Party => (head === 0 ? 'head' : 'second head');
-export const headOfParty = (party: Party): number => (party === 'second head' ? 1 : 0);
+export const partyOfHead = (head: number): ObservedParty => (head === 0 ? 'head' : 'second head');
+export const headOfParty = (party: ObservedParty): number => (party === 'second head' ? 1 : 0);
 
 /** An observation that a step has made. */
 export interface RecordedObservation {
@@ -96,11 +96,11 @@ export interface Observer {
    */
   delivered(childEvent: number): readonly ObservationId[];
   /** The next five methods return the id of an observation that the engine makes itself. `timer` is an index in `Assembly.timers`. */
-  fired(party: Party, timer: number): ObservationId;
-  crashed(party: Party): ObservationId;
-  restarted(party: Party): ObservationId;
-  invoked(party: Party, access: LogAccess): ObservationId;
-  answered(party: Party, access: LogAccess, reply: LogReply): ObservationId;
+  fired(party: ObservedParty, timer: number): ObservationId;
+  crashed(party: ObservedParty): ObservationId;
+  restarted(party: ObservedParty): ObservationId;
+  invoked(party: ObservedParty, access: LogAccess): ObservationId;
+  answered(party: ObservedParty, access: LogAccess, reply: LogReply): ObservationId;
 
   /** Counts the registry steps in these observations. `isEndOfTrace` says that no observation follows them. */
   countRegistrySteps(observations: readonly RecordedObservation[], isEndOfTrace: boolean): number;

@@ -16,7 +16,7 @@ export interface Progress {
 export type Slices<Result, Report = Progress> = Generator<Report, Result, boolean | undefined>;
 
 /** Runs the work to its end, and ignores its reports. */
-export function finished<Result>(slices: Generator<unknown, Result, undefined>): Result {
+export function runToCompletion<Result>(slices: Generator<unknown, Result, undefined>): Result {
   for (let slice = slices.next(); ; slice = slices.next()) if (slice.done === true) return slice.value;
 }
 

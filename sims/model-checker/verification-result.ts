@@ -1,5 +1,5 @@
 /** This file defines what a verification returns, and turns the results of searches into the parts of a report. */
-import type { Tables } from '../../model/composite/changed-transitions.ts';
+import type { TablesAfterRun } from '../../model/composite/changed-transitions.ts';
 import { withNames } from '../../properties/party-names.ts';
 import type { Property } from '../../properties/property.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
@@ -8,8 +8,8 @@ import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import { type FailureFile, type FoundTrace, failureOf, type ReportedFailure } from './counterexamples/failure.ts';
 import type { CheckedSystem } from './counterexamples/timeline.ts';
 import { type Closure, closureCounterexamples } from './liveness/closure.ts';
-import type { SearchOptions } from './search/options.ts';
-import type { SearchResult } from './search/result.ts';
+import type { StateSearchOptions } from './search/options.ts';
+import type { StateSearchResult } from './search/result.ts';
 import type { Reductions } from './successors/state-space.ts';
 
 export interface Verified {
@@ -20,13 +20,13 @@ export interface Verified {
   /** The file of each failure, for `finality replay`. */
   readonly files: readonly FailureFile[];
   /** The machines' tables, which record the transitions that were taken. The generic engine has none. */
-  readonly tables?: readonly Tables[];
+  readonly tables?: readonly TablesAfterRun[];
   readonly interrupted: boolean;
   /** If the draft changes something that has never come up, this tells its author so. */
   readonly withoutEffect?: string | undefined;
 }
 
-export type Limits = Pick<SearchOptions, 'mostStates' | 'mostBytes'>;
+export type Limits = Pick<StateSearchOptions, 'mostStates' | 'mostBytes'>;
 
 /** The reason why a liveness property has no verdict if the user has turned its check off. */
 export const NO_CLOSURE = 'left out by --no-closure';
@@ -38,7 +38,7 @@ export const allHold = ({ result, interrupted }: Verified): boolean =>
   result.properties.every(({ required, verdict }) => !required || verdict === 'held');
 
 /** Returns the verdict on a safety property. Only a complete search can say that a property holds. */
-export function verdictOf(id: string, { violated, exercised, ended }: SearchResult): PropertyVerdict {
+export function verdictOf(id: string, { violated, exercised, ended }: StateSearchResult): PropertyVerdict {
   if (violated.some((violation) => violation.id === id)) return 'violated';
   if (ended !== 'complete') return 'not judged';
   return exercised.includes(id) ? 'held' : 'not exercised';
@@ -46,8 +46,8 @@ export function verdictOf(id: string, { violated, exercised, ended }: SearchResu
 
 /** Returns the fields of a report that describe the search itself. */
 export function searchFigures(
-  searched: SearchResult,
-  options: Limits & Reductions & Pick<SearchOptions, 'order' | 'skipsSpentFaults'>,
+  searched: StateSearchResult,
+  options: Limits & Reductions & Pick<StateSearchOptions, 'order' | 'skipsSpentFaults'>,
 ) {
   const { states, edges, changingEdges, depth, bytes } = searched;
   const reductions = [
@@ -61,7 +61,7 @@ export function searchFigures(
 
 /** Says why a search has stopped early, or returns null if it has done all that it was asked to do. */
 export function boundedBecause(
-  { ended, states }: Pick<SearchResult, 'ended' | 'states'>,
+  { ended, states }: Pick<StateSearchResult, 'ended' | 'states'>,
   { mostStates, mostBytes }: Limits,
 ): string | null {
   switch (ended) {
@@ -94,7 +94,7 @@ export const failuresOfClosure = (
   );
 
 /** Splits failures into their summaries for the report, their files for `finality replay`, and their traces. */
-export const formsOf = (failures: readonly ReportedFailure[]) => ({
+export const splitFailures = (failures: readonly ReportedFailure[]) => ({
   summaries: failures.map(({ summary }) => summary),
   files: failures.map(({ file }) => file),
   traces: failures.flatMap(({ trace }) => trace ?? []),

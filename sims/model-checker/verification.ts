@@ -10,19 +10,19 @@ import type { ExploredProperty, VerificationResult } from '../../properties/resu
 import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import type { Searchable } from './assembly.ts';
 import { failureOf, type ReportedFailure } from './counterexamples/failure.ts';
-import { type Path, pathOfSteps } from './counterexamples/path.ts';
+import { type TracedPath, pathOfSteps } from './counterexamples/path.ts';
 import { pathToViolation } from './counterexamples/reconstruction.ts';
 import type { CheckedSystem } from './counterexamples/timeline.ts';
 import { type Closure, checkingClosure, closureText } from './liveness/closure.ts';
 import { FAIR, type Fairness } from './liveness/fairness.ts';
 import { coverageOf } from './search/coverage.ts';
-import { PLAIN_SEARCH, type SearchOptions } from './search/options.ts';
+import { PLAIN_SEARCH, type StateSearchOptions } from './search/options.ts';
 import { exploring } from './search/search.ts';
 import type { Slices } from './slices.ts';
 import { type Reductions, StateSpace } from './successors/state-space.ts';
 import {
   failuresOfClosure,
-  formsOf,
+  splitFailures,
   type Limits,
   searchFigures,
   type Verified,
@@ -61,7 +61,7 @@ export interface Verifiable {
 /** Yields the progress of its searches. A caller that sends `true` back interrupts the work, and gets what is known so far. */
 export function* verifyingAssembly(
   verifiable: Verifiable,
-  limits: Limits & Partial<Reductions & Pick<SearchOptions, 'symmetry' | 'skipsSpentFaults'>>,
+  limits: Limits & Partial<Reductions & Pick<StateSearchOptions, 'symmetry' | 'skipsSpentFaults'>>,
 ): Slices<Verified> {
   const { system, searched, safety, closure, instead } = verifiable;
   const mostStates = Math.min(limits.mostStates, instead?.afterStates ?? Number.POSITIVE_INFINITY);
@@ -81,9 +81,9 @@ export function* verifyingAssembly(
   const { observer } = space.assembly;
   const inPrologue = observer?.step(EMPTY_MEMORY, EMPTY_MEMORY, observer.prologue).violated ?? NO_PROPERTIES;
   const violatedInitially = safety.filter((_, index) => hasProperty(inPrologue, index));
-  const prologueAlone = (): Path => pathOfSteps(space, [], searched.nameOf, INDEX_OF_PROLOGUE);
+  const prologueAlone = (): TracedPath => pathOfSteps(space, [], searched.nameOf, INDEX_OF_PROLOGUE);
 
-  const { summaries, files, traces } = formsOf([
+  const { summaries, files, traces } = splitFailures([
     ...counterexamples.map(({ property, path }) => failureOf(system, searched, property, path)),
     ...violatedInitially.map((property) => violatedAtStart(failureOf(system, searched, property, prologueAlone()))),
     ...[...closures].flatMap(([property, checked]) => failuresOfClosure(system, property, checked)),
@@ -146,8 +146,8 @@ export function* findingShortestPaths(
   { assembly, nameOf }: Searchable,
   properties: readonly Property[],
   until: readonly string[],
-  options: SearchOptions & Reductions,
-): Slices<readonly { readonly property: Property; readonly path: Path }[]> {
+  options: StateSearchOptions & Reductions,
+): Slices<readonly { readonly property: Property; readonly path: TracedPath }[]> {
   if (until.length === 0) return [];
   const space = new StateSpace(assembly(properties), options);
   const { violated } = yield* exploring(space, { ...options, order: 'registry steps', until });

@@ -2,11 +2,11 @@
  * This file proves as many properties as it can. For each problem it searches for an invariant, and has the checker confirm it. If the
  * search fails for some properties, it removes them from the problem and starts again with the others.
  */
-import type { Tables } from '../../model/composite/changed-transitions.ts';
+import type { TablesAfterRun } from '../../model/composite/changed-transitions.ts';
 import { MachineRefused } from '../../model/machine/machine-refused.ts';
 import { counting, type Slices } from '../model-checker/slices.ts';
 import { checking } from './checker/invariant.ts';
-import { type Claim, type Problem, propertyIdsOf, type Situation } from './problem.ts';
+import { type ViewClaim, type Problem, propertyIdsOf, type ViewSituation } from './problem.ts';
 import { Fixpoint } from './search/fixpoint.ts';
 import { rankingsOf } from './search/ranking.ts';
 import { BeyondViews, Moves } from './views/moves.ts';
@@ -40,7 +40,7 @@ export interface Attempt {
   /** These are the child's states by circumstance, from the first problem of each setting. */
   readonly summary: Map<string, Set<string>>;
   /** These are the machines' tables of each confirmed invariant. A table records which of its transitions were taken. */
-  readonly tables: Tables[];
+  readonly tables: TablesAfterRun[];
 }
 
 /** Tries to prove the properties whose ids are `wanted`. A caller that sends `true` back interrupts it, and the rest stays unproved. */
@@ -128,14 +128,14 @@ function* solving(moves: Moves, maxViews: number): Slices<Solution, number> {
   }
 }
 
-function viewWhereArising(situation: Situation, moves: Moves, { viewsByGlobalState }: Fixpoint): View | undefined {
+function viewWhereArising(situation: ViewSituation, moves: Moves, { viewsByGlobalState }: Fixpoint): View | undefined {
   return viewsByGlobalState.map((views) => viewInSituation(moves, views, situation)).find((view) => view !== undefined);
 }
 
 /** Returns the ids of the properties whose proof is not vacuous. An exclusion is exercised if its situation `occasion` may arise. */
 function exercisedIn(moves: Moves, fixpoint: Fixpoint): readonly string[] {
   const { monitors, claims, exclusions = [], goal } = moves.problem;
-  const isExercised = (claim: Claim): boolean =>
+  const isExercised = (claim: ViewClaim): boolean =>
     fixpoint.views.some((view) => claim.isExercised?.(...moves.states.ghostStateOf(view)) !== false);
   return [
     ...monitorsIn(fixpoint.exercised, monitors),

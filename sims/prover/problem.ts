@@ -13,7 +13,7 @@ export interface Problem {
    */
   readonly assembly: (monitors: readonly Property[]) => Assembly;
   /** Each fact of the assembly has its condition at the same index. */
-  readonly conditions: readonly Condition[];
+  readonly conditions: readonly FactCondition[];
   /** The model has exactly one child, as a delegated task has. No other child can then interfere. */
   readonly hasOneChild: boolean;
   /** Whether at most one child is of this kind, as the last child is. Such a child cannot interfere with another of its kind. */
@@ -27,7 +27,7 @@ export interface Problem {
   readonly monitors: readonly Property[];
   /** The ghost is a monitor that checks nothing. It remembers the history that the claims and the goal are about. */
   readonly ghost?: Property;
-  readonly claims: readonly Claim[];
+  readonly claims: readonly ViewClaim[];
   readonly exclusions?: readonly Exclusion[];
   readonly goal?: Goal;
 }
@@ -42,7 +42,7 @@ export interface ChildPattern {
 }
 
 /** A condition is what a fact about all children implies, whatever their number. "All have voted" implies that none lacks the tag `voted`. */
-export interface Condition {
+export interface FactCondition {
   /** No child matches any of these patterns. */
   readonly none: readonly ChildPattern[];
   /** Each of these patterns is matched by at least one child. */
@@ -55,7 +55,7 @@ export interface Condition {
 export type GhostState = readonly [global: unknown, local: unknown, group: Group];
 
 /** A claim is a safety property that holds if `holds` is true in every view. */
-export interface Claim {
+export interface ViewClaim {
   readonly id: string;
   readonly holds: (...ghost: GhostState) => boolean;
   /** Whether the property could fail in this view, as opposed to holding vacuously. By default every view exercises it. */
@@ -63,7 +63,7 @@ export interface Claim {
 }
 
 /** A situation is a state of the head together with children that exist, and children that do not. */
-export interface Situation extends Pick<Condition, 'none' | 'some'> {
+export interface ViewSituation extends Pick<FactCondition, 'none' | 'some'> {
   /** The head's state has all of these tags. */
   readonly head: readonly string[];
 }
@@ -71,18 +71,18 @@ export interface Situation extends Pick<Condition, 'none' | 'some'> {
 /** An exclusion is a safety property that holds if a situation never arises, not even in the middle of a step. */
 export interface Exclusion {
   readonly id: string;
-  readonly excluded: Situation;
+  readonly excluded: ViewSituation;
   /** The property counts as exercised if this situation arises. */
-  readonly occasion: Situation;
+  readonly occasion: ViewSituation;
 }
 
 /** A goal is a liveness property: once faults have ended, `holds` must become true of every child, and stay true. */
-export interface Goal extends Claim {
+export interface Goal extends ViewClaim {
   /**
    * Whether the transaction has started, which means that a child has promised or that the log has held a decision. Until then, the
    * coordinator is assumed to start and to restart (the assumption A7). Without this function, that is never assumed.
    */
-  readonly isStarted?: Claim['holds'];
+  readonly isStarted?: ViewClaim['holds'];
   /** Every party is assumed to reach the log in the end (the assumption A6), so an unanswered access counts as a fault. */
   readonly owesAnswers: boolean;
 }

@@ -57,7 +57,7 @@ export class SeededChoices implements Choices {
   }
 
   /** Returns the choices that were drawn since the last seed. */
-  tape(pointNames: readonly string[]): ChoiceSequence {
+  toSequence(pointNames: readonly string[]): ChoiceSequence {
     const sequence: Record<string, number[]> = {};
     for (let index = 0; index < this.length; index++) {
       const name = pointNames[this.points[index] as number] as string;

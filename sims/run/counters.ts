@@ -1,6 +1,6 @@
 /** A simulation adds these statistics up over many runs, so that a report can say what those runs have covered. */
 
-import type { Effect } from '../../properties/compiled/effects.ts';
+import type { JointVerdict } from '../../properties/compiled/joint-verdicts.ts';
 
 /** At first there is room for so many observation ids. `forObservations` makes more room when a system needs it. */
 const INITIAL_OBSERVATION_IDS = 512;
@@ -8,7 +8,7 @@ const INITIAL_OBSERVATION_IDS = 512;
 /** The caller owns the counters, and gives the same ones to every simulation whose runs it wants to add up. */
 export class Counters {
   /** How often each observation was made, by its id. Observations that differ only in their time, act and child share an id. */
-  letters = new Float64Array(INITIAL_OBSERVATION_IDS);
+  timesObserved = new Float64Array(INITIAL_OBSERVATION_IDS);
   /** How often a coordinator has restarted while the log already held COMMIT. */
   restartsOnCommit = 0;
   /**
@@ -17,14 +17,14 @@ export class Counters {
    */
   readonly outside = { runs: 0, violations: new Map<string, number>() };
   /** How often each fault was injected, by its index in `System.faults`. */
-  readonly struck: number[] = [];
+  readonly injections: number[] = [];
   private readonly sums: Readonly<Record<'exercised' | 'unjudged', Float64Array>>;
   /**
    * The monitors of all properties are compiled into one automaton. An *effect* of its transitions lists the properties
    * that the transition exercises or leaves unjudged. A run counts only effects, which is cheaper than counting each
    * property. `effectCounts` has the counts that are not yet added to `sums`.
    */
-  private effects: readonly Effect[] = [];
+  private effects: readonly JointVerdict[] = [];
   private effectCounts = new Float64Array(0);
   private hasEffectCounts = false;
 
@@ -45,7 +45,7 @@ export class Counters {
   }
 
   /** Returns the array in which a run counts these effects, each at its index. */
-  forEffects(effects: readonly Effect[]): Float64Array {
+  forEffects(effects: readonly JointVerdict[]): Float64Array {
     if (effects !== this.effects || effects.length > this.effectCounts.length) {
       this.addEffectCounts();
       this.effects = effects;
@@ -67,18 +67,18 @@ export class Counters {
   }
 
   /** Returns the counts of observations, grown so that they have room for `count` different ids. */
-  forLetters(count: number): Float64Array {
-    if (count > this.letters.length) {
+  forObservations(count: number): Float64Array {
+    if (count > this.timesObserved.length) {
       const grown = new Float64Array(count * 2);
-      grown.set(this.letters);
-      this.letters = grown;
+      grown.set(this.timesObserved);
+      this.timesObserved = grown;
     }
-    return this.letters;
+    return this.timesObserved;
   }
 
   /** Counts one injection of a fault. */
-  strike(fault: number): void {
-    while (this.struck.length <= fault) this.struck.push(0);
-    this.struck[fault] = (this.struck[fault] as number) + 1;
+  countInjection(fault: number): void {
+    while (this.injections.length <= fault) this.injections.push(0);
+    this.injections[fault] = (this.injections[fault] as number) + 1;
   }
 }

@@ -17,7 +17,7 @@ export interface RunInput<Act = unknown, Scenario extends AnyScenario = AnyScena
   readonly tape: ChoiceSequence;
 }
 
-export interface Violation {
+export interface RunViolation {
   readonly property: PropertyId;
   /** This is the `seq` of the observation that completed the violation. */
   readonly at: number;
@@ -27,12 +27,12 @@ export interface Violation {
 export interface Recording {
   readonly trace: readonly Observation[];
   readonly steps: readonly RunStep[];
-  readonly violations: readonly Violation[];
+  readonly violations: readonly RunViolation[];
   /** The run came to rest by itself, and was not cut off at its limit of events. */
   readonly quiet: boolean;
 }
 
-export interface Run<Act = unknown, Scenario extends AnyScenario = AnyScenario>
+export interface SimulatedRunRecord<Act = unknown, Scenario extends AnyScenario = AnyScenario>
   extends RunInput<Act, Scenario>,
     Recording {}
 
@@ -41,7 +41,7 @@ export function runWithChoices<Act, Scenario extends AnyScenario>(
   act: Act,
   scenario: Scenario,
   tape: ChoiceSequence,
-): Run<Act, Scenario> {
+): SimulatedRunRecord<Act, Scenario> {
   return recordedRun(system, { act, scenario, tape }, system.simulation(act, scenario));
 }
 
@@ -50,10 +50,10 @@ export function recordedRun<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   { act, scenario, tape }: RunInput<Act, Scenario>,
   simulation: Simulation,
-): Run<Act, Scenario> {
-  const choices = new ReplayedChoices(tape, simulation.sites);
+): SimulatedRunRecord<Act, Scenario> {
+  const choices = new ReplayedChoices(tape, simulation.choicePoints);
   const recording = recordingOf(system, act, simulation, () => simulation.run(choices));
-  return { act, scenario, tape: choices.consumed(simulation.sites), ...recording };
+  return { act, scenario, tape: choices.consumed(simulation.choicePoints), ...recording };
 }
 
 /** Attaches a recorder to the simulation while `makeRun` runs that simulation once. */
@@ -82,22 +82,22 @@ export function violationsOf(
   system: Pick<System, 'properties'>,
   simulation: Simulation,
   outcome: RunOutcome,
-): readonly Violation[] {
+): readonly RunViolation[] {
   if (outcome.violated === NO_PROPERTIES) return [];
-  return system.properties.flatMap(({ id }, index): readonly Violation[] =>
+  return system.properties.flatMap(({ id }, index): readonly RunViolation[] =>
     hasProperty(outcome.violated, index) ? [{ property: id, at: simulation.violatedAt[index] as number }] : [],
   );
 }
 
 /** Returns the trace up to and including the observation that completed the violation. */
-export function cutAt(run: Pick<Run, 'trace'>, violation: Violation): readonly Observation[] {
+export function traceUntilViolation(run: Pick<SimulatedRunRecord, 'trace'>, violation: RunViolation): readonly Observation[] {
   return run.trace.slice(0, violation.at + 1);
 }
 
 /** Whether a run violates no property that is required of its draft. */
 export function violatesNothing(
   system: Pick<System, 'properties' | 'isRequired'>,
-  { violations }: Pick<Run, 'violations'>,
+  { violations }: Pick<SimulatedRunRecord, 'violations'>,
 ): boolean {
   return violations.every((violation) => {
     const property = system.properties.find(({ id }) => id === violation.property);

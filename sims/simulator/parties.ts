@@ -5,7 +5,7 @@ import type { Crash, FaultPoint, NetworkFault } from './faults.ts';
 export type MachineEvent = number;
 
 /** A party is a process. It crashes as a whole, and a partition cuts it off as a whole. */
-export interface Party {
+export interface SimulatedParty {
   readonly name: string;
   /** The run asks here whether the party crashes. */
   readonly crashPoint: FaultPoint<Crash>;
@@ -18,7 +18,7 @@ export interface Party {
 
 /** An actor is a state machine that a party runs. A party has one actor for each transaction or task. */
 export interface Actor {
-  readonly party: Party;
+  readonly party: SimulatedParty;
 }
 
 /** A link is one direction of the network between two actors. The run asks at its `point` for the fault of each message. */
@@ -28,7 +28,7 @@ export interface Link<Endpoint extends Actor> {
   readonly point: FaultPoint<NetworkFault>;
 }
 
-export class Timer<Owner> {
+export class SimulatedTimer<Owner> {
   readonly owner: Owner;
   /** The timer's index among the timers of the model. */
   readonly index: number;

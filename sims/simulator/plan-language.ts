@@ -9,7 +9,7 @@
  */
 import { type InputProblem, type Parsed, parsed, pointerOf, refused } from '../../model/input.ts';
 import type { Property } from '../../properties/property.ts';
-import type { Violation } from '../run/run.ts';
+import type { RunViolation } from '../run/run.ts';
 import type { AnyScenario, RunOutcome, Simulation } from '../system.ts';
 import type { Faults } from './faults.ts';
 
@@ -37,7 +37,7 @@ export interface EntryKind {
 }
 
 export interface Verdicts {
-  readonly violations: readonly Violation[];
+  readonly violations: readonly RunViolation[];
   /** The properties that the run does not decide. */
   readonly unjudged: readonly Property[];
 }

@@ -5,14 +5,14 @@
  */
 import { Agenda } from './agenda.ts';
 import { type FaultPoint, type Faults, type NetworkFault, PlannedFaults } from './faults.ts';
-import type { Actor, Link, MachineEvent, Timer } from './parties.ts';
+import type { Actor, Link, MachineEvent, SimulatedTimer } from './parties.ts';
 
 /** The cause of an event to which no observation has led. */
 export const NO_CAUSE = -1;
 
 type WorldEvent<Machine extends Actor, OwnEvent> = Readonly<
   | { kind: 'message'; to: Machine; message: MachineEvent }
-  | { kind: 'timer'; timer: Timer<Machine>; start: number }
+  | { kind: 'timer'; timer: SimulatedTimer<Machine>; start: number }
   | { kind: 'restart'; party: Machine['party'] }
   | { kind: 'own'; event: OwnEvent }
 >;
@@ -22,7 +22,7 @@ export interface Protocol<Machine extends Actor, OwnEvent> {
   /** A message has reached a party that is up. */
   onMessage(to: Machine, message: MachineEvent): void;
   /** A timer is due. It counts as running until the protocol stops it. */
-  onTimer(timer: Timer<Machine>): void;
+  onTimer(timer: SimulatedTimer<Machine>): void;
   /** The protocol decides what a crash destroys. */
   onCrash(party: Machine['party']): void;
   onRestart(party: Machine['party']): void;
@@ -63,7 +63,7 @@ export class World<Machine extends Actor, OwnEvent> {
   private readonly rules: WorldRules;
   private readonly protocol: Protocol<Machine, OwnEvent>;
   private readonly agenda: Agenda<WorldEvent<Machine, OwnEvent>>;
-  private startedTimers: Timer<Machine>[] = [];
+  private startedTimers: SimulatedTimer<Machine>[] = [];
   private readonly points = new Map<string, FaultPoint<unknown>>();
 
   constructor(rules: WorldRules, protocol: Protocol<Machine, OwnEvent>) {
@@ -129,7 +129,7 @@ export class World<Machine extends Actor, OwnEvent> {
     this.agenda.add(dueAt, { kind: 'own', event }, cause);
   }
 
-  startTimer(timer: Timer<Machine>, dueAt: number): void {
+  startTimer(timer: SimulatedTimer<Machine>, dueAt: number): void {
     if (timer.starts === 0) this.startedTimers.push(timer);
     timer.isRunning = true;
     timer.dueAt = dueAt;

@@ -2,7 +2,7 @@
 
 import type { DraftDefinition } from '../../model/composite/draft-definition.ts';
 import type { ChartName } from '../../model/composite/machines.ts';
-import type { DrawnState, GivenMachine } from '../../model/machine/redraw.ts';
+import type { DrawnState, EditableMachine } from '../../model/machine/redraw.ts';
 
 /** A state in which every name is taken to exist. An edit that names a missing one throws, and the draft is refused. */
 export type AnyState = Omit<DrawnState, 'states'> & { states: AnyStates };
@@ -12,6 +12,6 @@ export type AnyStates = any;
 export type Edit = (states: AnyStates, chart: AnyState & { context: Record<string, unknown> }) => unknown;
 
 export function edited(edits: { readonly [Name in ChartName]?: Edit }, more: object = {}): DraftDefinition {
-  const changes = Object.entries(edits).map(([name, edit]) => [name, ({ redraw }: GivenMachine) => redraw(edit)]);
+  const changes = Object.entries(edits).map(([name, edit]) => [name, ({ redraw }: EditableMachine) => redraw(edit)]);
   return { extends: 'reference', machines: Object.fromEntries(changes), ...more };
 }

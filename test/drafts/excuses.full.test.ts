@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
-import { NO_MISHAPS } from '../../extras/sagas/system/bounds.ts';
+import { NO_SAGA_FAULTS } from '../../extras/sagas/system/bounds.ts';
 import type { GateDraftDefinition, SagaDraftDefinition } from '../../model/family/definition.ts';
 import { searchDraft } from '../../runs/authors/search/search.ts';
 import { EVERY_KIND_OF_STEP } from '../../runs/extras/sagas/settings.ts';
@@ -119,7 +119,7 @@ describe('an orchestrator', () => {
           irreversible.on['TIMER.grace'] = '#step.accepted';
         }),
     });
-    const bounds = { ...NO_MISHAPS, cancellations: 1 };
+    const bounds = { ...NO_SAGA_FAULTS, cancellations: 1 };
     const { violations } = searchDraft(draft, { judgedBy: 'steps', plan, bounds }, { mostStates: 20_000 });
     expect(violations.map(({ property }) => property)).toContain('SAGA-LEAK');
   });

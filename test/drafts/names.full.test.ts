@@ -7,14 +7,14 @@ import { describe, expect, test } from 'vitest';
 import * as xstate from 'xstate';
 import * as finality from '../../index.ts';
 import { type Draft, REFERENCE } from '../../model/composite/draft.ts';
-import { BUILT, MACHINES } from '../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINES } from '../../model/composite/machines.ts';
 import { STATE_NAMES } from '../../model/composite/state-names.ts';
 import type { Parsed } from '../../model/input.ts';
 import { type NewState, statesIn } from '../../model/machine/redraw.ts';
 import { draftFromValue } from '../../runs/inputs/drafts/draft-file.ts';
 import { NOTICES } from '../../runs/notices.ts';
 import { SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
-import type { Scenario } from '../../sims/composite/scenario.ts';
+import type { CompositeScenario } from '../../sims/composite/scenario.ts';
 import { Recorder } from '../../sims/run/observations/recorder.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { sizeOf } from '../search.ts';
@@ -184,7 +184,7 @@ describe('what is new is played', () => {
   ])('a timer with %j fires after %i ms', (length, at) => {
     const code = "s.COLLECTING.entry.push(start('nudge')); chart.on['TIMER.nudge'] = { actions: tell('RESEND') }";
     const system = new CompositeSystem(draftOf(edit('head', code, length)));
-    const simulation = system.simulation(actOf(2), SCENARIOS[0] as Scenario);
+    const simulation = system.simulation(actOf(2), SCENARIOS[0] as CompositeScenario);
     simulation.recorder = new Recorder();
     simulation.run({ pick: () => 0 });
     const fired = system.trace(simulation.recorder, actOf(2)).filter((each) => each.timer === 'nudge');
@@ -236,7 +236,7 @@ test('the types of redraw name the states of the charts', () => {
   const paths = (names: object, above = ''): readonly string[] =>
     Object.entries(names).flatMap(([name, inside]) => [`${above}${name}`, ...paths(inside, `${above}${name}.`)]);
   for (const kind of MACHINES) {
-    const states = [...statesIn(BUILT[kind](REFERENCE.rules).machine.config as NewState)].slice(1);
+    const states = [...statesIn(MACHINE_BUILDERS[kind](REFERENCE.rules).machine.config as NewState)].slice(1);
     expect(paths(STATE_NAMES[kind])).toEqual(states.map(([, path]) => path.join('.')));
   }
 });

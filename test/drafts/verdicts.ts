@@ -1,9 +1,9 @@
 /** What `finality sim` and `finality verify` find in a draft file, in this process and with less work. */
 
 import { fileURLToPath } from 'node:url';
-import { OpenCompositeSystem, scenariosFor } from '../../extras/own-models/drafts-with-roles/system.ts';
-import { verifyingOpenDraft } from '../../extras/own-models/drafts-with-roles/verification.ts';
-import { OPEN_SCENARIOS } from '../../extras/own-models/engine/scenario.ts';
+import { GenericCompositeSystem, scenariosFor } from '../../extras/own-models/drafts-with-roles/system.ts';
+import { verifyingGenericDraft } from '../../extras/own-models/drafts-with-roles/verification.ts';
+import { GENERIC_SCENARIOS } from '../../extras/own-models/engine/scenario.ts';
 import type { ClaimName } from '../../model/composite/claims.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import { claimOf } from '../../properties/claims.ts';
@@ -11,7 +11,7 @@ import type { PropertyId } from '../../properties/property.ts';
 import { verificationOfComposite } from '../../runs/authors/verification/composite.ts';
 import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
-import { finished } from '../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../sims/model-checker/slices.ts';
 import { Campaign } from '../../sims/run/campaign/campaign.ts';
 import type { System } from '../../sims/system.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
@@ -37,8 +37,8 @@ export function draftOf(name: string, ending = 'ts'): Draft {
 /** Seeded runs of three children, as `finality sim` does them. */
 export function simulated(draft: Draft, runs = 6_000): Verdicts {
   const act = actOf(3);
-  const system = (draft.open === undefined ? new CompositeSystem(draft) : new OpenCompositeSystem(draft)) as System;
-  const scenarios = draft.open === undefined ? MAIN_SCENARIOS : scenariosFor(draft, act, OPEN_SCENARIOS);
+  const system = (draft.open === undefined ? new CompositeSystem(draft) : new GenericCompositeSystem(draft)) as System;
+  const scenarios = draft.open === undefined ? MAIN_SCENARIOS : scenariosFor(draft, act, GENERIC_SCENARIOS);
   const { violations, exercised } = new Campaign(system, { act, scenarios, seed: '1' }).block(0, runs, false);
   const required = system.properties
     .map((each, index) => ({ each, index }))
@@ -75,7 +75,7 @@ export async function verified(
   const { result } =
     draft.open === undefined && specialised !== undefined
       ? specialised
-      : finished(verifyingOpenDraft(draft, setting.act, setting.bounds, setting.options, specialised));
+      : runToCompletion(verifyingGenericDraft(draft, setting.act, setting.bounds, setting.options, specialised));
   const required = result.properties.filter((each) => each.required);
   const isOpen = (verdict: string) => verdict !== 'held' && verdict !== 'violated';
   return {

@@ -6,7 +6,7 @@ import { createTestModel } from '@xstate/test';
 import { expect, test } from 'vitest';
 import { type AnyMachineSnapshot, createActor } from 'xstate';
 import { REFERENCE } from '../../model/composite/draft.ts';
-import { BUILT } from '../../model/composite/machines.ts';
+import { MACHINE_BUILDERS } from '../../model/composite/machines.ts';
 import { delegatorMachine } from '../../model/delegation/delegator-variants.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../model/delegation/machines.ts';
@@ -52,10 +52,10 @@ function compare(role: RoleMachine, table: MachineTable) {
 }
 
 test.each([
-  ["the coordinator's head", BUILT.head(rules)],
-  ["the coordinator's leg", BUILT.leg(rules)],
-  ['the child', BUILT.child(rules)],
-  ['the decision log', BUILT.log(rules)],
+  ["the coordinator's head", MACHINE_BUILDERS.head(rules)],
+  ["the coordinator's leg", MACHINE_BUILDERS.leg(rules)],
+  ['the child', MACHINE_BUILDERS.child(rules)],
+  ['the decision log', MACHINE_BUILDERS.log(rules)],
   ['the gate', delegatorMachine(GATE_FAMILY.reference.rules, ANY_TASK)],
 ])('%s does on a live actor what its table says, in every transition', (_, role) => {
   const table = new MachineTable(role);
@@ -64,6 +64,6 @@ test.each([
 });
 
 test("the paths tell a mutant's table from the machine", () => {
-  const mutant = new MachineTable(BUILT.child({ ...rules, decisionTrust: 'relay' }));
-  expect(compare(BUILT.child(rules), mutant).different).toContainEqual(expect.stringContaining('DECISION'));
+  const mutant = new MachineTable(MACHINE_BUILDERS.child({ ...rules, decisionTrust: 'relay' }));
+  expect(compare(MACHINE_BUILDERS.child(rules), mutant).different).toContainEqual(expect.stringContaining('DECISION'));
 });

@@ -4,7 +4,7 @@ import { parseDraft } from '../../model/composite/draft.ts';
 import type { Rules } from '../../model/composite/rules.ts';
 import type { RoleMachine } from '../../model/machine/setup.ts';
 import { MachineTable } from '../../model/machine/table.ts';
-import type { Message, Output } from '../../model/outputs.ts';
+import type { CompositeMessage, Output } from '../../model/outputs.ts';
 
 export function rulesOfDraft(name: string): Rules {
   const draft = parseDraft(name);
@@ -42,7 +42,7 @@ const valueInWords = (name: string, value: unknown): string => {
   return name === 'repeat' ? 'again' : String(value);
 };
 
-function messageInWords(message: Message): string {
+function messageInWords(message: CompositeMessage): string {
   switch (message.type) {
     case 'PREPARE':
       return 'PREPARE';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import type { Observation, ObservationBody } from '../../model/observation.ts';
 import { CompositeJudge } from '../../properties/judge.ts';
-import { judgementFor } from '../../properties/property.ts';
+import { monitorSettingsFor } from '../../properties/property.ts';
 import { TESTED_PROPERTIES } from '../../properties/registry.ts';
 
 const READ_ONLY = {
@@ -24,7 +24,7 @@ const answer = (outcome: 'answer' | 'error') =>
   ({ type: 'call.answered', call: 'question', outcome, stranger: true }) as const;
 
 function violatedBy(side: 'delegator' | 'agent', bodies: readonly ObservationBody[]): readonly string[] {
-  const judge = new CompositeJudge(TESTED_PROPERTIES[side], judgementFor(REFERENCE_SWITCHES, 'harness'));
+  const judge = new CompositeJudge(TESTED_PROPERTIES[side], monitorSettingsFor(REFERENCE_SWITCHES, 'harness'));
   return bodies.flatMap((body, seq) =>
     judge.observe({ seq, at: seq, composite: 't', party: 'delegator', role: 'delegator', ...body } as Observation),
   );

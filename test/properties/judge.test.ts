@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { REFERENCE } from '../../model/composite/draft.ts';
 import type { Observation } from '../../model/observation.ts';
 import { CompositeJudge } from '../../properties/judge.ts';
-import { judgementFor, type PropertyId } from '../../properties/property.ts';
+import { monitorSettingsFor, type PropertyId } from '../../properties/property.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
 
 type Line = Partial<Observation> & { readonly type: Observation['type']; readonly party: string };
 
 /** Each trace leaves out the lines that its rule does not need. */
-const JUDGEMENT = { ...judgementFor(REFERENCE.switches), isComplete: false };
+const JUDGEMENT = { ...monitorSettingsFor(REFERENCE.switches), isComplete: false };
 
 function judged(lines: readonly Line[]) {
   const judge = new CompositeJudge(PROPERTIES, JUDGEMENT);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { REFERENCE } from '../../model/composite/draft.ts';
 import { withCauses } from '../../properties/derived-causes.ts';
 import { lastEvents } from '../../properties/last-events.ts';
-import { judgementFor } from '../../properties/property.ts';
+import { monitorSettingsFor } from '../../properties/property.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
 import { timelineOf } from '../../properties/timeline.ts';
@@ -12,7 +12,7 @@ import { halfPosted, releases, traceOf } from './field-words.ts';
 const trace = traceOf([...halfPosted, ...releases('S2')]);
 const whole = timelineOf(withCauses(trace), {
   properties: PROPERTIES,
-  judgement: judgementFor(REFERENCE.switches, 'recorder'),
+  judgement: monitorSettingsFor(REFERENCE.switches, 'recorder'),
   clock: 'ms',
   witnesses: trace.slice(-3),
 });

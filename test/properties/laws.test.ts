@@ -4,15 +4,15 @@ import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { childOf, type Observation } from '../../model/observation.ts';
 import { CompiledMonitor } from '../../properties/compiled/compiled-monitor.ts';
 import { JointMonitor } from '../../properties/compiled/joint-monitor.ts';
-import type { Letter } from '../../properties/compiled/letter.ts';
+import type { AbstractObservation } from '../../properties/compiled/abstract-observation.ts';
 import { EXERCISED, nextGlobal, nextLocal, UNJUDGED, VIOLATED } from '../../properties/compiled/monitor-transition.ts';
 import { CompositeJudge } from '../../properties/judge.ts';
-import type { Judgement, Monitor, Property } from '../../properties/property.ts';
+import type { MonitorSettings, Monitor, Property } from '../../properties/property.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
 import { runsOf } from '../level.ts';
 import { CHILDREN, type Line, lines, traceOf } from './traces.ts';
 
-const judgements: fc.Arbitrary<Judgement> = fc.record({
+const judgements: fc.Arbitrary<MonitorSettings> = fc.record({
   witness: fc.constantFrom('model' as const, 'harness' as const, 'recorder' as const),
   isComplete: fc.boolean(),
   presumedAbort: fc.boolean(),
@@ -37,7 +37,7 @@ interface Judged {
   readonly at: number | undefined;
 }
 
-function interpreted(property: Property, judgement: Judgement, trace: readonly Observation[]): Judged {
+function interpreted(property: Property, judgement: MonitorSettings, trace: readonly Observation[]): Judged {
   const judge = new CompositeJudge([property], judgement);
   for (const observation of trace) judge.observe(observation);
   const [result] = judge.results();
@@ -47,10 +47,10 @@ function interpreted(property: Property, judgement: Judgement, trace: readonly O
 
 /** The letters of one trace after the other, numbered as an engine does it. */
 class Letters {
-  private readonly known = new Map<string, { readonly letter: Letter; readonly number: number }>();
+  private readonly known = new Map<string, { readonly letter: AbstractObservation; readonly number: number }>();
 
   /** What is left of an observation once seq, time, names of children and composite are taken away. */
-  of(observation: Observation, optional: ReadonlySet<string>): { readonly letter: Letter; readonly number: number } {
+  of(observation: Observation, optional: ReadonlySet<string>): { readonly letter: AbstractObservation; readonly number: number } {
     const { seq: _seq, at: _at, composite: _composite, party, child: _child, role, ...body } = observation;
     const child = childOf(observation);
     const about = child === undefined ? 'composite' : optional.has(child) ? 'optional' : 'required';
@@ -58,7 +58,7 @@ class Letters {
     const key = JSON.stringify([role, about, said, body]);
     const found = this.known.get(key);
     if (found !== undefined) return found;
-    const added = { letter: { role, body: body as Letter['body'], about, ...said } as const, number: this.known.size };
+    const added = { letter: { role, body: body as AbstractObservation['body'], about, ...said } as const, number: this.known.size };
     this.known.set(key, added);
     return added;
   }
@@ -76,7 +76,7 @@ class Compiled {
   private readonly letters = new Letters();
   private readonly own: number[] = [];
 
-  constructor(property: Property, judgement: Judgement) {
+  constructor(property: Property, judgement: MonitorSettings) {
     this.monitor = new CompiledMonitor(property, judgement);
   }
 
@@ -87,7 +87,7 @@ class Compiled {
     const tally = { violations: 0, exercised: 0, unjudged: 0 };
     for (const observation of trace) {
       const { letter, number } = this.letters.of(observation, optional);
-      const own = this.own[number] ?? this.monitor.addLetter(letter);
+      const own = this.own[number] ?? this.monitor.addObservation(letter);
       this.own[number] = own;
       if (own < 0) continue;
       const beside = letter.about === 'optional' && this.monitor.property.scope === 'required';
@@ -109,7 +109,7 @@ class Joint {
   private readonly joint: JointMonitor;
   private readonly letters = new Letters();
 
-  constructor(judgement: Judgement) {
+  constructor(judgement: MonitorSettings) {
     this.joint = new JointMonitor(PROPERTIES.map((property) => new CompiledMonitor(property, judgement)));
   }
 
@@ -133,12 +133,12 @@ class Joint {
       const { letter, number } = this.letters.of(observation, optional);
       const child = childOf(observation);
       this.joint.step(whole, child === undefined ? 0 : (children.get(child) ?? 0), number, letter);
-      whole = this.joint.whole;
-      if (child !== undefined) children.set(child, this.joint.child);
+      whole = this.joint.nextGlobalState;
+      if (child !== undefined) children.set(child, this.joint.nextLocalState);
       for (const name of ['exercised', 'unjudged'] as const)
-        for (const index of this.joint.effect[name])
+        for (const index of this.joint.verdict[name])
           (tallies[index] as { exercised: number; unjudged: number })[name]++;
-      for (const index of this.joint.effect.violated)
+      for (const index of this.joint.verdict.violated)
         Object.assign(tallies[index] as object, { violations: 1, at: observation.seq });
     }
     return tallies;
@@ -173,7 +173,7 @@ describe('all properties at once', () => {
 
 describe.each(PROPERTIES.map((each) => [each.id, each] as const))('%s', (_, property) => {
   const compiled = new Map<string, Compiled>();
-  const compiledFor = (judgement: Judgement): Compiled => {
+  const compiledFor = (judgement: MonitorSettings): Compiled => {
     const key = JSON.stringify(judgement);
     const made = compiled.get(key) ?? new Compiled(property, judgement);
     compiled.set(key, made);

@@ -4,7 +4,7 @@ import type { Decision } from '../../model/names.ts';
 import { mutationRow } from '../../model/registry/index.ts';
 import { eventWords } from '../../properties/event-words.ts';
 import { CompositeJudge } from '../../properties/judge.ts';
-import { judgementFor, type PropertyId } from '../../properties/property.ts';
+import { monitorSettingsFor, type PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
 import { issued, type Line, traceOf } from './traces.ts';
@@ -248,7 +248,7 @@ describe('the shortest schedules of the registry, spelled out', () => {
     ({ mutation, steps, breaks, lines }) => {
       const trace = traceOf([issued(['S1', 'S2']), ...lines]);
       expect(mutationRow(mutation)?.evidence).toContain(String(steps));
-      const judge = new CompositeJudge([property(breaks)], judgementFor(REFERENCE.switches));
+      const judge = new CompositeJudge([property(breaks)], monitorSettingsFor(REFERENCE.switches));
       const at = trace.findIndex((observation) => judge.observe(observation).length > 0);
       expect(at).toBeGreaterThan(0);
       const counted = registrySteps(trace.slice(0, at + 1));

@@ -2,14 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import { REFERENCE } from '../../model/composite/draft.ts';
 import { withCauses } from '../../properties/derived-causes.ts';
-import { judgementFor } from '../../properties/property.ts';
+import { monitorSettingsFor } from '../../properties/property.ts';
 import { PROPERTIES, property } from '../../properties/registry.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
 import { violationTimeline } from '../../properties/timeline.ts';
 import { halfPosted, type Lines, releases, traceOf } from './field-words.ts';
 
 const BAD: Lines = [...halfPosted, ...releases('S2')];
-const options = { properties: PROPERTIES, judgement: judgementFor(REFERENCE.switches), clock: 'ms' } as const;
+const options = { properties: PROPERTIES, judgement: monitorSettingsFor(REFERENCE.switches), clock: 'ms' } as const;
 const timeline = violationTimeline(withCauses(traceOf(BAD)), { ...options, property: property('T1') });
 
 const eventsOf = ({ events, parties }: Timeline) =>

@@ -3,12 +3,12 @@ import { REFERENCE_SWITCHES, type Switches } from '../../model/composite/switche
 import type { Decision, LogValue } from '../../model/names.ts';
 import type { Observation } from '../../model/observation.ts';
 import { CompositeJudge, type JudgedProperty } from '../../properties/judge.ts';
-import { otherHalfOf } from '../../properties/other-half.ts';
-import { judgementFor, type Property, type Witness } from '../../properties/property.ts';
+import { counterpartOf } from '../../properties/counterpart.ts';
+import { monitorSettingsFor, type Property, type TraceSource } from '../../properties/property.ts';
 import type { Line } from './traces.ts';
 
 export interface Setting {
-  readonly witness?: Witness;
+  readonly witness?: TraceSource;
   readonly switches?: Partial<Switches>;
   readonly presumedAbort?: boolean;
 }
@@ -26,7 +26,7 @@ export interface Judged {
 
 export function judgedBy(property: Property, trace: readonly Observation[], setting: Setting = {}): Judged {
   const { witness, switches, presumedAbort = false } = setting;
-  const judgement = { ...judgementFor({ ...REFERENCE_SWITCHES, ...switches }, witness), presumedAbort };
+  const judgement = { ...monitorSettingsFor({ ...REFERENCE_SWITCHES, ...switches }, witness), presumedAbort };
   const judge = new CompositeJudge([property], judgement);
   for (const observation of trace) judge.observe(observation);
   const { tally, lacks, first } = judge.resultsAtEnd()[0] as JudgedProperty;
@@ -35,7 +35,7 @@ export function judgedBy(property: Property, trace: readonly Observation[], sett
     exercised: tally.exercised,
     lacks: lacks.join('; '),
     at: first?.seq,
-    otherHalf: first && otherHalfOf(property, first, trace.slice(0, first.seq))?.seq,
+    otherHalf: first && counterpartOf(property, first, trace.slice(0, first.seq))?.seq,
   };
 }
 

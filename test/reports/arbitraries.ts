@@ -2,7 +2,7 @@
 import { fc } from '@fast-check/vitest';
 import { PROPERTY_IDS } from '../../properties/property.ts';
 import type { FailureSummary, MutantResult, PropertyResult, ScheduleStep } from '../../properties/results/result.ts';
-import { FAULTS, PROPERTY_VERDICTS } from '../../properties/results/verdict.ts';
+import { COULD_NOT_RUN_CAUSES, PROPERTY_VERDICTS } from '../../properties/results/verdict.ts';
 import type { Report } from '../../reports/report.ts';
 
 /** All code units, so also control characters, halves of surrogate pairs, and what markup is made of. */
@@ -222,7 +222,7 @@ const anyCheckVerdict = fc.oneof(
   fc.record({ verdict: fc.constant('not applicable' as const), why: anyText }),
   fc.record({
     verdict: fc.constant('could not run' as const),
-    fault: fc.constantFrom(...FAULTS),
+    fault: fc.constantFrom(...COULD_NOT_RUN_CAUSES),
     why: anyText,
   }),
 );
@@ -282,7 +282,7 @@ export const anyConformance = fc.record({
         }),
         few,
       ),
-      stuck: fc.option(fc.record({ fault: fc.constantFrom(...FAULTS), why: anyText })),
+      stuck: fc.option(fc.record({ fault: fc.constantFrom(...COULD_NOT_RUN_CAUSES), why: anyText })),
     }),
   ),
   oddities: fc.array(anyText, few),

@@ -4,9 +4,9 @@ import { parseDraft } from '../../model/composite/draft.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { Act } from '../../sims/composite/act.ts';
 import { scenario } from '../../sims/composite/built-in-scenarios.ts';
-import type { Scenario } from '../../sims/composite/scenario.ts';
+import type { CompositeScenario } from '../../sims/composite/scenario.ts';
 import type { ChoiceSequence } from '../../sims/run/choices.ts';
-import { type Run, recordedRun } from '../../sims/run/run.ts';
+import { type SimulatedRunRecord, recordedRun } from '../../sims/run/run.ts';
 import type { Simulator } from '../../sims/systems/composite/simulated/simulator.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 
@@ -37,12 +37,12 @@ export function composite(name = 'reference'): CompositeSystem {
 }
 
 /** A tape on a simulator of one of these systems, with everything recorded. */
-export function runRecorded(simulator: Simulator, tape: ChoiceSequence): Run<Act, Scenario> {
+export function runRecorded(simulator: Simulator, tape: ChoiceSequence): SimulatedRunRecord<Act, CompositeScenario> {
   const { act, scenario, compiled } = simulator;
   return recordedRun(composite(compiled.draft.name), { act, scenario, tape }, simulator);
 }
 
-export function scenarioNamed(name: string): Scenario {
+export function scenarioNamed(name: string): CompositeScenario {
   const found = scenario(name);
   if (found === undefined) throw new Error(`no scenario ${name}`);
   return found;

@@ -4,13 +4,13 @@ import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { isWalk, type Named, readWalk } from '../../../runs/inputs/read-walk.ts';
 import { readAnyFailure } from '../../../runs/kinds/engines.ts';
 import type { Act } from '../../../sims/composite/act.ts';
-import type { Scenario } from '../../../sims/composite/scenario.ts';
+import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
 import { StepChoices } from '../../../sims/model-checker/explorer/choices.ts';
 import type { Explorable } from '../../../sims/model-checker/explorer/explorable.ts';
 import { retakeSteps } from '../../../sims/model-checker/explorer/replay.ts';
 import { matchTrace } from '../../../sims/model-checker/no-return/trace-matching.ts';
 import type { Successor } from '../../../sims/model-checker/successors/successors.ts';
-import type { Failure } from '../../../sims/run/failures/failure.ts';
+import type { SavedRunFailure } from '../../../sims/run/failures/failure.ts';
 import { compositeExplorable } from '../../../sims/systems/composite/model-checked/explorable.ts';
 import { asExploration } from '../../../sims/systems/composite/model-checked/simulated-run.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
@@ -38,7 +38,7 @@ export async function openedFailure(value: unknown, named: Named): Promise<Parse
   const read = readAnyFailure(value, named);
   if (!read.ok) return read;
   const { failure, system } = read.value;
-  if (system instanceof CompositeSystem) return simulated(failure as Failure<Act, Scenario>, system);
+  if (system instanceof CompositeSystem) return simulated(failure as SavedRunFailure<Act, CompositeScenario>, system);
   const opened = await firstAnswer('explore', (explorer) => explorer.openedRun(system, failure));
   return opened === undefined ? cannotOpen() : parsed(opened);
 }
@@ -48,7 +48,7 @@ function along(explorable: Explorable, steps: readonly Successor[]): Omit<Opened
   return { exploration, taken: exploration.places.choices.indexesOf(steps) };
 }
 
-function simulated(failure: Failure<Act, Scenario>, system: CompositeSystem): Parsed<OpenedFailure> {
+function simulated(failure: SavedRunFailure<Act, CompositeScenario>, system: CompositeSystem): Parsed<OpenedFailure> {
   const { act, scenario, id } = failure;
   const { cut, isFixed } = playedAgain(failure, system);
   const shown = cut.filter(({ composite }) => composite === cut.at(-1)?.composite);

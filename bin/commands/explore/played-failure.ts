@@ -3,8 +3,8 @@
 import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
-import type { Failure } from '../../../sims/run/failures/failure.ts';
-import { cutAt, runWithChoices } from '../../../sims/run/run.ts';
+import type { SavedRunFailure } from '../../../sims/run/failures/failure.ts';
+import { traceUntilViolation, runWithChoices } from '../../../sims/run/run.ts';
 import type { AnyScenario, System } from '../../../sims/system.ts';
 import type { Exploration } from './exploration.ts';
 
@@ -21,12 +21,12 @@ export const originOfWalk = ({ id }: SavedPath, parted: number | undefined): str
 
 /** The trace of a failure up to its violation. */
 export function playedAgain<A, S extends AnyScenario>(
-  { act, scenario, tape, property }: Failure<A, S>,
+  { act, scenario, tape, property }: SavedRunFailure<A, S>,
   system: System<A, S>,
 ) {
   const run = runWithChoices(system, act, scenario, tape);
   const violation = run.violations.find((each) => each.property === property) ?? run.violations[0];
-  return { cut: violation === undefined ? run.trace : cutAt(run, violation), isFixed: violation === undefined };
+  return { cut: violation === undefined ? run.trace : traceUntilViolation(run, violation), isFixed: violation === undefined };
 }
 
 export function originOf(id: string, isFixed: boolean, stray: Observation | undefined): string {

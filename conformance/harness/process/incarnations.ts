@@ -17,7 +17,7 @@ import { CouldNotRun, NotReached, TimedOut, Unanswered } from '../../io/could-no
 import { fieldsOf } from '../../io/fields.ts';
 import { thrownText } from '../../io/thrown.ts';
 import {
-  type Answer,
+  type RpcOutcome,
   type Contract,
   type Method,
   type Methods,
@@ -26,7 +26,7 @@ import {
   type ResultOf,
 } from '../../kit/contract/contract.ts';
 import { isDefinite } from '../../kit/contract/errors.ts';
-import { type Further, withFurtherMembers } from '../../kit/contract/further-members.ts';
+import { type ExtraFields, withExtraFields } from '../../kit/contract/extra-fields.ts';
 import { HARNESS_METHODS, isHarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { readMessage } from '../../kit/contract/read-as.ts';
 import type { PowerSupply } from '../power/supply.ts';
@@ -69,7 +69,7 @@ export interface Surroundings<M extends Methods> {
   opening?(common: Opening): ParamsOf<M, 'initialize'>;
   serve(method: string, params: unknown): Served | Promise<Served>;
   /** Is called before every request. The function that it returns is the first to get the result or error. */
-  asked?(method: string, params: object): (answer: Answer<unknown>) => void;
+  asked?(method: string, params: object): (answer: RpcOutcome<unknown>) => void;
   /** Is called with every result in the moment in which its line arrives. */
   answered<K extends keyof M & string>(method: K, params: ParamsOf<M, K>, result: ResultOf<M, K>): void;
   onAnomaly(what: string): void;
@@ -113,7 +113,7 @@ export class Incarnations<M extends Methods> {
   private initialized: ResultOf<M, 'initialize'> | undefined;
 
   /** A case sets this so that every message to the target gets an unknown field, or `null` for its absent fields. The target must tolerate both. */
-  unknownFields: Further | null = null;
+  unknownFields: ExtraFields | null = null;
   /** The method of the latest request to the target. */
   lastAsked: string | undefined;
   /** How many requests to the target have no response yet. */
@@ -326,8 +326,8 @@ export class Incarnations<M extends Methods> {
   async ask<K extends keyof M & string>(
     method: K,
     params: ParamsOf<M, K>,
-    arrived?: (answer: Answer<ResultOf<M, K>>) => void,
-  ): Promise<Answer<ResultOf<M, K>>> {
+    arrived?: (answer: RpcOutcome<ResultOf<M, K>>) => void,
+  ): Promise<RpcOutcome<ResultOf<M, K>>> {
     const { peer, unknownFields } = this;
     this.lastAsked = method;
     if (peer === undefined || this.incarnation === undefined)
@@ -336,10 +336,10 @@ export class Incarnations<M extends Methods> {
     const timeoutMs = Math.max(this.options.responseTimeoutMs, DECLARED_TIMEOUTS_PER_REQUEST * declaredMs);
     this.openCalls++;
     const schemas: Method = this.contract.methods[method] as M[K];
-    const sent = unknownFields === null ? params : withFurtherMembers(unknownFields, schemas.params.shape, params);
+    const sent = unknownFields === null ? params : withExtraFields(unknownFields, schemas.params.shape, params);
     const observe = this.surroundings.asked?.(method, params);
     /** The callback sets this if a response arrives. It runs before the next line is read, and the `await` resumes later. */
-    let response: Answer<ResultOf<M, K>> | CouldNotRun | undefined;
+    let response: RpcOutcome<ResultOf<M, K>> | CouldNotRun | undefined;
     const reply = await peer.request(method, sent, timeoutMs, (message) => {
       response = readResponse<ResultOf<M, K>>(method, schemas.result, message);
       this.openCalls--;
@@ -388,7 +388,7 @@ export class Incarnations<M extends Methods> {
   async mustAnswer<K extends keyof M & string>(
     method: K,
     params: ParamsOf<M, K>,
-    arrived?: (answer: Answer<ResultOf<M, K>>) => void,
+    arrived?: (answer: RpcOutcome<ResultOf<M, K>>) => void,
   ): Promise<ResultOf<M, K>> {
     const answer = await this.ask(method, params, arrived);
     if (answer.kind === 'answered') return answer.result;
@@ -402,7 +402,7 @@ export class Incarnations<M extends Methods> {
     return this.options.target.name.startsWith('builtin:') ? undefined : this.incarnation?.exception;
   }
 
-  private reasonOf(method: string, answer: Exclude<Answer<unknown>, { readonly kind: 'answered' }>): string {
+  private reasonOf(method: string, answer: Exclude<RpcOutcome<unknown>, { readonly kind: 'answered' }>): string {
     if (answer.kind !== 'error') return 'it was killed meanwhile';
     return this.exception?.method === method ? `it threw ${thrownText(this.exception)}` : answer.message;
   }
@@ -413,13 +413,13 @@ export class Incarnations<M extends Methods> {
   }
 }
 
-function withUnknownFields(further: Further, method: string, served: Served): Served {
+function withUnknownFields(further: ExtraFields, method: string, served: Served): Served {
   if (served.kind !== 'result' || !isHarnessMethod(method)) return served;
-  return { ...served, result: withFurtherMembers(further, HARNESS_METHODS[method].result.shape, served.result) };
+  return { ...served, result: withExtraFields(further, HARNESS_METHODS[method].result.shape, served.result) };
 }
 
 /** Checks a response against the contract's schema. A result that does not fit is returned as a `CouldNotRun`. */
-function readResponse<Result>(method: string, schema: z.ZodType<object>, reply: Arrived): Answer<Result> | CouldNotRun {
+function readResponse<Result>(method: string, schema: z.ZodType<object>, reply: Arrived): RpcOutcome<Result> | CouldNotRun {
   if (reply.kind === 'error') {
     const { code, message, data } = reply.error;
     return { kind: 'error', definite: isDefinite(reply.error), code, reasonCode: data?.reasonCode, message };

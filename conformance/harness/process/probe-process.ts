@@ -1,7 +1,7 @@
 /** A probe is a user's command that looks at the real system behind the target. It responds to lines of JSON-RPC, and makes no calls. */
 import type * as z from 'zod';
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import type { Published } from '../../kit/contract/adapter-schemas.ts';
+import type { MethodSchemas } from '../../kit/contract/adapter-schemas.ts';
 import { startObserver } from './targets/stdio.ts';
 import type { Incarnation } from './targets/target.ts';
 import { Peer } from './wire/peer.ts';
@@ -14,7 +14,7 @@ const SILENT = 'let the probe answer each line at once, and flush; if it is only
 const GONE = "run the probe's command by itself, and see what it prints: it must read stdin until that ends";
 const WRONG = "compare the probe's answers with `finality schema adapter`";
 
-export class ProbeProcess<M extends Published> {
+export class ProbeProcess<M extends MethodSchemas> {
   private readonly methods: M;
   private readonly incarnation: Incarnation;
   private readonly peer: Peer;
@@ -33,7 +33,7 @@ export class ProbeProcess<M extends Published> {
   }
 
   /** `methods` has the schemas of the methods that the probe may be asked. */
-  static async start<M extends Published>(
+  static async start<M extends MethodSchemas>(
     methods: M,
     command: string,
     dataDir: string,
@@ -59,7 +59,7 @@ export class ProbeProcess<M extends Published> {
       throw failure(`the probe went away: ${reply.why}${lastLine(this.incarnation.log())}`, GONE);
     if (reply.kind === 'error')
       throw failure(`the probe answers ${method} with an error: ${reply.error.message}`, WRONG);
-    const schemas: Published[string] | undefined = this.methods[method];
+    const schemas: MethodSchemas[string] | undefined = this.methods[method];
     const read = schemas?.result.safeParse(reply.result);
     if (read?.success === true) return read.data as z.infer<M[K]['result']>;
     const issue = read?.error?.issues[0];

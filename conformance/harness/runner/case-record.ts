@@ -10,7 +10,7 @@ import { remarkSchema } from '../../../properties/results/remarks/index.ts';
 import { storedRemarkSchema, withWarningAsRemark } from '../../../properties/results/remarks/migration.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { timelineSchema } from '../../../properties/results/timeline.ts';
-import { type CheckVerdict, FAULTS } from '../../../properties/results/verdict.ts';
+import { type CheckVerdict, COULD_NOT_RUN_CAUSES } from '../../../properties/results/verdict.ts';
 import type { Role } from '../role.ts';
 import type { TargetFacts } from './target-facts.ts';
 
@@ -23,7 +23,7 @@ const verdictSchema: z.ZodType<CheckVerdict> = z.discriminatedUnion('verdict', [
   z.strictObject({ verdict: z.literal('not applicable'), why: text }),
   z.strictObject({
     verdict: z.literal('could not run'),
-    fault: z.enum(FAULTS),
+    fault: z.enum(COULD_NOT_RUN_CAUSES),
     why: text,
   }),
 ]);

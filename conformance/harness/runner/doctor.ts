@@ -5,7 +5,7 @@
 
 import { textsOf } from '../../../properties/results/remarks/index.ts';
 import type { CheckupResult, CheckupStep } from '../../../properties/results/result.ts';
-import type { Fault } from '../../../properties/results/verdict.ts';
+import type { CouldNotRunCause } from '../../../properties/results/verdict.ts';
 import { CouldNotRun, Unanswered, unlessEnded } from '../../io/could-not-run.ts';
 import type { Introduction } from '../../kit/contract/contract.ts';
 import type { IncarnationOptions } from '../process/incarnations.ts';
@@ -73,7 +73,7 @@ function fixFor(error: unknown): string | null {
   return error.fault === 'target' && !(error instanceof Unanswered) ? null : FIXES[error.fault];
 }
 
-const FIXES: Readonly<Record<Fault, string | null>> = {
+const FIXES: Readonly<Record<CouldNotRunCause, string | null>> = {
   limit: null,
   target:
     'answer every request, also while calls of your own are open; run the command by itself with FINALITY_DATA_DIR set, and see what it prints',

@@ -1,6 +1,6 @@
 /** Builds the result of a run that was split into shards, from the journals of all shards. Nothing is run here. */
 import type { ConformanceResult } from '../../../properties/results/result.ts';
-import type { Journal } from '../../../sims/run/campaign/journal.ts';
+import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { skippedCaseResult } from './case-result.ts';
 import { mergeLegacySearch } from './migrations/search-shards.ts';
@@ -22,7 +22,7 @@ import { buildSuiteResult } from './suite-result.ts';
 export function resultOfShards(
   role: Role,
   plan: TestPlan,
-  journal: Journal,
+  journal: WorkJournal,
 ): { readonly result: ConformanceResult } | Missing {
   const progress = initialProgress(role, requestIn(plan));
   restorePowerCoverageOfSearches(progress, journal);
@@ -43,7 +43,7 @@ const requestIn = ({ level, only, probe, powerLoss }: TestPlan): SuiteRequest =>
 });
 
 /** The shards are numbered from 1, and the first number without an entry ends the list. */
-function restorePowerCoverageOfSearches({ powerCoverage }: SuiteProgress, journal: Journal): void {
+function restorePowerCoverageOfSearches({ powerCoverage }: SuiteProgress, journal: WorkJournal): void {
   for (let shard = 1; ; shard++) {
     const wasRestored = powerCoverage?.recall(journal.recalled(powerKeyOfSearch(shard))) === true;
     if (!wasRestored) return;
@@ -51,7 +51,7 @@ function restorePowerCoverageOfSearches({ powerCoverage }: SuiteProgress, journa
 }
 
 /** As in a run, the first case comes first, because it decides which other cases belong to the run, and whether they are skipped. */
-function restoreCases(progress: SuiteProgress, journal: Journal): void {
+function restoreCases(progress: SuiteProgress, journal: WorkJournal): void {
   const { state, request, results } = progress;
   const restore = (testCase: CaseRow): void => {
     const result = restoreCase(progress, testCase, journal);
@@ -68,7 +68,7 @@ function restoreCases(progress: SuiteProgress, journal: Journal): void {
 }
 
 /** Returns undefined if the plan has no search. */
-function restoreSearch(role: Role, plan: TestPlan, journal: Journal): SearchResult | Missing | undefined {
+function restoreSearch(role: Role, plan: TestPlan, journal: WorkJournal): SearchResult | Missing | undefined {
   const search = searchIn(plan);
   if (search === undefined) return undefined;
   // Every later release stores the depth of its search.

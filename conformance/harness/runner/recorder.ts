@@ -2,7 +2,7 @@
 import type { Role } from '../../../model/names.ts';
 import type { Observation, ObservationBody } from '../../../model/observation.ts';
 import { CompositeJudge } from '../../../properties/judge.ts';
-import type { Judgement, Property, PropertyId } from '../../../properties/property.ts';
+import type { MonitorSettings, Property, PropertyId } from '../../../properties/property.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 
 export interface Violation {
@@ -28,11 +28,11 @@ export class Recorder {
   readonly trace: Observation[] = [];
   readonly violations: Violation[] = [];
   readonly properties: readonly Property[];
-  readonly judgement: Judgement;
+  readonly judgement: MonitorSettings;
   private readonly judges = new Map<string, CompositeJudge>();
   private readonly report: ((violation: Violation) => void) | undefined;
 
-  constructor(properties: readonly Property[], judgement: Judgement, report?: (violation: Violation) => void) {
+  constructor(properties: readonly Property[], judgement: MonitorSettings, report?: (violation: Violation) => void) {
     this.report = report;
     this.properties = properties;
     this.judgement = judgement;

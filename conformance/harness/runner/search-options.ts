@@ -1,7 +1,7 @@
 /** What the parts of one search are given. */
 import type { ConformanceLevel } from '../../../properties/results/result.ts';
-import type { Journal } from '../../../sims/run/campaign/journal.ts';
-import type { Part } from '../../../sims/run/campaign/parts.ts';
+import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
+import type { ShardPosition } from '../../../sims/run/campaign/parts.ts';
 import type { AnyGenerator } from '../search/generator.ts';
 import type { TrialSettings } from '../trial.ts';
 import type { RunState } from './run-state.ts';
@@ -12,9 +12,9 @@ export interface SearchOptions extends TrialSettings {
   /** The weakest keyword whose clauses count: MUST, SHOULD or MAY. */
   readonly level: ConformanceLevel;
   /** Stores finished work, so that `--resume` and a merge of shards need not repeat it. */
-  readonly journal?: Journal;
+  readonly journal?: WorkJournal;
   /** This machine's shard. Without it, the machine does all the work. */
-  readonly part?: Part;
+  readonly part?: ShardPosition;
   /** Failures of these rules do not end the search. */
   readonly knownRules?: ReadonlySet<string>;
   /** Returns true once the time budget is used up. The budget cuts a given number of schedules short, and extends the role's default. */

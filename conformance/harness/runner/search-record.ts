@@ -7,7 +7,7 @@ import { foundScheduleResultSchema } from '../../../properties/results/conforman
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { FoundScheduleResult, RandomResult } from '../../../properties/results/result.ts';
 import { faultSchema } from '../../../properties/results/verdict.ts';
-import type { Journal } from '../../../sims/run/campaign/journal.ts';
+import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
 import { Driver, type Entry } from '../search/driver.ts';
 import type { SavedSchedule } from '../search/saved.ts';
 import { type Outcome, outcomeSchema, type SearchSize, searchSizeSchema, Tally } from '../search/tally.ts';
@@ -103,7 +103,7 @@ export function buildSearchResult(plan: SearchPlan, parts: SearchParts, isShard:
 }
 
 /** Returns what one machine would have found, from the entries of all shards. */
-export function mergeSearch(plan: SearchPlan, journal: Journal): SearchResult | Missing {
+export function mergeSearch(plan: SearchPlan, journal: WorkJournal): SearchResult | Missing {
   const driver = new Driver({ journal });
   const size = driver.recalled(JOURNAL_ENTRIES.size());
   const corpus = plan.corpus.length === 0 ? NO_CORPUS : driver.recalled(JOURNAL_ENTRIES.corpus());

@@ -1,7 +1,7 @@
 /** How far a run of a suite has come: what the user has asked for, and the results so far. */
 import type { CaseResult, ConformanceLevel } from '../../../properties/results/result.ts';
 import { asksForShortRun } from '../../../properties/results/short-run.ts';
-import type { Journal } from '../../../sims/run/campaign/journal.ts';
+import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
 import { PowerCoverage } from '../power/coverage.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { caseKey, readCaseRecord } from './case-record.ts';
@@ -62,7 +62,7 @@ export const powerKeyOfCase = (id: string): string => `power cuts in ${id}`;
 export const powerKeyOfSearch = (shard: number): string => powerKeyOfCase(`search ${shard}`);
 
 /** Takes the result of a case from the journal, and adds what that case has found out. Returns undefined if the journal lacks the case. */
-export function restoreCase(progress: SuiteProgress, { id }: CaseRow, journal?: Journal): CaseResult | undefined {
+export function restoreCase(progress: SuiteProgress, { id }: CaseRow, journal?: WorkJournal): CaseResult | undefined {
   const recorded = readCaseRecord(progress.state.role, id, journal?.recalled(caseKey(id)));
   if (recorded === undefined) return undefined;
   progress.state.addFacts(recorded.facts);

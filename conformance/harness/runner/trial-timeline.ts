@@ -16,7 +16,7 @@ import { childOf, type Observation } from '../../../model/observation.ts';
 import { withCauses } from '../../../properties/derived-causes.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 import { lastEvents } from '../../../properties/last-events.ts';
-import { otherHalfOf } from '../../../properties/other-half.ts';
+import { counterpartOf } from '../../../properties/counterpart.ts';
 import { isPropertyId, property } from '../../../properties/registry.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { timelineOf } from '../../../properties/timeline.ts';
@@ -98,7 +98,7 @@ function witnessesOf(violation: Violation, trace: readonly Observation[]): reado
   const earlier = trace.filter(({ seq, composite }) => seq < violation.seq && composite === violation.composite);
   const contradicted =
     violation.otherSeq === undefined
-      ? otherHalfOf(property(violation.property), completing, earlier)
+      ? counterpartOf(property(violation.property), completing, earlier)
       : trace[violation.otherSeq];
   return contradicted === undefined ? [completing] : [contradicted, completing];
 }

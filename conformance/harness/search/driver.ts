@@ -3,16 +3,16 @@
  * stores finished work in the journal of the run. So the same search over a full journal runs nothing, and has the same result.
  */
 import type * as z from 'zod';
-import type { Journal } from '../../../sims/run/campaign/journal.ts';
-import type { Part } from '../../../sims/run/campaign/parts.ts';
+import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
+import type { ShardPosition } from '../../../sims/run/campaign/parts.ts';
 import { pooled } from './pooled.ts';
 
 export interface DriverOptions {
   /** How many schedules run at once. The default is 1. */
   readonly jobs?: number;
-  readonly journal?: Journal | undefined;
+  readonly journal?: WorkJournal | undefined;
   /** This machine's shard. Without it, the machine does all the work. */
-  readonly part?: Part | undefined;
+  readonly part?: ShardPosition | undefined;
 }
 
 /** A place in the journal. A value there that does not fit the schema counts as absent. */
@@ -22,7 +22,7 @@ export interface Entry<Value> {
 }
 
 /** Shards get numbered work in turn: the second of three shards has the numbers 1, 4, 7 and so on. */
-export const belongsToShard = (workNumber: number, shard: Part | undefined): boolean =>
+export const belongsToShard = (workNumber: number, shard: ShardPosition | undefined): boolean =>
   shard === undefined || workNumber % shard.of === shard.index - 1;
 
 export class Driver {

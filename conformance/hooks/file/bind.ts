@@ -36,9 +36,9 @@ import {
   type Binding,
   type BoundRoute,
   beginsWith,
-  type Members,
+  type NamedTerms,
   nameOf,
-  type Path,
+  type ActFieldPath,
   type Term,
   type Text,
 } from '../../kit/hooks/binding.ts';
@@ -53,7 +53,7 @@ export interface Bound {
  * as "this field of the act" or "this constant". With `in doubt`, the file is refused. Undefined means that the fields of an object are
  * decided one by one.
  */
-type LiteralRule = (literal: unknown, path: Path) => Term | 'in doubt' | undefined;
+type LiteralRule = (literal: unknown, path: ActFieldPath) => Term | 'in doubt' | undefined;
 
 const namesIn = (template: unknown): readonly string[] => placeholdersIn(JSON.stringify(template ?? null));
 /** True for a value without any placeholder, such as `900` or `{ currency: "EUR" }`. */
@@ -73,7 +73,7 @@ const isNumeric = (value: unknown): boolean =>
   typeof value === 'number' || /^([A-Z]{3} ?|\p{Sc})?-?\d[\d.,]*( ?[A-Z]{3})?$/u.test(String(value));
 const isFlag = (value: unknown): boolean => value === null || typeof value === 'boolean';
 /** A value under `metadata` is only a note for the provider, and moves no money. */
-const isInMetadata = (path: Path): boolean => path.slice(0, -1).includes('metadata');
+const isInMetadata = (path: ActFieldPath): boolean => path.slice(0, -1).includes('metadata');
 /** Matches a number that stands by itself, as in "pay 900 for {order}". The numbers in "{amount}.00" and "2026-{order}" do not. */
 const STANDALONE_NUMBER = /(^|[\s:=>"'(\p{Sc}])\d[\d.]*($|[\s,;&<"')}])/u;
 /** A shorter sample, such as 42, may be in a string by chance. */
@@ -89,7 +89,7 @@ class Binder {
   readonly problems: InputProblem[] = [];
   readonly sample: Record<string, unknown> = {};
   /** The paths in the act that have a sample. */
-  private readonly samplePaths: Path[] = [];
+  private readonly samplePaths: ActFieldPath[] = [];
   /** The entries of the routes' `bind` that were applied, each as the verb and the pointer. Any other entry is a mistake. */
   private readonly usedBinds = new Set<string>();
   /** The strings that have a placeholder. `checkTexts` looks for samples in them at the end. */
@@ -135,7 +135,7 @@ class Binder {
    * Binds the filter by which the route `list` finds the items of one order, such as `{ "/order": "{order}" }`. It is empty if the route
    * returns only that order's items, and undefined if nothing tells them apart.
    */
-  where(list: Route): Members | undefined {
+  where(list: Route): NamedTerms | undefined {
     if (list.count !== undefined) return [];
     if (list.where === undefined) return isForOneOrder(list) ? [] : undefined;
     const rule: LiteralRule = (literal, [pointer = '']) =>
@@ -224,7 +224,7 @@ class Binder {
    * Binds the value that the file has at `place` of the route, such as ['body', 'payment', 'amount']. A literal is decided by `bind` or the
    * rule, an object field by field, and a string with placeholders piece by piece.
    */
-  private term(route: Route, place: Path, template: unknown, rule: LiteralRule): Term {
+  private term(route: Route, place: ActFieldPath, template: unknown, rule: LiteralRule): Term {
     const [pointer, path] = [pointerOf(place), place.slice(1)];
     const hasBindInside =
       isObject(template) && Object.keys(route.bind ?? {}).some((each) => each.startsWith(`${pointer}/`));
@@ -239,7 +239,7 @@ class Binder {
     if (term?.from === 'act') this.addToSample(term.path, template, route.form ?? route.body);
     if (term !== undefined) return term;
     if (isObject(template)) {
-      const members: Members = Object.entries(template).map(([name, each]) => [
+      const members: NamedTerms = Object.entries(template).map(([name, each]) => [
         name,
         this.term(route, [...place, name], each, rule),
       ]);
@@ -260,7 +260,7 @@ class Binder {
   }
 
   /** Adds a literal to the sample act at this path. The act gets a list where the body has one, and otherwise an object. */
-  private addToSample(path: Path, literal: unknown, body: unknown): void {
+  private addToSample(path: ActFieldPath, literal: unknown, body: unknown): void {
     this.samplePaths.push(path);
     let holder = this.sample;
     for (const [depth, name] of path.entries()) {

@@ -1,5 +1,5 @@
 /** A binding as `doctor` prints it. Headers and variables may be secrets, so only their names are shown. */
-import { type Binding, type BoundRoute, type Members, nameOf, type Term, type Text } from '../../kit/hooks/binding.ts';
+import { type Binding, type BoundRoute, type NamedTerms, nameOf, type Term, type Text } from '../../kit/hooks/binding.ts';
 
 const textOf = (parts: Text): string =>
   parts.map((part) => (typeof part === 'string' ? part : `{${sourceOf(part)}}`)).join('');
@@ -11,7 +11,7 @@ function sourceOf(term: Term): string {
   return term.variable === undefined ? `constant ${JSON.stringify(term.value)}` : `env.${term.variable}`;
 }
 
-const leavesIn = (members: Members, within = ''): readonly string[] =>
+const leavesIn = (members: NamedTerms, within = ''): readonly string[] =>
   members.flatMap(([name, term]) =>
     'members' in term && term.members.length > 0
       ? leavesIn(term.members, `${within}${name}.`)

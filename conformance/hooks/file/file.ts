@@ -30,11 +30,11 @@ import { isOwn } from '../../harness/effects-file/system-schema.ts';
 import { PRESETS } from '../../harness/mocks/presets/index.ts';
 import { isObject } from '../../io/values.ts';
 import type { Environment } from '../../kit/hooks/environment.ts';
-import type { Described } from '../../kit/hooks/source.ts';
+import type { HooksDescription } from '../../kit/hooks/source.ts';
 import { type Bound, bind } from './bind.ts';
 import { refusalOfFile } from './refusals.ts';
 
-export interface HooksFile extends Pick<Described, 'binding' | 'urlIn'> {
+export interface HooksFile extends Pick<HooksDescription, 'binding' | 'urlIn'> {
   /** The parsed file. Its `ownServices` are the hooks and then their service, `installed` the stores, and `services` the providers. */
   readonly spec: Spec;
   /** The act that the tests use, if routes are the hooks. It has the example values of the first route. */
@@ -95,7 +95,7 @@ export const environmentOf = (spec: Spec, { name, cwd, env }: OwnService): Envir
 });
 
 /** Returns how the hooks are started or reached under test. */
-export function hooksOfFile({ spec, binding, urlIn }: HooksFile): Described {
+export function hooksOfFile({ spec, binding, urlIn }: HooksFile): HooksDescription {
   const [program] = spec.ownServices;
   const { port, url } = spec.server ?? {};
   const providers = spec.services.map(({ name, env }) => ({ name, env }));
@@ -105,7 +105,7 @@ export function hooksOfFile({ spec, binding, urlIn }: HooksFile): Described {
 }
 
 /** Returns all that the sidecar gets of a file. No example value is in it, so none can be paid in production. */
-export function withoutSamples(file: HooksFile): Described {
+export function withoutSamples(file: HooksFile): HooksDescription {
   const hooks = hooksOfFile(file);
   const [database] = databasesOf(file.spec).map(({ name, env }) => ({ name, env }));
   return { ...hooks, environment: { ...hooks.environment, database } };

@@ -14,7 +14,7 @@
  * | the invariants         | `always`        | `slowInvariants`    | a command is too slow to follow every call                             |
  */
 import { type HooksOptions, UNNAMED } from '../../harness/hooks-options.ts';
-import type { Source } from '../../kit/hooks/source.ts';
+import type { HooksSource } from '../../kit/hooks/source.ts';
 import type { ServiceDescription } from '../provider/vendor-service.ts';
 import type { StoreDescription } from '../stores/store.ts';
 import type { Advice, BackendsSetup, BooksSetup, ProgramSetup, RunLimits } from './setup.ts';
@@ -33,7 +33,7 @@ export interface Description extends Books, Pick<HooksOptions, 'replicas' | 'lon
   readonly advice?: Partial<Advice>;
 }
 
-export type HooksProgram = Source & Pick<ProgramSetup, 'create' | 'setup'> & Partial<Pick<BooksSetup, 'sampleAct'>>;
+export type HooksProgram = HooksSource & Pick<ProgramSetup, 'create' | 'setup'> & Partial<Pick<BooksSetup, 'sampleAct'>>;
 
 /** The provider that the harness simulates for the hooks, and the faults that it may inject. */
 export type Simulation = Pick<BackendsSetup, 'createProvider'> &

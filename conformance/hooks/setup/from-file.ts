@@ -16,7 +16,7 @@ import { allowed, databasesOf, isCreating, needsId, routeOf, type Spec } from '.
 import { demandForStore } from '../../harness/hooks-options.ts';
 import { mayHaveQuirk } from '../../harness/mocks/quirks.ts';
 import { secretsOf } from '../../harness/mocks/webhooks.ts';
-import { type Source, withFile } from '../../kit/hooks/source.ts';
+import { type HooksSource, withFile } from '../../kit/hooks/source.ts';
 import { boundText } from '../file/binding-text.ts';
 import { ignoredFields } from '../file/fields.ts';
 import { environmentOf, type HooksFile, hooksOfFile } from '../file/file.ts';
@@ -31,7 +31,7 @@ import type { ListQuery } from './queries.ts';
 import type { Advice } from './setup.ts';
 
 /** `named` has the parts of the target's name, such as `post-only:` and the path of the file. */
-export function describedByFile(named: Source, file: HooksFile): Description {
+export function describedByFile(named: HooksSource, file: HooksFile): Description {
   const { spec } = file;
   const hooks = { ...withFile(named, hooksOfFile(file)), setup: spec.setup, sampleAct: file.sample };
   return {

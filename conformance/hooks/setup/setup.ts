@@ -11,10 +11,10 @@ import type { HooksOptions, Ledger } from '../../harness/hooks-options.ts';
 import type { TargetBase } from '../../harness/process/targets/target.ts';
 import type { CallFaultName, Quirk } from '../../harness/search/faults.ts';
 import type { Binding } from '../../kit/hooks/binding.ts';
-import type { Setting } from '../../kit/hooks/environment.ts';
+import type { LaunchContext } from '../../kit/hooks/environment.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import type { Connection } from '../../kit/hooks/open.ts';
-import type { Source } from '../../kit/hooks/source.ts';
+import type { HooksSource } from '../../kit/hooks/source.ts';
 import type { ServiceSource } from '../provider/vendor-service.ts';
 import type { Webhooks } from '../provider/webhooks.ts';
 import type { Records } from '../record/count.ts';
@@ -53,13 +53,13 @@ export interface Replicas {
 }
 
 /** How the hooks themselves are started and called. */
-export interface ProgramSetup extends Source {
+export interface ProgramSetup extends HooksSource {
   /** The function `createHooks`, if the test has passed one. Otherwise `where` names a module, a command, a URL or a file. */
   readonly create?: CreateHooks;
   /** The command that prepares the data folder before the hooks start. */
   readonly setup?: string | undefined;
   /** Returns a connection to the hooks, which starts their process at the first call. */
-  connect(setting: Setting): Connection;
+  connect(setting: LaunchContext): Connection;
   /** Returns the variables with the secrets by which the hooks check the signature of a webhook. */
   webhookSecrets(): Readonly<Record<string, string>>;
   /** False for post-only hooks. A function may still turn out to lack `reserve` when it starts. */

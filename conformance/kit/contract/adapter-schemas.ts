@@ -4,11 +4,11 @@ import { executionHandleSchema } from '../../../model/composite/handle-format.ts
 import { PROTOCOL_VERSION } from './contract.ts';
 import { HARNESS_METHODS } from './harness-methods.ts';
 
-export type Published = Readonly<Record<string, { readonly params: z.ZodType; readonly result: z.ZodType }>>;
+export type MethodSchemas = Readonly<Record<string, { readonly params: z.ZodType; readonly result: z.ZodType }>>;
 
 const schemaOf = (type: z.ZodType): object => z.toJSONSchema(type, { target: 'draft-2020-12', unrepresentable: 'any' });
 
-const jsonSchemasOf = (methods: Published): object =>
+const jsonSchemasOf = (methods: MethodSchemas): object =>
   Object.fromEntries(
     Object.entries(methods).map(([method, { params, result }]) => [
       method,
@@ -17,7 +17,7 @@ const jsonSchemasOf = (methods: Published): object =>
   );
 
 /** `roles` maps the name of each role to the methods that its target must serve. `probe` has the methods that a probe must serve. */
-export function adapterSchemas(roles: Readonly<Record<string, Published>>, probe: Published): object {
+export function adapterSchemas(roles: Readonly<Record<string, MethodSchemas>>, probe: MethodSchemas): object {
   return {
     protocolVersion: PROTOCOL_VERSION,
     description:

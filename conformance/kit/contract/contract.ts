@@ -45,7 +45,7 @@ export interface Contract<M extends Methods = Methods> {
 }
 
 /** How a call of a target has ended: with a result, with an error, or with a kill. */
-export type Answer<Result> =
+export type RpcOutcome<Result> =
   | { readonly kind: 'answered'; readonly result: Result }
   /** The error is `definite` if it guarantees that nothing has happened. */
   | {

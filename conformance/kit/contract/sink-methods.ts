@@ -14,7 +14,7 @@ import * as z from 'zod';
 import { idSchema, nameSchema } from '../../../model/composite/handle-format.ts';
 import { CHILD_STATES } from '../../../model/names.ts';
 import { actSchema as act } from './act.ts';
-import type { Answer } from './contract.ts';
+import type { RpcOutcome } from './contract.ts';
 import { VERSION_OFFER } from './contract.ts';
 import { code, ownName } from './names.ts';
 import { seenEffectSchema } from './seen-effect.ts';
@@ -268,7 +268,7 @@ export type SinkMethods = typeof SINK_METHODS;
 export type SinkMethod = keyof SinkMethods;
 export type SinkParams<M extends SinkMethod> = z.infer<SinkMethods[M]['params']>;
 export type SinkResult<M extends SinkMethod> = z.infer<SinkMethods[M]['result']>;
-export type SinkAnswer<M extends SinkMethod> = Answer<SinkResult<M>>;
+export type SinkAnswer<M extends SinkMethod> = RpcOutcome<SinkResult<M>>;
 
 /** What a sink may write to the log (CEF-LOG-05). The simulated log rejects any other value, with `why` as its message. */
 export const SINK_RIGHTS = { writes: ['ABORT'], why: 'a sink may only write ABORT' } as const;

@@ -14,10 +14,10 @@ import type { Listing } from '../../io/listing.ts';
 import { asText, isObject, memberAt } from '../../io/values.ts';
 
 /** The names that lead to a field of the act, such as `['to', 'iban']`. */
-export type Path = readonly string[];
+export type ActFieldPath = readonly string[];
 
 export type Term =
-  | { readonly from: 'act'; readonly path: Path }
+  | { readonly from: 'act'; readonly path: ActFieldPath }
   /**
    * `order`: the one key that all hooks get for this payment. `key`: the idempotency key of one route, which is `order`
    * and the route's verb. `id`: the API's own id for the payment.
@@ -27,14 +27,14 @@ export type Term =
    * `variable`: the environment variable that gave the value, which may be a secret. `agreesWith`: a field that, if the
    * act has it, must equal the value.
    */
-  | { readonly from: 'constant'; readonly value: unknown; readonly variable?: string; readonly agreesWith?: Path }
+  | { readonly from: 'constant'; readonly value: unknown; readonly variable?: string; readonly agreesWith?: ActFieldPath }
   | { readonly from: 'text'; readonly parts: Text }
-  | { readonly from: 'object' | 'list'; readonly members: Members };
+  | { readonly from: 'object' | 'list'; readonly members: NamedTerms };
 
 /** A string as its literal parts and terms, such as `/holds/` followed by the id. */
 export type Text = readonly (string | Term)[];
 /** The fields of an object, or the items of a list by their index. */
-export type Members = readonly (readonly [name: string, term: Term])[];
+export type NamedTerms = readonly (readonly [name: string, term: Term])[];
 
 export interface BoundRoute {
   /**
@@ -44,7 +44,7 @@ export interface BoundRoute {
   readonly verb: 'do' | 'prepare' | 'commit' | 'abort' | 'list' | 'read';
   readonly method: string;
   readonly path: Text;
-  readonly headers: Members;
+  readonly headers: NamedTerms;
   /** The body of `do` and `prepare` is merged into the whole act (`mergeIntoAct`). Any other body is sent as it is. */
   readonly body: Term | undefined;
   /** Whether the body is sent as a URL-encoded form, and not as JSON. */
@@ -64,7 +64,7 @@ export interface Binding {
    * The values, by JSON pointer, that mark a listed item as this order's. If undefined, the item has the order's key
    * anywhere.
    */
-  readonly where: Members | undefined;
+  readonly where: NamedTerms | undefined;
   /** What a 404 at `list` means until the API has accepted the order. Afterwards it is always unknown. */
   readonly notFound: 'absent' | 'unknown';
   /** How long the API keeps a reservation, if that is known. No request carries the length, so a longer reservation is refused. */
@@ -72,29 +72,29 @@ export interface Binding {
 }
 
 /** The values that terms are evaluated with. An empty string is a value that is not known yet. */
-export interface Sources extends Readonly<Record<'order' | 'key' | 'id', string>> {
+export interface TermValues extends Readonly<Record<'order' | 'key' | 'id', string>> {
   readonly act: object;
 }
 
 /** The request could not carry the act as it was signed. The message names fields, and none of their values. */
-export class Unfit extends Error {}
+export class UnfitRequest extends Error {}
 
-export const nameOf = (path: Path): string => ['act', ...path].join('.');
-export const beginsWith = (path: Path, start: Path): boolean => start.every((name, index) => path[index] === name);
+export const nameOf = (path: ActFieldPath): string => ['act', ...path].join('.');
+export const beginsWith = (path: ActFieldPath, start: ActFieldPath): boolean => start.every((name, index) => path[index] === name);
 
 /** Returns the leaves of a term: all that it contains, without the objects, lists and strings around them. */
-export function sourcesOf(term: string | Term): readonly Term[] {
+export function leafTermsOf(term: string | Term): readonly Term[] {
   if (typeof term === 'string') return [];
-  if ('members' in term) return term.members.flatMap(([, each]) => sourcesOf(each));
-  return term.from === 'text' ? term.parts.flatMap(sourcesOf) : [term];
+  if ('members' in term) return term.members.flatMap(([, each]) => leafTermsOf(each));
+  return term.from === 'text' ? term.parts.flatMap(leafTermsOf) : [term];
 }
 
-const contradictionAt = (path: Path): Unfit => new Unfit(`the file would send another value in place of ${nameOf(path)}`);
+const contradictionAt = (path: ActFieldPath): UnfitRequest => new UnfitRequest(`the file would send another value in place of ${nameOf(path)}`);
 const objectOrList = (kind: 'object' | 'list', members: readonly (readonly [string, unknown])[]): unknown =>
   kind === 'list' ? members.map(([, value]) => value) : Object.fromEntries(members);
 
 /** Computes the value of a term. It throws if a value is missing, or if a constant contradicts the act. */
-export function evaluate(term: Term, sources: Sources): unknown {
+export function evaluate(term: Term, sources: TermValues): unknown {
   if ('members' in term)
     return objectOrList(
       term.from,
@@ -107,16 +107,16 @@ export function evaluate(term: Term, sources: Sources): unknown {
     return term.value;
   }
   const value = term.from === 'act' ? memberAt(sources.act, term.path) : sources[term.from] || undefined;
-  if (value === undefined) throw new Unfit(`${term.from === 'act' ? nameOf(term.path) : 'the id'} is missing`);
+  if (value === undefined) throw new UnfitRequest(`${term.from === 'act' ? nameOf(term.path) : 'the id'} is missing`);
   return value;
 }
 
-function textOf(parts: Text, sources: Sources, encode: (text: string) => string): string {
+function textOf(parts: Text, sources: TermValues, encode: (text: string) => string): string {
   const texts = parts.map((part) => {
     if (typeof part === 'string') return part;
     const value = evaluate(part, sources);
     if (typeof value !== 'object') return encode(String(value));
-    throw new Unfit(`${'path' in part ? nameOf(part.path) : 'a constant'} must be a text or a number`);
+    throw new UnfitRequest(`${'path' in part ? nameOf(part.path) : 'a constant'} must be a text or a number`);
   });
   return texts.join('');
 }
@@ -125,14 +125,14 @@ function textOf(parts: Text, sources: Sources, encode: (text: string) => string)
  * Adds the term's fields to those of the act. It replaces a field of the act only by an equal value, or by a term that
  * is made from that field, such as "{amount}.00".
  */
-function mergeIntoAct(term: Term, sources: Sources, path: Path): unknown {
+function mergeIntoAct(term: Term, sources: TermValues, path: ActFieldPath): unknown {
   const signed = memberAt(sources.act, path);
   if ('members' in term && isObject(signed) && Array.isArray(signed) === (term.from === 'list')) {
     const merged = term.members.map(([name, each]) => [name, mergeIntoAct(each, sources, [...path, name])] as const);
     return objectOrList(term.from, [...new Map([...Object.entries(signed), ...merged])]);
   }
   const value = evaluate(term, sources);
-  const isMadeFromField = sourcesOf(term).some((each) => each.from === 'act' && beginsWith(each.path, path));
+  const isMadeFromField = leafTermsOf(term).some((each) => each.from === 'act' && beginsWith(each.path, path));
   if (signed === undefined || isMadeFromField || isDeepStrictEqual(signed, value)) return value;
   throw contradictionAt(path);
 }
@@ -145,7 +145,7 @@ function formFieldsOf(value: unknown, name: string): readonly string[] {
     const fields = formFieldsOf(inner, field);
     const isMisread = Array.isArray(value) ? fields.length === 0 : /^$|[[\]]/.test(key);
     if (isMisread)
-      throw new Unfit(`a form cannot carry "${field}": a name is empty or has brackets, or an item is empty`);
+      throw new UnfitRequest(`a form cannot carry "${field}": a name is empty or has brackets, or an item is empty`);
     return fields;
   });
 }
@@ -155,15 +155,15 @@ const countDotOrEmptySegments = (url: string): number =>
   url.replace(/\?.*/, '').match(/\/\.{0,2}(?=\/|$)/g)?.length ?? 0;
 
 /** Builds the path. It throws if a value adds such a segment, which would lead to another route. The route itself may have some, such as a final slash. */
-function pathOf({ path }: BoundRoute, sources: Sources): string {
+function pathOf({ path }: BoundRoute, sources: TermValues): string {
   const text = textOf(path, sources, encodeURIComponent);
   const withHarmlessValues = textOf(path, sources, () => 'x');
   if (countDotOrEmptySegments(text) === countDotOrEmptySegments(withHarmlessValues)) return text;
-  throw new Unfit('a value in the path is empty, or only dots');
+  throw new UnfitRequest('a value in the path is empty, or only dots');
 }
 
 /** An API may prefer the query to the body, so a literal there must agree with the act's field of that name. */
-function checkQuery({ path }: BoundRoute, sources: Sources): void {
+function checkQuery({ path }: BoundRoute, sources: TermValues): void {
   const termMark = '\0';
   const [, query] = textOf(path, sources, () => termMark).split('?');
   for (const [name, value] of new URLSearchParams(query)) {
@@ -176,14 +176,14 @@ function checkQuery({ path }: BoundRoute, sources: Sources): void {
   }
 }
 
-export interface Request {
+export interface BoundRequest {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string | undefined;
 }
 
 /** Builds the request of a route. Throws {@link UnfitRequest}. */
-export function requestOf(route: BoundRoute, sources: Sources): Request {
+export function requestOf(route: BoundRoute, sources: TermValues): BoundRequest {
   const { verb, body, isForm } = route;
   if (['do', 'prepare', 'commit'].includes(verb)) checkQuery(route, sources);
   const content =
@@ -192,7 +192,7 @@ export function requestOf(route: BoundRoute, sources: Sources): Request {
   const headers = route.headers.map(([name, term]) => [name, textOf([term], sources, String)] as const);
   // A header may have only tabs, printable ASCII and the upper half of Latin-1.
   const [broken] = headers.find(([, text]) => /[^\t -~\x80-\xff]/.test(text)) ?? [];
-  if (broken !== undefined) throw new Unfit(`the header ${broken} cannot carry its value`);
+  if (broken !== undefined) throw new UnfitRequest(`the header ${broken} cannot carry its value`);
   return {
     path: pathOf(route, sources),
     headers: { 'content-type': type, ...Object.fromEntries(headers) },

@@ -21,7 +21,7 @@ import { filledCommand } from '../../io/launch/filled-command.ts';
 import type { Launch } from '../../io/launch/process.ts';
 import { filledText, PLACEHOLDER } from '../../io/values.ts';
 
-export type Variables = Readonly<Record<string, string>>;
+export type CommandVariables = Readonly<Record<string, string>>;
 
 /** A provider or a store that an effects file names. `env` is the variable in which a program gets its URL. */
 interface NamedServer {
@@ -37,7 +37,7 @@ export interface Environment {
   readonly cwd?: string | undefined;
   /** The names of the variables that the command inherits. By default, it inherits all. */
   readonly inherits?: readonly string[] | undefined;
-  readonly env?: Variables;
+  readonly env?: CommandVariables;
   /** The variable with the port, if that is not PORT. */
   readonly portVariable?: string | undefined;
   /** The name of the program itself, as in `{NAME.url}`. */
@@ -49,15 +49,15 @@ export interface Environment {
 }
 
 /** What the caller provides to a command. The caller is the harness under test, and otherwise the sidecar. */
-export interface Setting {
+export interface LaunchContext {
   /** Only under test: the URL of the provider. */
   readonly providerUrl?: string;
   /** Only under test: the URL of the first store. */
   readonly databaseUrl?: string;
   /** Only under test: further variables, such as those of the stores and the clock. */
-  readonly variables?: Variables;
+  readonly variables?: CommandVariables;
   /** Only under test: the values of placeholders such as `{db.url}`, for all that the harness has started. */
-  readonly placeholders?: Variables;
+  readonly placeholders?: CommandVariables;
   /** Only under test: changes the variables once all others are set, so that the program is traced. */
   readonly adaptEnv?: (env: NodeJS.ProcessEnv) => NodeJS.ProcessEnv;
   readonly dataDir?: string;
@@ -66,7 +66,7 @@ export interface Setting {
 }
 
 /** Returns how `command` is started. `port` is the port at which it must listen, if it is a server. */
-export function launchOf(environment: Environment, setting: Setting, command: string, port?: number): Launch {
+export function launchOf(environment: Environment, setting: LaunchContext, command: string, port?: number): Launch {
   const { here, cwd = '', inherits = Object.keys(process.env), env = {}, providers = [] } = environment;
   const placeholders = placeholdersFor(environment, setting, port ?? 0);
   const valueOfPlaceholder = (name: string): unknown => placeholders.get(name);
@@ -85,10 +85,10 @@ export function launchOf(environment: Environment, setting: Setting, command: st
   return { ...launch, command: filledCommand(command, PLACEHOLDER, valueOfPlaceholder), cwd: resolve(here, fill(cwd)) };
 }
 
-const urlOfProvider = ({ env = '' }: NamedServer, { providerUrl }: Setting): string | undefined =>
+const urlOfProvider = ({ env = '' }: NamedServer, { providerUrl }: LaunchContext): string | undefined =>
   providerUrl ?? process.env[env];
 
-function placeholdersFor(environment: Environment, setting: Setting, port: number): ReadonlyMap<string, unknown> {
+function placeholdersFor(environment: Environment, setting: LaunchContext, port: number): ReadonlyMap<string, unknown> {
   const { here, name, providers = [], database } = environment;
   const dir = setting.dataDir ?? process.env.FINALITY_DATA_DIR ?? resolve();
   const ofProgram = name === undefined ? {} : placeholdersOfStore(name, `http://127.0.0.1:${port}`);
@@ -98,7 +98,7 @@ function placeholdersFor(environment: Environment, setting: Setting, port: numbe
 }
 
 /** In production, the URL of the database is that of the variable which the file names. */
-function placeholdersInProduction({ name, env: variable }: NamedServer): Variables {
+function placeholdersInProduction({ name, env: variable }: NamedServer): CommandVariables {
   const url = process.env[variable ?? ''];
   if (url === undefined || !URL.canParse(url)) {
     const remedy =
@@ -111,7 +111,7 @@ function placeholdersInProduction({ name, env: variable }: NamedServer): Variabl
 const USUAL_PORTS = { postgres: '5432', mysql: '3306', redis: '6379', mongodb: '27017' } as const;
 
 /** The values of `{SERVICE.url}` and its parts. A URL of a socket has no parts. */
-export function placeholdersOfStore(service: string, url: string): Variables {
+export function placeholdersOfStore(service: string, url: string): CommandVariables {
   if (!URL.canParse(url)) return { [`${service}.url`]: url };
   const { protocol, hostname: host, port, pathname, username, password } = new URL(url);
   const usualPort =

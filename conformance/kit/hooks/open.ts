@@ -8,10 +8,10 @@ import type { Launch } from '../../io/launch/process.ts';
 import { moduleAt } from '../../io/module.ts';
 import { kitHooks } from '../sink/hook-names.ts';
 import { type HookCall, type HookName, type Hooks, hookFor } from '../sink/hooks.ts';
-import { launchOf, type Setting } from './environment.ts';
+import { launchOf, type LaunchContext } from './environment.ts';
 import { Program, QUOTE_PORT } from './program.ts';
-import { byRoutes } from './route-hooks.ts';
-import { canReserve, type Described, isFile, type Source, sourceOf, withFile } from './source.ts';
+import { routesTransport } from './route-hooks.ts';
+import { canReserve, type HooksDescription, isFile, type HooksSource, sourceOf, withFile } from './source.ts';
 import { withWatchdog } from './watchdog.ts';
 import { callWithTimeout, overHttp, SECRET_VARIABLE, type Transport } from './wire.ts';
 
@@ -26,7 +26,7 @@ export interface Connection {
   /** Kills the hooks, as SIGKILL does. The next call starts them again. */
   kill(): Promise<void>;
   /** Says how to start another command in the environment of the hooks. `overrides` replaces parts of the launch context. */
-  launchOf(command: string, overrides?: Setting): Launch;
+  launchOf(command: string, overrides?: LaunchContext): Launch;
 }
 
 /** Matches what is left of `127.0.0.1:$PORT` or `--port $PORT` once the user's own shell has replaced the variable by nothing. */
@@ -36,7 +36,7 @@ const MODULE = 'module:';
 const STDIO = 'stdio:';
 
 /** Returns the connection, and starts nothing yet. It throws `CannotStart` for a target that cannot work. */
-export function connect(source: Source, context: Setting): Connection {
+export function connect(source: HooksSource, context: LaunchContext): Connection {
   const { where, run, binding, isReversible = false } = source;
   if (isReversible && binding)
     throw new CannotStart('routes have no hook reverse: leave out "reversible:", or write hooks');
@@ -47,14 +47,14 @@ export function connect(source: Source, context: Setting): Connection {
 }
 
 /** The hooks run in another process: a server that runs already, or else a program that the first call starts. */
-function connectToProcess(source: Source, context: Setting): Connection {
+function connectToProcess(source: HooksSource, context: LaunchContext): Connection {
   const { run = '', environment = {}, binding, isReversible = false } = source;
   const program = programOf(source, context);
   const runningUrl = runningUrlOf(source, context);
   const baseUrl = async () => runningUrl ?? program.url();
   const secret = () => (runningUrl === undefined ? program.secret : process.env[SECRET_VARIABLE]);
   const transport = (): Transport => {
-    if (binding) return byRoutes(binding, baseUrl);
+    if (binding) return routesTransport(binding, baseUrl);
     return run.startsWith(STDIO) ? program.overStdio : overHttp(baseUrl, secret);
   };
   return {
@@ -68,14 +68,14 @@ function connectToProcess(source: Source, context: Setting): Connection {
 }
 
 /** Returns the URL of a server that runs already, or undefined. Under test, the harness's provider stands in for the API that `urlIn` names. */
-function runningUrlOf({ url: givenUrl, urlIn }: Source, { providerUrl }: Setting): string | undefined {
+function runningUrlOf({ url: givenUrl, urlIn }: HooksSource, { providerUrl }: LaunchContext): string | undefined {
   const url = urlIn === undefined ? givenUrl : (providerUrl ?? process.env[urlIn] ?? '');
   if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${urlIn ?? 'the target'} holds no URL`);
   return url;
 }
 
 /** Only hooks over HTTP get the secret. A pipe needs none, and an existing API would not check it. */
-function programOf({ run = '', port: fixedPort, environment = {}, binding }: Source, context: Setting): Program {
+function programOf({ run = '', port: fixedPort, environment = {}, binding }: HooksSource, context: LaunchContext): Program {
   const launchAt = (port: number, secret: string): Launch => {
     if (run.startsWith(STDIO))
       // A launch of the kind `peer` talks over stdin and stdout.
@@ -94,7 +94,7 @@ function withSecret(launch: Launch, secret: string): Launch {
 }
 
 /** The hooks are in a module that exports `createHooks`, and run in this process. A kill only makes the next call create them again. */
-function connectToModule(source: Source, context: Setting): Connection {
+function connectToModule(source: HooksSource, context: LaunchContext): Connection {
   const { where, isReversible = false } = source;
   const path = where.slice(MODULE.length);
   let created: Promise<Hooks> | undefined;
@@ -128,24 +128,24 @@ function connectToModule(source: Source, context: Setting): Connection {
 }
 
 /** Makes the functions that the kit is given. Each one calls `ask`, which must return only outcomes of that hook. */
-export function hooksOf(source: Source, ask: (hook: HookName, call: HookCall) => Promise<object>): Hooks {
+export function hooksOf(source: HooksSource, ask: (hook: HookName, call: HookCall) => Promise<object>): Hooks {
   const names = canReserve(source)
     ? (['reserve', 'post', 'release', 'lookUp'] as const)
     : (['post', 'lookUp'] as const);
   return Object.fromEntries(names.map((hook) => [hook, (call: HookCall) => ask(hook, call)])) as unknown as Hooks;
 }
 
-export interface OpenOptions extends Setting {
+export interface OpenOptions extends LaunchContext {
   readonly timeoutMs: number;
   /** Is called before a command that no longer responds is killed. */
-  readonly wedged?: (why: string) => void;
+  readonly onUnresponsive?: (why: string) => void;
   /** Reads the effects file, if the target names one. */
-  readonly readFile: (path: string) => Described | Promise<Described>;
+  readonly readFile: (path: string) => HooksDescription | Promise<HooksDescription>;
 }
 
 /** Starts the hooks for the sidecar. Each call has a timeout, and a command that no longer responds is restarted. */
 export async function openHooks(target: string, options: OpenOptions): Promise<Hooks & { close(): Promise<void> }> {
-  const { timeoutMs, readFile, wedged, ...context } = options;
+  const { timeoutMs, readFile, onUnresponsive: wedged, ...context } = options;
   const named = sourceOf(target);
   const source = isFile(named) ? withFile(named, await readFile(named.where)) : named;
   /** Only a test keeps the keys of real providers from the program. In production, the program inherits all variables. */

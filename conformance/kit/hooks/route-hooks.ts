@@ -6,8 +6,8 @@
 import { UnreadableList } from '../../io/listing.ts';
 import type { HookName } from '../sink/hooks.ts';
 import { keyOf } from '../sink/provider-key.ts';
-import { type Binding, Unfit } from './binding.ts';
-import { type Reply, Routes } from './routes.ts';
+import { type Binding, UnfitRequest } from './binding.ts';
+import { type RouteResponse, Routes } from './routes.ts';
 import { type HookResponse, responseText, type Transport } from './wire.ts';
 
 const isKnownState = (state: string): boolean => ['held', 'stands', 'gone'].includes(state);
@@ -26,7 +26,7 @@ const tooLong = (askedMs: number, longestMs: number): HookResponse => ({
 });
 
 /** Returns the transport whose hooks are the routes of `binding`, at the API that `baseUrl` gives. */
-export function byRoutes(binding: Binding, baseUrl: () => Promise<string>): Transport {
+export function routesTransport(binding: Binding, baseUrl: () => Promise<string>): Transport {
   /**
    * The id under which the API has accepted a request whose outcome is still unknown, by the order's key. The kit's journal keeps that id too, but
    * gets it only with a response, for which the kit may have stopped waiting.
@@ -62,7 +62,7 @@ function callHook(routes: Routes, hook: HookName): Promise<HookResponse> {
 const isDeclined = ({ binding }: Routes, status: number): boolean =>
   status === binding.refusal || status === 400 || status === 422;
 
-const refusedBy = (routes: Routes, { status, text }: Reply): HookResponse => ({
+const refusedBy = (routes: Routes, { status, text }: RouteResponse): HookResponse => ({
   outcome: 'refused',
   response: responseText(status, routes.hideSecrets(text)),
 });
@@ -121,7 +121,7 @@ async function lookUp(routes: Routes): Promise<HookResponse> {
 async function release(routes: Routes): Promise<HookResponse> {
   const isUnfit = routes.whyUnfit() !== undefined;
   let states: readonly string[] = await routes.readStates().catch((error: unknown) => {
-    const wasNeverSent = error instanceof Unfit && isUnfit && routes.acceptedAs === undefined;
+    const wasNeverSent = error instanceof UnfitRequest && isUnfit && routes.acceptedAs === undefined;
     if (wasNeverSent) return [];
     throw error;
   });

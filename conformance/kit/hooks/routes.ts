@@ -7,10 +7,10 @@ import { type Answered, itemsIn, stateIn } from '../../io/listing.ts';
 import { asText, fieldOf, jsonIn, pointedAt } from '../../io/values.ts';
 import type { HookCall } from '../sink/hooks.ts';
 import { keyOf } from '../sink/provider-key.ts';
-import { type Binding, type BoundRoute, evaluate, requestOf, type Sources, sourcesOf, Unfit } from './binding.ts';
+import { type Binding, type BoundRoute, evaluate, requestOf, type TermValues, leafTermsOf, UnfitRequest } from './binding.ts';
 import { fetchText } from './wire.ts';
 
-export type Reply = Answered & { readonly status: number };
+export type RouteResponse = Answered & { readonly status: number };
 
 const SEE_OTHER = 303;
 
@@ -52,7 +52,7 @@ export class Routes {
     this.call = call;
     this.signal = signal;
     [this.first] = binding.routes;
-    this.isIdOurs = this.first.path.flatMap(sourcesOf).some(({ from }) => from === 'id');
+    this.isIdOurs = this.first.path.flatMap(leafTermsOf).some(({ from }) => from === 'id');
     this.id = this.isIdOurs ? keyOf(call) : call.reservationReference || (call.acceptedAs ?? '');
   }
 
@@ -68,13 +68,13 @@ export class Routes {
   /** Returns why one of the routes could not carry the signed act unchanged, or undefined if all can. It builds each request, and sends none. */
   whyUnfit(): string | undefined {
     const { routes, where = [] } = this.binding;
-    const sourcesFor = (verb: string): Sources => ({ ...this.sources(verb), id: this.id || 'id' });
+    const sourcesFor = (verb: string): TermValues => ({ ...this.sources(verb), id: this.id || 'id' });
     try {
       for (const route of routes) requestOf(route, sourcesFor(route.verb));
       for (const [, term] of where) evaluate(term, sourcesFor('list'));
       return undefined;
     } catch (error) {
-      if (error instanceof Unfit) return error.message;
+      if (error instanceof UnfitRequest) return error.message;
       throw error;
     }
   }
@@ -87,13 +87,13 @@ export class Routes {
       body,
     ]);
     const secrets = terms
-      .flatMap(sourcesOf)
+      .flatMap(leafTermsOf)
       .flatMap((term) => (term.from === 'constant' && term.variable && term.value ? String(term.value) : []));
     return secrets.reduce((hidden, secret) => hidden.replaceAll(secret, '***'), text);
   }
 
   /** Sends the first route, and notes the id if the API accepts it. */
-  async sendFirst(): Promise<Reply> {
+  async sendFirst(): Promise<RouteResponse> {
     const reply = await this.request(this.first.verb);
     const { status, json } = reply;
     if (status >= 300 && status !== SEE_OTHER) return reply;
@@ -127,7 +127,7 @@ export class Routes {
     const { routes, listing, where, notFound } = this.binding;
     const verb = this.id !== '' && routes.some((each) => each.verb === 'read') ? 'read' : 'list';
     const { path, body = '' } = this.route(verb);
-    const needed = [...path, body, ...(where ?? []).map(([, term]) => term)].flatMap(sourcesOf);
+    const needed = [...path, body, ...(where ?? []).map(([, term]) => term)].flatMap(leafTermsOf);
     const lacksId = this.id === '' && needed.some(({ from }) => from === 'id');
     if (lacksId) return [];
     const reply = await this.request(verb);
@@ -150,13 +150,13 @@ export class Routes {
     return this.binding.routes.find((each) => each.verb === verb) as BoundRoute;
   }
 
-  private sources(verb: string): Sources {
+  private sources(verb: string): TermValues {
     const order = keyOf(this.call);
     return { act: this.call.act, order, key: `${order}-${verb}`, id: this.id };
   }
 
   /** Sends one route, and returns its response. Throws {@link UnfitRequest} if the route needs a value that is not known. */
-  async request(verb: BoundRoute['verb']): Promise<Reply> {
+  async request(verb: BoundRoute['verb']): Promise<RouteResponse> {
     const route = this.route(verb);
     const { path, headers, body } = requestOf(route, this.sources(verb));
     const options = { method: route.method, headers, signal: this.signal };

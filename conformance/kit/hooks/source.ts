@@ -16,7 +16,7 @@ import type { Binding } from './binding.ts';
 import type { Environment } from './environment.ts';
 
 /** How hooks are started or reached. An effects file may give any of these fields. */
-export interface Described {
+export interface HooksDescription {
   /** The command that starts the hooks. It begins with `stdio:` if they read their calls from stdin. */
   readonly run?: string | undefined;
   /** The port at which that command listens. By default, each start gets a free one. */
@@ -31,7 +31,7 @@ export interface Described {
   readonly urlIn?: string | undefined;
 }
 
-export interface Source extends Described {
+export interface HooksSource extends HooksDescription {
   /** The rest of the target, after `hooks:`, `post-only:` and `reversible:`. */
   readonly where: string;
   readonly isPostOnly: boolean;
@@ -40,7 +40,7 @@ export interface Source extends Described {
 }
 
 /** Parses a target, such as `hooks:post-only:python server.py`. An effects file is not read yet. */
-export function sourceOf(target: string): Source {
+export function sourceOf(target: string): HooksSource {
   const [, kinds = '', where = ''] = /^(?:hooks:)?((?:post-only:|reversible:)*)\s*(.*)$/s.exec(target) ?? [];
   const named = { where, isPostOnly: kinds.includes('post-only:'), isReversible: kinds.includes('reversible:') };
   if (where.startsWith('module:') || isFile(named)) return named;
@@ -48,16 +48,16 @@ export function sourceOf(target: string): Source {
 }
 
 /** Whether the target is an effects file. A command may end in such a file's name too, so a name with a space or a colon must exist as a file. */
-export const isFile = ({ where }: Source): boolean =>
+export const isFile = ({ where }: HooksSource): boolean =>
   /\.(jsonc?|ya?ml|gz)$/i.test(where) && (!/[\s:]/.test(where) || existsSync(where));
 
 /** Adds what the effects file at `where` says. The paths in a file are relative to that file. */
-export const withFile = (named: Source, file: Described): Source => ({
+export const withFile = (named: HooksSource, file: HooksDescription): HooksSource => ({
   ...named,
   ...file,
   environment: { ...file.environment, here: resolve(dirname(named.where)) },
 });
 
 /** Routes can reserve if they include `prepare`, and other hooks unless they are declared `post-only:`. */
-export const canReserve = ({ isPostOnly, binding }: Source): boolean =>
+export const canReserve = ({ isPostOnly, binding }: HooksSource): boolean =>
   binding?.routes.some(({ verb }) => verb === 'prepare') ?? !isPostOnly;

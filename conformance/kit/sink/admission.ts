@@ -6,8 +6,8 @@
 import { notNow } from './answers.ts';
 import { handleIdOf, type Presented } from './handles.ts';
 import { type Child, childKey } from './journal.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
 
 /** After this many undone reservations, a child pauses before the next one. The pause doubles with each further one. */
 const FREE_TRIES = 3;
@@ -18,7 +18,7 @@ const MAX_PENDING_RELEASES = { byChild: 3, inAll: 1_000 };
 /** For how many children the undone reservations are counted. */
 const MAX_REMEMBERED = 10_000;
 
-export class Admission extends Part<Ports> {
+export class Admission extends KitPart<CommonParts> {
   /** For each child, how many of its reservations were undone, and when the last one was. The child with the oldest such time comes first. */
   private readonly undone = new Map<string, { readonly count: number; readonly at: number }>();
 

@@ -1,8 +1,8 @@
 /** Alerts an operator, through the callback `alert` of the sink's options. `raise` alerts at once, and `Reminders` at a later time. */
-import type { Clock } from './clock.ts';
+import type { KitClock } from './clock.ts';
 import type { NamedReservation, Notice } from './journal.ts';
-import type { Alert, Outside } from './options.ts';
-import { Part } from './part.ts';
+import type { Alert, KitDependencies } from './options.ts';
+import { KitPart } from './part.ts';
 import { keyOfChild } from './provider-key.ts';
 
 /** Builds an alert that has all the ids which are needed to find the child at the provider. */
@@ -21,7 +21,7 @@ export function alertAbout(child: NamedReservation, reasonCode: string, message:
 }
 
 /** Sends an alert. Returns false if that has failed or timed out, so that the caller must send it again. */
-export async function raise(outside: Outside, alert: Alert): Promise<boolean> {
+export async function raise(outside: KitDependencies, alert: Alert): Promise<boolean> {
   try {
     await outside.inTime(outside.alert(alert));
     return true;
@@ -35,7 +35,7 @@ export async function raise(outside: Outside, alert: Alert): Promise<boolean> {
  * Sends alerts that are due later, such as one about a post that stays unconfirmed. They take no child's lock, since a hook may hang while it holds
  * one. And no child waits for them, since a pager may hang. On a virtual clock, no reminder is set.
  */
-export class Reminders extends Part<{ readonly outside: Outside; readonly clock: Clock }> {
+export class Reminders extends KitPart<{ readonly outside: KitDependencies; readonly clock: KitClock }> {
   /** For each name, the function that cancels its timer. A name stays here after its alert, so it alerts only once until it is canceled. */
   private readonly pending = new Map<string, () => void>();
   private isStopped = false;

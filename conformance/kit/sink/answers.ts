@@ -1,8 +1,8 @@
 /** Builds the sink's responses to a prepare, a commit, an abort or a compensation: the child's state, or an error that invites a retry. */
 import { ERROR_CODES, Refusal } from '../contract/errors.ts';
-import type { Entry } from './journal.ts';
+import type { ChildEntry } from './journal.ts';
 
-export interface Answer {
+export interface StateResponse {
   /** The state of the child, such as PREPARED or REJECTED. */
   readonly decision: string;
   readonly reasonCode?: string;
@@ -22,15 +22,15 @@ export const ANOTHER_ACT = 'EF-023';
 /** The draft's code for an outage of the store of consumed handles. */
 export const CONSUME_STORE_DOWN = 'EF-081';
 
-export const rejected = (reasonCode: string): Answer => ({ decision: 'REJECTED', reasonCode });
+export const rejected = (reasonCode: string): StateResponse => ({ decision: 'REJECTED', reasonCode });
 
 /** Returns the reason code of a state. HOLD is the only state that has one (CEF-COD-05). */
-export const codeOf = (state: string): Pick<Answer, 'reasonCode'> => (state === 'HOLD' ? { reasonCode: 'EF-048' } : {});
+export const codeOf = (state: string): Pick<StateResponse, 'reasonCode'> => (state === 'HOLD' ? { reasonCode: 'EF-048' } : {});
 
 type ReceiptIssuer = { readonly outside: { readonly sinkId: string }; readonly clock: { now(): number } };
 
 /** Builds a response with a receipt. The receipt has no field of the act (CEF-SEC-09). */
-export function withReceipt({ outside, clock }: ReceiptIssuer, entry: Entry, decision: string): Answer {
+export function withReceipt({ outside, clock }: ReceiptIssuer, entry: ChildEntry, decision: string): StateResponse {
   const { compositeId, compositeDigest, childId, handleId, actDigest, effectId } = entry;
   const [{ sinkId }, at] = [outside, clock.now()];
   const receipt = { sinkId, compositeId, compositeDigest, childId, handleId, decision, actDigest, at };

@@ -17,7 +17,7 @@
  */
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { Register } from '../contract/decision-log.ts';
-import type { Claim } from './journal.ts';
+import type { SinkIdClaim } from './journal.ts';
 
 export type ClaimRegister = number | 'door';
 
@@ -32,11 +32,11 @@ export interface ClaimPorts {
   isTaken(register: ClaimRegister): Promise<boolean>;
   take(register: ClaimRegister): Promise<'won' | 'refused'>;
   /** Resolves once the claim is durable. */
-  save(claim: Claim): Promise<void>;
+  save(claim: SinkIdClaim): Promise<void>;
 }
 
 /** Whether this journal has the claim. If ticket 0 is free, the log is new, so a saved claim counts only as a sign of an earlier attempt. */
-export async function winsClaim(ports: ClaimPorts, saved: Claim, isFirstTicketFree: boolean): Promise<boolean> {
+export async function winsClaim(ports: ClaimPorts, saved: SinkIdClaim, isFirstTicketFree: boolean): Promise<boolean> {
   if (isFirstTicketFree) {
     await ports.save({ phase: 'begun' });
     if ((await ports.take(0)) === 'won') return tryDoor(ports, 0);

@@ -30,7 +30,7 @@ export const MACHINE_CLOCK: SinkClock = {
 const AT_ONCE = 0;
 
 /** The time in ms. The clock is virtual, unless the creator of the kit sets `source` before the kit starts. */
-export class Clock {
+export class KitClock {
   /** The pause between two attempts at the log or the provider. It is at most the shortest TTL of a promise. */
   retryMs = 1000;
   /** The real clock, which runs by itself. */

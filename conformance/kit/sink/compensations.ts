@@ -5,12 +5,12 @@
  * Two entries take part. The compensation has one of its own. The other is that of the *original* child,
  * whose field `reversedBy` locks the effect for one compensation.
  */
-import { type Answer, CONSUME_STORE_DOWN, INVALID_HANDLE, notNow, rejected, withReceipt } from './answers.ts';
-import type { Effects } from './effects.ts';
+import { type StateResponse, CONSUME_STORE_DOWN, INVALID_HANDLE, notNow, rejected, withReceipt } from './answers.ts';
+import type { EffectPoster } from './effects.ts';
 import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
-import { type Child, type Entry, isPosting } from './journal.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
+import { type Child, type ChildEntry, isPosting } from './journal.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
 import { newEntry } from './prepare.ts';
 
 /** Returns the child whose effect the handle is to reverse, or undefined if it is not the handle of a compensation (CEF-CMP-15). */
@@ -19,8 +19,8 @@ export function originalOf({ handle, childId }: Presented): Child | undefined {
   return typeof parent === 'string' ? { compositeId: parent, childId } : undefined;
 }
 
-export class Compensations extends Part<Ports & { readonly effects: Effects }> {
-  async receive(message: Presented): Promise<Answer> {
+export class Compensations extends KitPart<CommonParts & { readonly effects: EffectPoster }> {
+  async receive(message: Presented): Promise<StateResponse> {
     const { journal, effects } = this.sink;
     const [original, known] = [originalOf(message), journal.get(message)];
     if (original === undefined) return rejected(INVALID_HANDLE);
@@ -40,7 +40,7 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
    * - If it was, admitting it is safe. A suspect journal looks up before it posts, and so finds the reversal again.
    * - If not, another one may have been made. The compensation is then *in doubt*: an operator is alerted, and the caller gets an error.
    */
-  private async begin(message: Presented, original: Child): Promise<Answer> {
+  private async begin(message: Presented, original: Child): Promise<StateResponse> {
     const { journal, handles, effects, losses } = this.sink;
     const originalEntry = journal.get(original);
     const seemsUnreversed = originalEntry?.state === 'EFFECTUATED' && originalEntry.reversedBy === undefined;
@@ -56,7 +56,7 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
    * the rejection that it could be mistaken for. Nothing is awaited between reading the original's entry and locking
    * it, so only one of two compensations is admitted.
    */
-  async admit(message: Presented, original: Child): Promise<Answer> {
+  async admit(message: Presented, original: Child): Promise<StateResponse> {
     const { journal, handles, effects, losses } = this.sink;
     const [code, handleId, originalEntry] = [handles.verify(message), handleIdOf(message), journal.get(original)];
     // 1. The sink must be able to tell whether the handle is good.
@@ -82,7 +82,7 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
   }
 
   /** Builds the compensation's entry, with the ids by which the hook `reverse` finds the original effect. */
-  private reversalOf(message: Presented, originalEntry: Entry): Entry {
+  private reversalOf(message: Presented, originalEntry: ChildEntry): ChildEntry {
     const { handles, effects } = this.sink;
     const { compositeId: parent, effectId, reservationId: parentReservationId } = originalEntry;
     const parentKey = effects.idempotencyKey(originalEntry);
@@ -95,9 +95,9 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
   /**
    * Reports how the post has ended. If the provider has refused it, the effect is unlocked for another compensation.
    */
-  answer(message: Presented, original: Child): Answer {
+  answer(message: Presented, original: Child): StateResponse {
     const { journal } = this.sink;
-    const entry = journal.get(message) as Entry;
+    const entry = journal.get(message) as ChildEntry;
     if (isPosting(entry))
       throw notNow('NOT_NOW', 'the provider has not confirmed the reversal yet', { isDefinite: false });
     if (entry.state === 'EFFECTUATED') return withReceipt(this.sink, entry, entry.state);
@@ -106,7 +106,7 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
   }
 
   /** A coordinator tries another compensation only after REJECTED, so the lock is kept until that response. */
-  private unlockEffect(original: Child, compensation: Entry): void {
+  private unlockEffect(original: Child, compensation: ChildEntry): void {
     const { journal } = this.sink;
     const originalEntry = journal.get(original);
     if (originalEntry === undefined) return;

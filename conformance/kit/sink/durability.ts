@@ -5,10 +5,10 @@
 import type { Setting } from '../contract/decision-log.ts';
 import { SettingsWatch, UNSAFE_SETTING } from '../settings-watch.ts';
 import { notNow } from './answers.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
 
-export class Durability extends Part<Ports> {
+export class Durability extends KitPart<CommonParts> {
   /** The list is empty under test, where the stores are sandboxes. */
   private readonly watches: SettingsWatch[] = [];
 

@@ -4,10 +4,10 @@
  * `refused` (permanently), or `open`, after which `timers.ts` calls `post` again.
  */
 import { alertAbout, raise } from './alerts.ts';
-import type { Entry } from './journal.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
-import type { Posted } from './provider.ts';
+import type { ChildEntry } from './journal.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
+import type { PostAttemptResult } from './provider.ts';
 import type { Retries } from './retries.ts';
 import type { Unposted } from './unposted.ts';
 
@@ -16,12 +16,12 @@ export interface ProviderEvent {
   readonly idempotencyKey?: string;
 }
 
-export class Effects extends Part<Ports & { readonly unposted: Unposted; readonly retries: Retries }> {
+export class EffectPoster extends KitPart<CommonParts & { readonly unposted: Unposted; readonly retries: Retries }> {
   /**
    * Makes one attempt. A retry needs one of the slots of `retries.ts`, and keeps it for both its look-up and its post. If the retry waited between
    * the two, the look-up's `absent` might be out of date.
    */
-  async post(before: Entry): Promise<void> {
+  async post(before: ChildEntry): Promise<void> {
     const { journal, unposted, retries, losses } = this.sink;
     const entry = this.recordIntent(before);
     // `unposted` alerts an operator if the post stays open for too long.
@@ -32,7 +32,7 @@ export class Effects extends Part<Ports & { readonly unposted: Unposted; readonl
   }
 
   /** A repeated attempt looks for the effect first, because the provider may have forgotten the key by now. */
-  private async attempt(entry: Entry, mayBeDuplicate: boolean): Promise<void> {
+  private async attempt(entry: ChildEntry, mayBeDuplicate: boolean): Promise<void> {
     const earlier = mayBeDuplicate ? await this.findEarlier(entry) : undefined;
     if (earlier !== undefined) return this.record(entry, earlier);
     this.sink.losses.noteNoEffect(entry);
@@ -40,28 +40,28 @@ export class Effects extends Part<Ports & { readonly unposted: Unposted; readonl
   }
 
   /** Records POSTING in the journal, which must happen before the provider is asked. */
-  recordIntent(entry: Entry): Entry {
+  recordIntent(entry: ChildEntry): ChildEntry {
     const { journal, clock } = this.sink;
     const postingSince = Math.min(entry.postingSince ?? Infinity, clock.now());
     return journal.put({ ...entry, state: 'POSTING', postingSince, attempts: entry.attempts + 1, retryAt: null });
   }
 
   /** Returns the key of the post, which is the same in all attempts. */
-  idempotencyKey(entry: Entry): string {
+  idempotencyKey(entry: ChildEntry): string {
     return entry.handleId;
   }
 
   /** Looks the effect up. Returns undefined only if the provider says that there is none. */
-  findEarlier(entry: Entry): Promise<Posted | undefined> {
+  findEarlier(entry: ChildEntry): Promise<PostAttemptResult | undefined> {
     return this.sink.provider.lookUp(entry, this.idempotencyKey(entry));
   }
 
-  async send(entry: Entry): Promise<void> {
+  async send(entry: ChildEntry): Promise<void> {
     await this.record(entry, await this.sink.provider.post(entry, this.idempotencyKey(entry)));
   }
 
   /** Records the result of a post or a look-up, unless a webhook has led to EFFECTUATED meanwhile. */
-  async record(entry: Entry, posted: Posted): Promise<void> {
+  async record(entry: ChildEntry, posted: PostAttemptResult): Promise<void> {
     const { journal, clock } = this.sink;
     if (journal.get(entry)?.state === 'EFFECTUATED') return;
     const { postingSince: _, ...finished } = entry;
@@ -79,7 +79,7 @@ export class Effects extends Part<Ports & { readonly unposted: Unposted; readonl
   }
 
   /** The composite is committed and this effect will never exist, so an operator must know (CEF-THM-A4). If the alert fails, the post stays open. */
-  async cannotPost(entry: Entry): Promise<void> {
+  async cannotPost(entry: ChildEntry): Promise<void> {
     const { outside, journal, unsettled } = this.sink;
     const alert = alertAbout(entry, 'CANNOT_POST', 'the provider refused for good');
     if (!(await raise(outside, alert))) return this.record(entry, { kind: 'open' });
@@ -88,7 +88,7 @@ export class Effects extends Part<Ports & { readonly unposted: Unposted; readonl
   }
 
   /** A webhook may come early, late or twice, so it is only a reason to look the effect up. */
-  async onEvent(entry: Entry, { type }: ProviderEvent): Promise<void> {
+  async onEvent(entry: ChildEntry, { type }: ProviderEvent): Promise<void> {
     if (type !== 'effect.accepted' || entry.state !== 'POSTING') return;
     const found = await this.sink.provider.lookUp(entry, this.idempotencyKey(entry));
     const current = this.sink.journal.get(entry) ?? entry;

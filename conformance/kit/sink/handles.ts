@@ -7,10 +7,10 @@ import type { JsonValue } from '../../../model/json/canonical-json.ts';
 import { signatureProblem, type VerificationKey } from '../../../model/json/signature.ts';
 import type { Verification } from '../../../model/names.ts';
 import { isObject } from '../../io/values.ts';
-import type { Clock } from './clock.ts';
-import type { Child, Journal } from './journal.ts';
-import type { Outside } from './options.ts';
-import { Part } from './part.ts';
+import type { KitClock } from './clock.ts';
+import type { Child, KitJournal } from './journal.ts';
+import type { KitDependencies } from './options.ts';
+import { KitPart } from './part.ts';
 
 /** The params that prepare, commit and abort have in common. The handle is not verified yet, and may be any value. */
 export interface Presented extends Child {
@@ -37,7 +37,7 @@ export const handleIdOf = ({ handle }: Presented): string => {
   return typeof handleId === 'string' ? handleId : '';
 };
 
-export class Handles extends Part<{ readonly outside: Outside; readonly journal: Journal; readonly clock: Clock }> {
+export class Handles extends KitPart<{ readonly outside: KitDependencies; readonly journal: KitJournal; readonly clock: KitClock }> {
   keys: readonly VerificationKey[] = [];
   /** Only a test sets it to `down`, to simulate an outage of the store of consumed handles. */
   consumeStore: 'up' | 'down' = 'up';

@@ -10,12 +10,12 @@ import type { Register } from '../contract/decision-log.ts';
 import type { Reminders } from './alerts.ts';
 import { notNow } from './answers.ts';
 import { type ClaimPorts, claimRegisterOf, takeOver, winsClaim } from './claim-protocol.ts';
-import type { Clock } from './clock.ts';
-import type { Journal } from './journal.ts';
+import type { KitClock } from './clock.ts';
+import type { KitJournal } from './journal.ts';
 import type { LogClient } from './log-client.ts';
 import type { Losses } from './losses.ts';
-import type { Outside } from './options.ts';
-import { Part } from './part.ts';
+import type { KitDependencies } from './options.ts';
+import { KitPart } from './part.ts';
 
 /**
  * Says which journal has the claim:
@@ -35,12 +35,12 @@ const UNCHECKED = 'a second journal of this sink would not be noticed';
 /** The log has given no answer that the claim could use. */
 class NoAnswer extends Error {}
 
-export class JournalClaim extends Part<{
-  readonly outside: Outside;
-  readonly journal: Journal;
+export class JournalClaim extends KitPart<{
+  readonly outside: KitDependencies;
+  readonly journal: KitJournal;
   readonly log: LogClient;
   readonly losses: Losses;
-  readonly clock: Clock;
+  readonly clock: KitClock;
   readonly reminders: Reminders;
 }> {
   private status: ClaimStatus = 'not needed';

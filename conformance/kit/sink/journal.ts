@@ -11,7 +11,7 @@ import type { ChildState, Decision } from '../../../model/names.ts';
 import type { Register } from '../contract/decision-log.ts';
 import type { HookCall } from './hooks.ts';
 import type { Alert, JournalStore } from './options.ts';
-import { Part } from './part.ts';
+import { KitPart } from './part.ts';
 import { type RowId, Rows } from './rows.ts';
 
 export interface Child {
@@ -24,7 +24,7 @@ export interface Reservation extends Omit<HookCall, 'idempotencyKey' | 'act'> {
   readonly act: object;
 }
 
-export interface Entry extends Reservation {
+export interface ChildEntry extends Reservation {
   readonly compositeDigest: string;
   readonly actDigest: string;
   /** The state is `RESERVING` before the promise. */
@@ -71,11 +71,11 @@ export interface ObeyedDecision extends NamedReservation, Register {
 export type Notice = Alert & Child;
 
 /** The ids of what a message or a timer is about. They say which rows the work needs. */
-export type Subject = Child & { readonly compositeDigest?: string; readonly handleId?: string };
+export type WorkIds = Child & { readonly compositeDigest?: string; readonly handleId?: string };
 
 /** How far a journal has come with its claim in one log, once it has won a ticket there (`claim-protocol.ts`). */
 type ClaimProgress = { readonly phase: 'closing'; readonly ticket: number } | { readonly phase: 'confirmed' };
-export type Claim = { readonly phase: 'new' } | { readonly phase: 'begun' } | ClaimProgress;
+export type SinkIdClaim = { readonly phase: 'new' } | { readonly phase: 'begun' } | ClaimProgress;
 
 /** The journal's one row about itself. */
 interface About {
@@ -92,9 +92,9 @@ interface About {
 const FORMAT = { format: 'composite-finality/sink-journal', version: 1 } as const;
 
 /** Whether the child has promised, and does not know the decision yet. */
-export const isOpen = ({ state }: Entry): boolean => state === 'PREPARED' || state === 'HOLD';
-export const isPosting = ({ state }: Entry): boolean => state === 'POSTING';
-export const isReserved = (entry: Entry): boolean => isOpen(entry) || isPosting(entry);
+export const isOpen = ({ state }: ChildEntry): boolean => state === 'PREPARED' || state === 'HOLD';
+export const isPosting = ({ state }: ChildEntry): boolean => state === 'POSTING';
+export const isReserved = (entry: ChildEntry): boolean => isOpen(entry) || isPosting(entry);
 
 /** Joins two ids to a key. An id may contain any character, so the separator is escaped in the first one. */
 const joinIds = (first: string, second: string): string => `${first.replace(/[%/]/g, encodeURIComponent)}/${second}`;
@@ -105,12 +105,12 @@ export const registerKey = ({ compositeId, compositeDigest }: Register): string 
 const allAreLive = () => true;
 const noneIsLive = () => false;
 
-export class Journal extends Part<{ readonly outside: { readonly store: JournalStore; readonly sinkId: string } }> {
+export class KitJournal extends KitPart<{ readonly outside: { readonly store: JournalStore; readonly sinkId: string } }> {
   readonly rows: Rows = new Rows(this.sink);
   private readonly about = this.rows.table<About>('about', allAreLive);
   /** The staged act of each child. */
   readonly staged = this.rows.table<object>('staged', noneIsLive);
-  readonly entries = this.rows.table<Entry>('entries', (entry) => entry.state === 'RESERVING' || isReserved(entry));
+  readonly entries = this.rows.table<ChildEntry>('entries', (entry) => entry.state === 'RESERVING' || isReserved(entry));
   /** The unconfirmed releases, by the id of the reservation. */
   readonly owed = this.rows.table<OwedRelease>('owed', allAreLive);
   /** The alerts that an operator has not settled yet, by child. */
@@ -153,7 +153,7 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
   }
 
   /** How far this journal has come with claiming its sink's id in that log (`journal-claim.ts`). */
-  claimIn(log: string): Claim {
+  claimIn(log: string): SinkIdClaim {
     const { claimedLogs = [], claimProgress = {} } = this.about.get('journal') as About;
     if (!claimedLogs.includes(log)) return { phase: 'new' };
     return claimProgress[log] ?? { phase: 'begun' };
@@ -165,7 +165,7 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     return Object.values(claimProgress).some(({ phase }) => phase === 'confirmed');
   }
 
-  setClaimIn(log: string, claim: Claim): void {
+  setClaimIn(log: string, claim: SinkIdClaim): void {
     const about = this.about.get('journal') as About;
     const otherLogs = (about.claimedLogs ?? []).filter((other) => other !== log);
     const { [log]: _replaced, ...otherProgress } = about.claimProgress ?? {};
@@ -181,7 +181,7 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
    * Runs `work` with the rows of the subject pinned: the child's entry, and the rows of its register and of its handle.
    * If the child has a live entry, whose register or handle may be another, their rows are pinned too.
    */
-  using<T>(ids: Subject, work: () => T | Promise<T>): Promise<T> {
+  using<T>(ids: WorkIds, work: () => T | Promise<T>): Promise<T> {
     const key = this.keyOf(ids);
     const rowIds: RowId[] = [[this.entries.name, key]];
     for (const { compositeId, compositeDigest, handleId } of [ids, this.entries.get(key) ?? ids]) {
@@ -200,16 +200,16 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     return childKey(child);
   }
 
-  get(child: Child): Entry | undefined {
+  get(child: Child): ChildEntry | undefined {
     return this.entries.get(this.keyOf(child));
   }
 
   /** The entries in memory, which include every child that is not finished. */
-  all(): readonly Entry[] {
+  all(): readonly ChildEntry[] {
     return [...this.entries.values()];
   }
 
-  put(entry: Entry): Entry {
+  put(entry: ChildEntry): ChildEntry {
     this.entries.set(this.keyOf(entry), entry);
     return entry;
   }

@@ -14,21 +14,21 @@ import { readMessage } from '../contract/read-as.ts';
 import { type Capabilities, SINK_METHODS, type SinkParams } from '../contract/sink-methods.ts';
 import { Admission } from './admission.ts';
 import { Reminders } from './alerts.ts';
-import { type Answer, codeOf, INVALID_HANDLE, noMethod, notNow, rejected } from './answers.ts';
-import { Clock } from './clock.ts';
+import { type StateResponse, codeOf, INVALID_HANDLE, noMethod, notNow, rejected } from './answers.ts';
+import { KitClock } from './clock.ts';
 import { Compensations, originalOf } from './compensations.ts';
 import { Decisions } from './decisions.ts';
 import { Durability } from './durability.ts';
-import { Effects, type ProviderEvent } from './effects.ts';
+import { EffectPoster, type ProviderEvent } from './effects.ts';
 import { Handles, handleIdOf, type Presented } from './handles.ts';
-import { type Child, type Entry, Journal } from './journal.ts';
+import { type Child, type ChildEntry, KitJournal } from './journal.ts';
 import { JournalClaim } from './journal-claim.ts';
 import { LogClient } from './log-client.ts';
 import { Losses } from './losses.ts';
 import { Messages } from './messages.ts';
 import { Mitigation } from './mitigation.ts';
 import { openChildren } from './open-children.ts';
-import type { Outside, Sink } from './options.ts';
+import type { KitDependencies, Sink } from './options.ts';
 import { Prepare } from './prepare.ts';
 import { Provider } from './provider.ts';
 import { RecentDecisions } from './recent-decisions.ts';
@@ -63,21 +63,21 @@ const revokedIdIn = (params: unknown): string =>
 
 export class Kit implements Sink {
   /** The hooks, the journal's store, the log and the options. */
-  readonly outside: Outside;
-  readonly journal: Journal = new Journal(this);
+  readonly outside: KitDependencies;
+  readonly journal: KitJournal = new KitJournal(this);
   readonly handles: Handles = new Handles(this);
   readonly log: LogClient = new LogClient(this);
   readonly losses: Losses = new Losses(this);
   readonly claim: JournalClaim = new JournalClaim(this);
   readonly provider: Provider = new Provider(this);
-  readonly clock: Clock = new Clock();
+  readonly clock: KitClock = new KitClock();
   readonly reminders: Reminders = new Reminders(this);
   readonly unsettled: Unsettled = new Unsettled(this);
   readonly retries: Retries = new Retries(this);
   readonly admission: Admission = new Admission(this);
   readonly durability: Durability = new Durability(this);
   readonly reservations: Reservations = new Reservations(this);
-  readonly effects: Effects = new Effects(this);
+  readonly effects: EffectPoster = new EffectPoster(this);
   readonly unposted: Unposted = new Unposted(this);
   readonly recent: RecentDecisions = new RecentDecisions(this);
   readonly decisions: Decisions = new Decisions(this);
@@ -93,7 +93,7 @@ export class Kit implements Sink {
   private resuming: Promise<unknown> | undefined;
   private closing: Promise<void> | undefined;
 
-  constructor(outside: Outside) {
+  constructor(outside: KitDependencies) {
     this.outside = outside;
   }
 
@@ -130,7 +130,7 @@ export class Kit implements Sink {
    * Recovers one entry. A reservation without a promise is undone, a post is due at once, and a promise keeps its timer (CEF-PRE-08). A HOLD that
    * goes on raises its alert again.
    */
-  async recover(entry: Entry): Promise<void> {
+  async recover(entry: ChildEntry): Promise<void> {
     if (entry.state === 'RESERVING')
       await (this.losses.areSuspected ? this.prepare.abandon(entry) : this.prepare.undo(entry));
     else if (entry.state === 'POSTING') this.journal.put({ ...entry, retryAt: this.clock.now() });
@@ -198,7 +198,7 @@ export class Kit implements Sink {
   }
 
   /** Runs the work under the child's lock. Equal messages that wait for the lock share one run, and `textOf` tells which are equal. */
-  private inTurn(method: string, message: Presented, work: () => Promise<Answer>): Promise<Answer> {
+  private inTurn(method: string, message: Presented, work: () => Promise<StateResponse>): Promise<StateResponse> {
     const textOf = () => JSON.stringify([method, message]);
     return this.timers.serveMessage({ ...message, handleId: handleIdOf(message) }, textOf, work);
   }

@@ -7,10 +7,10 @@ import { isObject } from '../../io/values.ts';
 import { type Held, type Register, valueIn } from '../contract/decision-log.ts';
 import { ERROR_CODES } from '../contract/errors.ts';
 import { Slots } from '../slots.ts';
-import type { Clock } from './clock.ts';
-import { type Journal, registerKey } from './journal.ts';
-import type { Outside } from './options.ts';
-import { Part } from './part.ts';
+import type { KitClock } from './clock.ts';
+import { type KitJournal, registerKey } from './journal.ts';
+import type { KitDependencies } from './options.ts';
+import { KitPart } from './part.ts';
 
 export type LogValue = 'EMPTY' | 'COMMIT' | 'ABORT' | 'unreachable';
 
@@ -27,7 +27,7 @@ export const MAX_OPEN_CALLS = 64;
 /** A call that fails within this share of the timeout, as on a broken connection, keeps nobody waiting for long. */
 const QUICK_SHARE = 0.1;
 
-export class LogClient extends Part<{ readonly outside: Outside; readonly journal: Journal; readonly clock: Clock }> {
+export class LogClient extends KitPart<{ readonly outside: KitDependencies; readonly journal: KitJournal; readonly clock: KitClock }> {
   private readonly slots = new Slots(MAX_OPEN_CALLS);
   /** Counts the calls that have got a response. */
   private answers = 0;

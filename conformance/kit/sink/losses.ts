@@ -14,11 +14,11 @@
 import { randomUUID } from 'node:crypto';
 import { alertAbout, type Reminders, raise } from './alerts.ts';
 import { notNow } from './answers.ts';
-import type { Clock } from './clock.ts';
+import type { KitClock } from './clock.ts';
 import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
-import { type Child, childKey, type Entry, type Notice } from './journal.ts';
-import type { Outside } from './options.ts';
-import { Part } from './part.ts';
+import { type Child, childKey, type ChildEntry, type Notice } from './journal.ts';
+import type { KitDependencies } from './options.ts';
+import { KitPart } from './part.ts';
 import { keyOfChild } from './provider-key.ts';
 import type { Unsettled } from './unsettled.ts';
 
@@ -26,7 +26,7 @@ const JOURNAL_LOSS = 'JOURNAL_LOSS';
 /** The most children that each set below keeps, since a journal may stay suspect for months. This many keys take some tens of megabytes. */
 export const MAX_REMEMBERED = 250_000;
 const mayHaveLost = (what: string): string => `the journal may have lost ${what}: look it up at the provider`;
-const isCompensation = (child: Presented | Entry): boolean =>
+const isCompensation = (child: Presented | ChildEntry): boolean =>
   'handle' in child && fieldsOfHandle(child.handle).parent !== undefined;
 const inDoubt = () =>
   notNow(JOURNAL_LOSS, 'the journal may have lost this child; an operator must settle it', { isDefinite: false });
@@ -38,9 +38,9 @@ function remember(latest: Set<string>, child: Child): void {
   latest.delete(oldest);
 }
 
-export class Losses extends Part<{
-  readonly outside: Outside;
-  readonly clock: Clock;
+export class Losses extends KitPart<{
+  readonly outside: KitDependencies;
+  readonly clock: KitClock;
   readonly reminders: Reminders;
   readonly unsettled: Unsettled;
 }> {
@@ -108,7 +108,7 @@ export class Losses extends Part<{
    * Alerts that the journal may have lost a child. The alert has the provider's key only if nothing was reserved, since
    * the key then follows from the handle. Otherwise it follows from the id of the reservation, which is lost too.
    */
-  alertLostChild(child: Presented | Entry): Promise<void> {
+  alertLostChild(child: Presented | ChildEntry): Promise<void> {
     const { compositeId, childId } = child;
     const handleId = 'handle' in child ? handleIdOf(child) : child.handleId;
     const hasNoReservation = this.sink.outside.hooks.reserve === undefined || isCompensation(child);
@@ -124,12 +124,12 @@ export class Losses extends Part<{
   }
 
   /** Alerts about a reservation that the journal knows, and whose promise it may have lost. */
-  alertLostPromise(entry: Entry): Promise<void> {
+  alertLostPromise(entry: ChildEntry): Promise<void> {
     return this.alertOnce(alertAbout(entry, JOURNAL_LOSS, mayHaveLost(`the child ${entry.childId}`)));
   }
 
   /** Alerts about the child, and throws the indefinite error that is its response. */
-  async throwInDoubt(child: Presented | Entry): Promise<never> {
+  async throwInDoubt(child: Presented | ChildEntry): Promise<never> {
     await this.alertLostChild(child);
     throw inDoubt();
   }
@@ -138,7 +138,7 @@ export class Losses extends Part<{
    * Alerts about a compensation, and throws its response. The alert has the key of the effect, under which its refunds
    * are found.
    */
-  async throwReversalInDoubt(compensation: Child, effect: Entry): Promise<never> {
+  async throwReversalInDoubt(compensation: Child, effect: ChildEntry): Promise<never> {
     const message = mayHaveLost(`a reversal of the child ${effect.childId} of ${effect.compositeId}`);
     await this.alertOnce({
       ...alertAbout(effect, JOURNAL_LOSS, message),

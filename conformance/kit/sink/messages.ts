@@ -4,17 +4,17 @@
  */
 import type { Decision } from '../../../model/names.ts';
 import { alertAbout, raise } from './alerts.ts';
-import { type Answer, INVALID_HANDLE, notNow, rejected, withReceipt } from './answers.ts';
+import { type StateResponse, INVALID_HANDLE, notNow, rejected, withReceipt } from './answers.ts';
 import { ANOTHER_LOG, type Decisions } from './decisions.ts';
-import type { Effects } from './effects.ts';
+import type { EffectPoster } from './effects.ts';
 import { handleIdOf, type Presented } from './handles.ts';
-import { type Child, type Entry, isOpen } from './journal.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
+import { type Child, type ChildEntry, isOpen } from './journal.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
 
-export class Messages extends Part<Ports & { readonly decisions: Decisions; readonly effects: Effects }> {
+export class Messages extends KitPart<CommonParts & { readonly decisions: Decisions; readonly effects: EffectPoster }> {
   /** `claimed` is the decision that the message claims. */
-  async receive(message: Presented, claimed?: Decision): Promise<Answer> {
+  async receive(message: Presented, claimed?: Decision): Promise<StateResponse> {
     const entry = this.sink.journal.get(message);
     if (entry === undefined) return this.withoutPromise(message);
     if (entry.handleId !== handleIdOf(message)) return rejected(INVALID_HANDLE);
@@ -23,7 +23,7 @@ export class Messages extends Part<Ports & { readonly decisions: Decisions; read
   }
 
   /** Takes the child one step further: it retries a post, or asks the log about an open promise. */
-  async advance(entry: Entry, claimed?: Decision): Promise<void> {
+  async advance(entry: ChildEntry, claimed?: Decision): Promise<void> {
     const { decisions, effects, log } = this.sink;
     if (entry.state === 'POSTING') return effects.post(entry);
     if (!isOpen(entry)) return;
@@ -37,7 +37,7 @@ export class Messages extends Part<Ports & { readonly decisions: Decisions; read
    * COMMIT. So it has another log, such as a copy of ours, and this sink will release while the others post. Under test
    * there is no alert, since the harness sends early commits on purpose.
    */
-  private async alertAnotherLog(entry: Entry): Promise<void> {
+  private async alertAnotherLog(entry: ChildEntry): Promise<void> {
     const { losses, journal, unsettled, outside } = this.sink;
     if (!losses.commitProvesPromise || journal.unsettled.has(journal.keyOf(entry))) return;
     const message =
@@ -59,7 +59,7 @@ export class Messages extends Part<Ports & { readonly decisions: Decisions; read
    * If a suspect journal may have lost the promise, an operator is also alerted in 3 to 5, since a reservation may be
    * left. It cannot have lost one if the provider has refused the reservation, so rule 3 has two branches.
    */
-  async withoutPromise(message: Presented): Promise<Answer> {
+  async withoutPromise(message: Presented): Promise<StateResponse> {
     const { journal, handles, log, losses } = this.sink;
     /** After a loss, a repeated prepare may have used up the handle of a promise. */
     const isUsedUp = journal.consumed.has(handleIdOf(message)) && !losses.areSuspected;
@@ -77,13 +77,13 @@ export class Messages extends Part<Ports & { readonly decisions: Decisions; read
   }
 
   /** Uses up the handle of a child that was decided before it has promised. The code is the one that its late prepare would get. */
-  tooLate(message: Presented): Answer {
+  tooLate(message: Presented): StateResponse {
     this.sink.journal.consume(handleIdOf(message));
     return rejected('LATE_PREPARE');
   }
 
   /** Reports the child's present state. */
-  answer(child: Child): Answer {
+  answer(child: Child): StateResponse {
     const entry = this.sink.journal.get(child);
     return entry === undefined ? { decision: 'NEVER_PREPARED' } : withReceipt(this.sink, entry, entry.state);
   }

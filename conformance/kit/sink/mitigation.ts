@@ -2,24 +2,24 @@
  * Serves the prepares and commits of a post-only sink, which cannot reserve (CEF-PRE-12, CEF-PRE-14). It refuses every prepare. The coordinator sends
  * it a commit as the last child. The sink verifies the handle then, and posts like any other, without reading the log.
  */
-import { type Answer, INVALID_HANDLE, notNow, rejected } from './answers.ts';
-import type { Effects } from './effects.ts';
+import { type StateResponse, INVALID_HANDLE, notNow, rejected } from './answers.ts';
+import type { EffectPoster } from './effects.ts';
 import { handleIdOf, type Presented } from './handles.ts';
 import { isPosting } from './journal.ts';
 import type { JournalClaim } from './journal-claim.ts';
 import type { Messages } from './messages.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
 import { newEntry } from './prepare.ts';
 
-export class Mitigation extends Part<
-  Ports & { readonly effects: Effects; readonly messages: Messages; readonly claim: JournalClaim }
+export class Mitigation extends KitPart<
+  CommonParts & { readonly effects: EffectPoster; readonly messages: Messages; readonly claim: JournalClaim }
 > {
-  async prepare(_: Presented): Promise<Answer> {
+  async prepare(_: Presented): Promise<StateResponse> {
     throw notNow('NO_PREPARE', 'this sink cannot reserve', { isDefinite: true });
   }
 
-  async commit(message: Presented): Promise<Answer> {
+  async commit(message: Presented): Promise<StateResponse> {
     const { journal, handles, effects, messages, losses, claim } = this.sink;
     const entry = journal.get(message);
     if (entry === undefined) {
@@ -37,7 +37,7 @@ export class Mitigation extends Part<
   }
 
   /** Creates the child's entry, and posts. */
-  async send(message: Presented): Promise<Answer> {
+  async send(message: Presented): Promise<StateResponse> {
     const { handles, effects, messages } = this.sink;
     // Nothing is promised or reserved, so the TTL and the reservation's length are 0, and the reservation's id is empty.
     await effects.post(newEntry({ ...message, ttlMs: 0 }, handles.liveAct(message) ?? {}, '', 0));

@@ -2,7 +2,7 @@
  * Builds the response to `sink.list`, for an operator: the children that are not finished, whose release is unconfirmed (RELEASING), or that have an
  * unsettled alert. The list shows no act.
  */
-import { isReserved, type Journal, type OwedRelease } from './journal.ts';
+import { isReserved, type KitJournal, type OwedRelease } from './journal.ts';
 import { keyOfChild } from './provider-key.ts';
 
 function listItemOf(child: Omit<OwedRelease, 'retryAt'>, state: string): object {
@@ -19,7 +19,7 @@ function listItemOf(child: Omit<OwedRelease, 'retryAt'>, state: string): object 
   };
 }
 
-export function openChildren(journal: Journal): readonly object[] {
+export function openChildren(journal: KitJournal): readonly object[] {
   const entries = journal.all().filter((entry) => entry.state === 'RESERVING' || isReserved(entry));
   const unfinished = entries.map((entry) => ({
     ...listItemOf(entry, entry.state),

@@ -92,7 +92,7 @@ export const ALERT_AFTER_MS = 60_000;
 export const GRACE_MS = 3_600_000;
 
 /** The options as the parts of the kit use them. */
-export interface Outside
+export interface KitDependencies
   extends Required<Pick<SinkOptions, 'sinkId' | 'hooks' | 'alert' | 'warn' | 'graceMs' | 'alertAfterMs'>> {
   readonly name: string;
   readonly store: JournalStore;

@@ -10,13 +10,13 @@
  */
 import type { Verification } from '../../../model/names.ts';
 import type { Admission } from './admission.ts';
-import { ANOTHER_ACT, type Answer, INVALID_HANDLE, notNow, rejected, STALE_HANDLE, withReceipt } from './answers.ts';
+import { ANOTHER_ACT, type StateResponse, INVALID_HANDLE, notNow, rejected, STALE_HANDLE, withReceipt } from './answers.ts';
 import type { Durability } from './durability.ts';
 import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
-import { type Child, type Entry, isReserved } from './journal.ts';
+import { type Child, type ChildEntry, isReserved } from './journal.ts';
 import type { JournalClaim } from './journal-claim.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
 import type { HookResult } from './provider.ts';
 import { keyOfChild } from './provider-key.ts';
 import type { Reservations } from './reservations.ts';
@@ -26,7 +26,7 @@ export interface PrepareRequest extends Presented {
 }
 
 /** Builds the journal's entry for a child that has not promised yet. `holdMs` is how long the provider must keep the reservation. */
-export function newEntry(request: PrepareRequest, act: object, reservationId: string, holdMs: number): Entry {
+export function newEntry(request: PrepareRequest, act: object, reservationId: string, holdMs: number): ChildEntry {
   const { compositeId, compositeDigest, childId, handle, ttlMs } = request;
   const bound = { compositeId, compositeDigest, childId, handleId: handleIdOf(request), reservationId };
   const fresh = { reservationReference: '', deadline: 0, retryAt: null, alerted: false, attempts: 0, effectId: null };
@@ -42,13 +42,13 @@ export function newEntry(request: PrepareRequest, act: object, reservationId: st
 }
 
 /** Whether the child has promised, or is about to. A duplicate prepare gets its response from such an entry, and promises nothing new. */
-const isPromised = (entry: Entry | undefined): boolean =>
+const isPromised = (entry: ChildEntry | undefined): boolean =>
   entry !== undefined && entry.state !== 'RELEASED' && entry.state !== 'REJECTED';
 
 type Guards = { readonly admission: Admission; readonly claim: JournalClaim; readonly durability: Durability };
 
-export class Prepare extends Part<Ports & Guards & { readonly reservations: Reservations }> {
-  async receive(request: PrepareRequest): Promise<Answer> {
+export class Prepare extends KitPart<CommonParts & Guards & { readonly reservations: Reservations }> {
+  async receive(request: PrepareRequest): Promise<StateResponse> {
     const { claim, admission, durability, journal, handles } = this.sink;
     const needsClaim = !claim.isOwn && journal.get(request) === undefined && handles.isGenuine(request);
     if (needsClaim) await claim.require(request);
@@ -59,7 +59,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     return this.ruleOutLoss(request);
   }
 
-  private ruleOutLoss(request: PrepareRequest): Promise<Answer> {
+  private ruleOutLoss(request: PrepareRequest): Promise<StateResponse> {
     const { losses, journal, handles, log } = this.sink;
     const mayBeLost = losses.areSuspected && journal.get(request) === undefined && handles.isGenuine(request);
     if (!mayBeLost) return this.verify(request);
@@ -68,7 +68,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
       .then((logValue) => (logValue === 'COMMIT' ? losses.throwInDoubt(request) : this.verify(request)));
   }
 
-  verify(request: PrepareRequest): Promise<Answer> {
+  verify(request: PrepareRequest): Promise<StateResponse> {
     const code = this.sink.handles.verify(request);
     return this.isRepeat(request, code) ? this.repeat(request) : this.admit(request, code);
   }
@@ -85,14 +85,14 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
   }
 
   /** A duplicate reserves nothing and renews nothing (CEF-PRE-07). */
-  async repeat(request: PrepareRequest): Promise<Answer> {
+  async repeat(request: PrepareRequest): Promise<StateResponse> {
     const entry = this.sink.journal.get(request);
     if (entry === undefined || !isReserved(entry)) return rejected(INVALID_HANDLE);
     return this.prepared(entry);
   }
 
   /** A refused handle changes nothing (CEF-PRE-05). The intent is on disk before the provider is called. */
-  async admit(request: PrepareRequest, code: Verification): Promise<Answer> {
+  async admit(request: PrepareRequest, code: Verification): Promise<StateResponse> {
     const { journal, handles, reservations, outside } = this.sink;
     const handleId = handleIdOf(request);
     if (code !== 'ok') return rejected(code);
@@ -114,7 +114,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
    * The log is read after the reservation, so that a decision which was made during a slow hook is seen (AMB-04). A decision that is made after the
    * read is found by the commit or abort message, or by the promise's timer.
    */
-  async reserve(intent: Entry, expiresAt = Infinity): Promise<Answer> {
+  async reserve(intent: ChildEntry, expiresAt = Infinity): Promise<StateResponse> {
     const [{ generation }, began] = [this.sink.handles, this.sink.clock.now()];
     const { outcome, reference } = await this.sink.provider.reserve(intent);
     const entry = reference === '' ? intent : { ...intent, reservationReference: reference };
@@ -130,7 +130,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     return rejected(STALE_HANDLE);
   }
 
-  wasRevokedMeanwhile(entry: Entry, generation: number): boolean {
+  wasRevokedMeanwhile(entry: ChildEntry, generation: number): boolean {
     return this.sink.handles.isRevoked(entry.handleId) || this.sink.handles.generation !== generation;
   }
 
@@ -139,7 +139,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     return time < expiresAt && expiresAt <= this.sink.clock.now();
   }
 
-  async promise(entry: Entry): Promise<Answer> {
+  async promise(entry: ChildEntry): Promise<StateResponse> {
     const promised = this.sink.journal.put({ ...entry, state: 'PREPARED', deadline: this.deadline(entry.ttlMs) });
     this.sink.claim.notePromise();
     return this.prepared(promised);
@@ -148,7 +148,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
   /**
    * Builds the yes vote. The vote names the sink's log, so that a coordinator with another log does not write COMMIT where this sink never looks.
    */
-  prepared(entry: Entry): Answer {
+  prepared(entry: ChildEntry): StateResponse {
     const registerId = this.sink.log.identityOf(entry);
     return {
       ...withReceipt(this.sink, entry, 'PREPARED'),
@@ -163,7 +163,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
   }
 
   /** The log has decided already, so the handle is consumed and the reservation is undone. */
-  async tooLate(entry: Entry): Promise<Answer> {
+  async tooLate(entry: ChildEntry): Promise<StateResponse> {
     this.sink.journal.consume(entry.handleId);
     await this.undo(entry);
     return rejected('LATE_PREPARE');
@@ -173,7 +173,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
    * The log holds COMMIT, so this prepare may be the duplicate of one whose promise the journal has lost. The handle is
    * not consumed, since its commit must not be rejected.
    */
-  async afterCommit(entry: Entry): Promise<Answer> {
+  async afterCommit(entry: ChildEntry): Promise<StateResponse> {
     const { losses } = this.sink;
     await losses.alertLostChild(entry);
     await this.undo(entry);
@@ -181,7 +181,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
   }
 
   /** Responds if the hook has not reserved. A reservation whose response was lost may exist, so it is released before the sink says that there is none. */
-  async withoutReservation(entry: Entry, reserved: Exclude<HookResult<'reserve'>['outcome'], 'done'>): Promise<Answer> {
+  async withoutReservation(entry: ChildEntry, reserved: Exclude<HookResult<'reserve'>['outcome'], 'done'>): Promise<StateResponse> {
     const { journal, losses } = this.sink;
     const mayHaveReserved = reserved === 'unknown';
     const isDefinite = mayHaveReserved ? await this.undo(entry) : true;
@@ -197,13 +197,13 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
    * Recovers an entry in RESERVING from a suspect journal. Its promise may be among the lost records, so the reservation is not released, and an
    * operator is alerted.
    */
-  async abandon(entry: Entry): Promise<void> {
+  async abandon(entry: ChildEntry): Promise<void> {
     await this.sink.losses.alertLostPromise(entry);
     this.sink.journal.remove(entry);
   }
 
   /** Deletes the entry of a child that has never promised, and records its pending release, in one write. Returns true if nothing stays reserved. */
-  async undo(entry: Entry): Promise<boolean> {
+  async undo(entry: ChildEntry): Promise<boolean> {
     const { journal, reservations, admission } = this.sink;
     admission.noteUndone(entry);
     const hadEntry = journal.remove(entry);

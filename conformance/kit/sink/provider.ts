@@ -4,9 +4,9 @@
  */
 import { isObject } from '../../io/values.ts';
 import { type HookName, hookFor, OUTCOMES, type Outcome, refuseLongReference } from './hooks.ts';
-import type { Journal, Reservation } from './journal.ts';
-import type { Outside } from './options.ts';
-import { Part } from './part.ts';
+import type { KitJournal, Reservation } from './journal.ts';
+import type { KitDependencies } from './options.ts';
+import { KitPart } from './part.ts';
 import type { Retries } from './retries.ts';
 
 export interface HookResult<Name extends HookName> {
@@ -18,7 +18,7 @@ export interface HookResult<Name extends HookName> {
 }
 
 /** The result of a post or a look-up. `refused` is permanent. `open` means refused for now, or not known, so the sink must try again. */
-export type Posted =
+export type PostAttemptResult =
   | { readonly kind: 'accepted'; readonly reference: string }
   | { readonly kind: 'refused' | 'open'; readonly acceptedAs?: string };
 
@@ -28,7 +28,7 @@ const UNKNOWN = { outcome: 'unknown', reference: '' } as const;
 
 const needsRetry = ({ outcome }: { readonly outcome: Outcome }): boolean => outcome === 'unknown' || outcome === 'not now';
 
-const postResultOf = ({ outcome, reference, ...more }: HookResult<'post' | 'lookUp'>): Posted =>
+const postResultOf = ({ outcome, reference, ...more }: HookResult<'post' | 'lookUp'>): PostAttemptResult =>
   outcome === 'done' ? { kind: 'accepted', reference } : { kind: outcome === 'refused' ? 'refused' : 'open', ...more };
 
 /** A hook returns an outcome alone, or an object with one. */
@@ -47,9 +47,9 @@ function resultIn<Name extends HookName>(name: Name, answer: unknown): HookResul
   return { outcome, reference: String(reference ?? ''), ...(typeof acceptedAs === 'string' && { acceptedAs }) };
 }
 
-export class Provider extends Part<{
-  readonly outside: Outside;
-  readonly journal: Journal;
+export class Provider extends KitPart<{
+  readonly outside: KitDependencies;
+  readonly journal: KitJournal;
   readonly retries: Retries;
 }> {
   reserve(reservation: ReservationWithAttempts): Promise<HookResult<'reserve'>> {
@@ -62,12 +62,12 @@ export class Provider extends Part<{
     return outcome === 'done' || outcome === 'absent';
   }
 
-  async post(reservation: ReservationWithAttempts, idempotencyKey: string): Promise<Posted> {
+  async post(reservation: ReservationWithAttempts, idempotencyKey: string): Promise<PostAttemptResult> {
     return postResultOf(await this.ask('post', reservation, idempotencyKey));
   }
 
   /** Returns undefined only if the provider says that there is no such effect. A failed look-up gives `open`. */
-  async lookUp(reservation: ReservationWithAttempts, idempotencyKey: string): Promise<Posted | undefined> {
+  async lookUp(reservation: ReservationWithAttempts, idempotencyKey: string): Promise<PostAttemptResult | undefined> {
     const result = await this.ask('lookUp', reservation, idempotencyKey);
     return result.outcome === 'absent' ? undefined : postResultOf(result);
   }

@@ -4,15 +4,15 @@
  */
 import type { Decision } from '../../../model/names.ts';
 import { alertAbout } from './alerts.ts';
-import { childKey, type Entry, type ObeyedDecision } from './journal.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
+import { childKey, type ChildEntry, type ObeyedDecision } from './journal.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
 
 /** A backup lacks the end of the log, so the latest decisions show its loss. */
 const KEPT_DECISIONS = 1_000;
 const READS_AT_ONCE = 16;
 
-export class RecentDecisions extends Part<Ports> {
+export class RecentDecisions extends KitPart<CommonParts> {
   /** The number of the next decision. It is undefined until `begin`, which only a sink in production calls. */
   private next: number | undefined;
   private cancelRetry: (() => void) | undefined;
@@ -31,7 +31,7 @@ export class RecentDecisions extends Part<Ports> {
   }
 
   /** Stores a decision in a ring of `KEPT_DECISIONS` rows. The row becomes durable together with the child's new state. */
-  note(entry: Entry, decision: Decision): void {
+  note(entry: ChildEntry, decision: Decision): void {
     if (this.next === undefined) return;
     const { compositeDigest, compositeId, childId, handleId, reservationId, reservationReference } = entry;
     const child = { compositeDigest, compositeId, childId, handleId, reservationId, reservationReference };

@@ -5,7 +5,7 @@
 import { isDefinite, Refusal } from '../contract/errors.ts';
 import type { TargetHost } from '../contract/target-host.ts';
 import type { HookAnswer, Hooks } from './hooks.ts';
-import { ALERT_AFTER_MS, GRACE_MS, type JournalStore, type Outside, type Row } from './options.ts';
+import { ALERT_AFTER_MS, GRACE_MS, type JournalStore, type KitDependencies, type Row } from './options.ts';
 import { KitUnderTest } from './under-test.ts';
 
 export interface ProviderAnswer {
@@ -68,7 +68,7 @@ export class ReferenceSink extends KitUnderTest {
   readonly host: TargetHost;
 
   /** No call has a timeout, because the harness sends an error in place of a reply that is lost. */
-  constructor(host: TargetHost, hooks: Hooks = providerHooks(host), names?: Pick<Outside, 'name' | 'sinkId'>) {
+  constructor(host: TargetHost, hooks: Hooks = providerHooks(host), names?: Pick<KitDependencies, 'name' | 'sinkId'>) {
     super({
       ...(names ?? { name: 'reference sink', sinkId: 'builtin-sink' }),
       hooks,

@@ -3,14 +3,14 @@
  * `retryDue` for it, also after a crash (CEF-TIM-03). One that fails for too long raises the alert UNRELEASED.
  */
 import { alertAbout } from './alerts.ts';
-import type { Child, Entry, OwedRelease } from './journal.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
+import type { Child, ChildEntry, OwedRelease } from './journal.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
 
 /** An alert comes no sooner than this, so that a release that is overdue at a start gets time for another attempt. */
 const MIN_ALERT_DELAY_MS = 2_000;
 
-export class Reservations extends Part<Ports> {
+export class Reservations extends KitPart<CommonParts> {
   /** Returns a new id for a reservation. No id is used twice, so that a release that is still owed cannot end a later reservation. */
   newId({ handleId }: Child & { readonly handleId: string }): string {
     const { counters } = this.sink.journal;
@@ -20,12 +20,12 @@ export class Reservations extends Part<Ports> {
   }
 
   /** Records the release, and makes the first attempt. Returns true if the provider has confirmed it. */
-  end(entry: Entry): Promise<boolean> {
+  end(entry: ChildEntry): Promise<boolean> {
     return this.release(this.owe(entry));
   }
 
   /** Records in the journal that the entry's reservation must be released. */
-  owe({ reservationId, reservationReference, holdMs, handleId, compositeId, childId, act }: Entry): OwedRelease {
+  owe({ reservationId, reservationReference, holdMs, handleId, compositeId, childId, act }: ChildEntry): OwedRelease {
     const { journal, clock } = this.sink;
     const reservation = { reservationId, reservationReference, holdMs, handleId, compositeId, childId, act };
     return journal.owe({ ...reservation, retryAt: clock.now(), attempts: 0 });

@@ -4,15 +4,15 @@
  * timeout. First attempts never wait, so a healthy child is held up by no other.
  */
 import { Slots } from '../slots.ts';
-import type { Clock } from './clock.ts';
-import type { Outside } from './options.ts';
-import { Part } from './part.ts';
+import type { KitClock } from './clock.ts';
+import type { KitDependencies } from './options.ts';
+import { KitPart } from './part.ts';
 
 const MAX_SLOTS = 64;
 const MIN_SLOTS = 4;
 const MAX_COOL_DOWN_MS = 1_000;
 
-export class Retries extends Part<{ readonly clock: Clock; readonly outside: Pick<Outside, 'timeoutMs'> }> {
+export class Retries extends KitPart<{ readonly clock: KitClock; readonly outside: Pick<KitDependencies, 'timeoutMs'> }> {
   private readonly slots = new Slots(MAX_SLOTS);
   /** The functions that cancel the timers of the slots that are cooling down. */
   private readonly coolingDown = new Set<() => void>();

@@ -10,7 +10,7 @@
  * 3. A read never replaces a row in memory, which may be newer than the stored one.
  */
 import type { JournalStore, Row } from './options.ts';
-import { Part } from './part.ts';
+import { KitPart } from './part.ts';
 
 /** Only `set` and `delete` reach the store. `get` and `has` see only the rows that are live or pinned. */
 export class Table<Value> extends Map<string, Value> {
@@ -55,7 +55,7 @@ interface Pin {
   users: number;
 }
 
-export class Rows extends Part<{ readonly outside: { readonly store: JournalStore } }> {
+export class Rows extends KitPart<{ readonly outside: { readonly store: JournalStore } }> {
   private readonly tables = new Map<string, Table<unknown>>();
   /** The changes that no write has taken yet, by the key in the store. */
   private readonly unwritten = new Map<string, Row>();

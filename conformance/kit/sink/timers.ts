@@ -9,10 +9,10 @@
 
 import { notNow } from './answers.ts';
 import type { Decisions } from './decisions.ts';
-import type { Effects } from './effects.ts';
-import type { Child, Entry, Subject } from './journal.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
+import type { EffectPoster } from './effects.ts';
+import type { Child, ChildEntry, WorkIds } from './journal.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
 import type { Reservations } from './reservations.ts';
 import type { Retries } from './retries.ts';
 import type { Turns } from './turns.ts';
@@ -23,32 +23,32 @@ interface Timer {
 }
 
 /** Returns when the entry needs a retry, or its promise reaches its deadline. Returns Infinity if it waits for neither. */
-function dueAt({ state, deadline, ttlMs, retryAt }: Entry, clock: Ports['clock']): number {
+function dueAt({ state, deadline, ttlMs, retryAt }: ChildEntry, clock: CommonParts['clock']): number {
   if (retryAt !== null) return clock.dueTime(retryAt);
   return state === 'PREPARED' ? clock.endOfWait(deadline, ttlMs) : Infinity;
 }
 
 interface TimedParts {
   readonly decisions: Decisions;
-  readonly effects: Effects;
+  readonly effects: EffectPoster;
   readonly reservations: Reservations;
   readonly retries: Retries;
   readonly turns: Turns;
 }
 
-export class Timers extends Part<Ports & TimedParts> {
+export class Timers extends KitPart<CommonParts & TimedParts> {
   /** For each child, the function that cancels its timer on a real clock. */
   private readonly armed = new Map<string, () => void>();
   private isStopped = false;
 
   /** Runs `work` under the child's lock and with its rows in memory, and sets the child's timer afterwards. */
-  serve<T>(ids: Subject, work: () => Promise<T>): Promise<T> {
+  serve<T>(ids: WorkIds, work: () => Promise<T>): Promise<T> {
     const { turns, journal } = this.sink;
     return turns.inTurn(ids, () => journal.using(ids, work).finally(() => this.arm(ids)));
   }
 
   /** Serves a message. If the child is busy, messages with equal `textOf` share one turn. A shutdown refuses a turn that has not begun. */
-  serveMessage<T>(ids: Subject, textOf: () => string, work: () => Promise<T>): Promise<T> {
+  serveMessage<T>(ids: WorkIds, textOf: () => string, work: () => Promise<T>): Promise<T> {
     const { turns } = this.sink;
     if (!turns.isBusy(ids)) return this.serve(ids, work);
     return turns.share(ids, textOf(), (onBegin) =>

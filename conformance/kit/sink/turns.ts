@@ -1,7 +1,7 @@
 /** A lock for each child, with a first-in, first-out queue. A *turn* is one piece of work that holds the lock. */
 import { notNow } from './answers.ts';
-import type { Child, Journal } from './journal.ts';
-import { Part } from './part.ts';
+import type { Child, KitJournal } from './journal.ts';
+import { KitPart } from './part.ts';
 
 /**
  * Resolves after all promise callbacks that are ready. So the response of one turn leaves before the next turn acts.
@@ -12,7 +12,7 @@ const afterResponse = (): Promise<void> => new Promise((resolve) => process.next
 /** How many different messages may wait for the turn of one child. */
 const MAX_WAITING = 64;
 
-export class Turns extends Part<{ readonly journal: Journal }> {
+export class Turns extends KitPart<{ readonly journal: KitJournal }> {
   /** For each child, the last turn of its queue. */
   private readonly lastTurns = new Map<string, Promise<unknown>>();
   /** For each child, the messages whose turn has not begun, by their text. */

@@ -4,7 +4,7 @@
  */
 import type { VerificationKey } from '../../../model/json/signature.ts';
 import type { Capabilities, SinkParams } from '../contract/sink-methods.ts';
-import { type Entry, isReserved } from './journal.ts';
+import { type ChildEntry, isReserved } from './journal.ts';
 import { Kit } from './kit.ts';
 
 /** The params of `initialize` that the kit uses. */
@@ -13,7 +13,7 @@ export interface Start {
   readonly keys: readonly { readonly jwk: VerificationKey }[];
 }
 
-const listItemOf = ({ compositeId, childId, actDigest }: Entry): object => ({ compositeId, childId, actDigest });
+const listItemOf = ({ compositeId, childId, actDigest }: ChildEntry): object => ({ compositeId, childId, actDigest });
 
 export class KitUnderTest extends Kit {
   /** Whether the hooks call the provider that the harness simulates. */
@@ -62,7 +62,7 @@ export class KitUnderTest extends Kit {
     return this.canReserve ? { ...capabilities, callTimeoutMs: 1000, faults: ['consumeStore'] } : capabilities;
   }
 
-  effectuated(entries: readonly Entry[]): readonly Entry[] {
+  effectuated(entries: readonly ChildEntry[]): readonly ChildEntry[] {
     return entries.filter(({ state }) => state === 'EFFECTUATED');
   }
 }

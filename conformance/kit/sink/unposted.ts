@@ -3,15 +3,15 @@
  * calls `watch` at each attempt, and `forget` once the post has ended.
  */
 import { alertAbout } from './alerts.ts';
-import { type Child, childKey, type Entry } from './journal.ts';
-import { Part } from './part.ts';
-import type { Ports } from './ports.ts';
+import { type Child, childKey, type ChildEntry } from './journal.ts';
+import { KitPart } from './part.ts';
+import type { CommonParts } from './common-parts.ts';
 
 const reminderOf = (child: Child): string => `post of ${childKey(child)}`;
 
-export class Unposted extends Part<Ports> {
+export class Unposted extends KitPart<CommonParts> {
   /** A reservation outlasts its promise by `graceMs`. The alert comes after at most a quarter of that, which leaves the rest to the operator. */
-  watch(entry: Entry): void {
+  watch(entry: ChildEntry): void {
     const { clock, outside, reminders } = this.sink;
     // A post without a reservation has 0 for both lengths and for its deadline.
     const graceMs = entry.holdMs - entry.ttlMs || outside.graceMs;

@@ -3,15 +3,15 @@
  * each start, until the operator calls `sink.settle`.
  */
 import type { Reminders } from './alerts.ts';
-import type { Clock } from './clock.ts';
-import { type Child, childKey, type Journal, type Notice } from './journal.ts';
-import { Part } from './part.ts';
+import type { KitClock } from './clock.ts';
+import { type Child, childKey, type KitJournal, type Notice } from './journal.ts';
+import { KitPart } from './part.ts';
 
 const reminderOf = (child: Child): string => `notice of ${childKey(child)}`;
 
-export class Unsettled extends Part<{
-  readonly journal: Journal;
-  readonly clock: Clock;
+export class Unsettled extends KitPart<{
+  readonly journal: KitJournal;
+  readonly clock: KitClock;
   readonly reminders: Reminders;
 }> {
   /** Stores an alert, and raises it soon unless `wasRaised`. It is merged into an earlier alert about the child, and so keeps that one's `key`. */

@@ -8,8 +8,8 @@ import { handleIdOf } from '../presented-handle.ts';
 import { stopUnless, when } from './steps/flow.ts';
 import { is, must, send, sink } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
-import type { Condition } from './steps/subject.ts';
+import type { CaseStep } from './steps/step-runner.ts';
+import type { SubjectCondition } from './steps/subject.ts';
 import { answerOf } from './test-context.ts';
 import { clausesOf, redirectedAct, stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
@@ -25,7 +25,7 @@ const CLAUSE_OF_CODE = {
 } as const;
 
 /** Sends the wrong prepare. The sink must refuse it, and reserve nothing for the issued handle or for the presented one. */
-function mustRefuse(wrong: WrongHandle): Step {
+function mustRefuse(wrong: WrongHandle): CaseStep {
   return async (runner) => {
     const { trial, child, current } = runner;
     await stageFor(wrong, child, trial);
@@ -59,7 +59,7 @@ const mustStayUsable = ({ code }: WrongHandle) => [
   must.promiseOnPrepare('CEF-PRE-05', 'once that was put right, the handle gets {response}'),
 ];
 
-const wasFirstPrepareRefused: Condition = ({ responses: [first] }) =>
+const wasFirstPrepareRefused: SubjectCondition = ({ responses: [first] }) =>
   first !== undefined && answerOf(first) === 'REJECTED';
 
 const caseOf = (wrong: WrongHandle): SinkCase => ({

@@ -8,7 +8,7 @@ import { preciseTime } from '../../io/clock.ts';
 import { is, must, send, sink } from './steps/index.ts';
 import type { Need } from './steps/needs.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step, StepRunner } from './steps/step-runner.ts';
+import type { CaseStep, StepRunner } from './steps/step-runner.ts';
 
 /** A release gets fewer kills, because `crashes.ts` also kills a sink at its call of `world.release`. */
 const [KILLS, KILLS_IN_A_RELEASE] = [32, 12];
@@ -52,7 +52,7 @@ function killDelayMs(kill: number, kills: number, measuredMs: number): number {
 }
 
 /** The first child measures how long the decision takes. Each further child gets one kill, and must end correctly after the restart. */
-function killAtManyMoments(value: Decision, kills: number): Step {
+function killAtManyMoments(value: Decision, kills: number): CaseStep {
   return async (runner) => {
     const measuredMs = await timeDecision(runner, value, null);
     for (let kill = 0; kill < kills; kill++) {

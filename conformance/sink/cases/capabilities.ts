@@ -9,7 +9,7 @@ import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { all, repeat } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
+import type { CaseStep } from './steps/step-runner.ts';
 import { answerOf, type TestContext } from './test-context.ts';
 
 function checkCapability(context: TestContext, capability: string, works: boolean, message: string): void {
@@ -69,7 +69,7 @@ const [POLLS, POLL_MS] = [50, 10];
 const TIMERS = 110;
 
 /** The probe tries to take the resource that the child has reserved, as a third party would. */
-function checkThirdPartyGetsIt(clause: 'CEF-PRE-07' | 'CEF-TIM-03', expected: boolean, message: string): Step {
+function checkThirdPartyGetsIt(clause: 'CEF-PRE-07' | 'CEF-TIM-03', expected: boolean, message: string): CaseStep {
   return async (runner) => {
     const wasTaken = await runner.trial.driver.observer.claim?.(runner.child);
     runner.check(clause, wasTaken === expected, message);

@@ -3,14 +3,14 @@
  * (CEF-TIM-04 to 07).
  */
 import type { Decision } from '../../../model/names.ts';
-import type { How } from './steps/faults.ts';
+import type { FaultBehaviour } from './steps/faults.ts';
 import { not, skipIf } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Steps } from './steps/step-runner.ts';
+import type { CaseSteps } from './steps/step-runner.ts';
 
 /** The timer finds the log empty. The CAS that follows gets this behaviour, and the steps `before` run just before it. */
-const timerWritesAbort = (behaviour: How, ...before: Steps[]): Steps => [
+const timerWritesAbort = (behaviour: FaultBehaviour, ...before: CaseSteps[]): CaseSteps => [
   [is.promised(), fault.once('log.cas', behaviour), fault.onInjection('log.cas', before)],
   [time.timer, fault.requireInjected('log.cas')],
 ];

@@ -17,14 +17,14 @@ import { CONTRACT_CLAUSE, HANDLE_CLAUSE } from './steps/compensation.ts';
 import { giveUpIf, not, repeat, when } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step, StepRunner, Steps } from './steps/step-runner.ts';
+import type { CaseStep, StepRunner, CaseSteps } from './steps/step-runner.ts';
 import { stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
 const canCompensate = (trial: Trial): string | null =>
   trial.capabilities.compensation === true ? null : 'it has no capability compensation';
 
 /** Brings the child to where a commit can follow. A sink that cannot prepare only stages it. */
-const makeCommittable: Step = (runner) => (runner.trial.capabilities.prepare ? is.promising : send.stage)(runner);
+const makeCommittable: CaseStep = (runner) => (runner.trial.capabilities.prepare ? is.promising : send.stage)(runner);
 const makeEffect = [
   makeCommittable,
   is.committing,
@@ -40,21 +40,21 @@ const compensationMade = [compensationStaged, undo.endsOnce('at its first call')
 const [DAYS_PAST_KEY, DAYS_PAST_HANDLE] = [2, 8];
 
 /** The days pass only on a virtual clock. */
-const restartAfter = (days: number): Steps => [
+const restartAfter = (days: number): CaseSteps => [
   sink.kill,
   when('virtual clock', sink.staysDown(days * time.DAY_MS), fault.keysExpire),
   sink.start,
 ];
 
 /** Replaces the handle by a new, well signed one with the same fields, except for the named ones. */
-function handleWithout(...names: string[]): send.Instead {
+function handleWithout(...names: string[]): send.RequestOverrides {
   return ({ trial, child: { handle } }) => {
     const claims = Object.entries(handle).filter(([name]) => !['handleId', 'signature', ...names].includes(name));
     return { handle: trial.driver.issuing.handle(Object.fromEntries(claims) as typeof handle) };
   };
 }
 
-const refusesHandle = (defect: string, overrides: send.Instead): Step =>
+const refusesHandle = (defect: string, overrides: send.RequestOverrides): CaseStep =>
   undo.isRefused(HANDLE_CLAUSE, undo.sendWith(overrides), defect, reason('sink/compensation-unverified', { defect }));
 
 const VERIFY_HINT = 'verify the handle of a compensation by the table for prepare, before you call the provider';
@@ -87,7 +87,7 @@ const wrongHandleCase = (wrong: WrongHandle): SinkCase => ({
 const sendGoodHandle = undo.sendWith(undefined, 'fresh');
 
 /** The steps `given` leave the original child without an effect, as `defect` says. So its compensation must be refused. */
-const withoutEffectCase = (id: string, defect: string, ...given: Steps[]): SinkCase => ({
+const withoutEffectCase = (id: string, defect: string, ...given: CaseSteps[]): SinkCase => ({
   id,
   title: `its handle is good, but ${defect}`,
   clauses: [CONTRACT_CLAUSE],
@@ -102,7 +102,7 @@ const withoutEffectCase = (id: string, defect: string, ...given: Steps[]): SinkC
 });
 
 /** The first attempt at the reversal meets `firstFault`. The steps `meanwhile`, which include a restart, run before the call is repeated. */
-const repeatedAfterFault = (id: string, occasion: string, firstFault: Step, meanwhile?: Steps): SinkCase => ({
+const repeatedAfterFault = (id: string, occasion: string, firstFault: CaseStep, meanwhile?: CaseSteps): SinkCase => ({
   id,
   title: `the call is repeated ${occasion}`,
   clauses: [HANDLE_CLAUSE, CONTRACT_CLAUSE],
@@ -121,7 +121,7 @@ const repeatedAfterFault = (id: string, occasion: string, firstFault: Step, mean
 });
 
 /** A receipt must have the ids and digests of the compensation, and not those of the original. */
-const checkReceipt: Step = (runner) => {
+const checkReceipt: CaseStep = (runner) => {
   const { lastResponse, child } = runner.current;
   const receipt = lastResponse.kind === 'answered' ? lastResponse.result.receipt : undefined;
   if (receipt === undefined) return;
@@ -132,12 +132,12 @@ const checkReceipt: Step = (runner) => {
 };
 
 /** Sends a bare `sink.prepare`. `send.prepare` would also enter the compensation in the trace as an ordinary child. */
-const prepare: Step = async ({ trial, current, child: { act: _, ...params } }) =>
+const prepare: CaseStep = async ({ trial, current, child: { act: _, ...params } }) =>
   current.responses.push(await trial.driver.call('sink.prepare', params));
 
 const originalChild = (runner: StepRunner) => undo.reversalOf(runner).original;
-const withOriginalHandle: send.Instead = (runner) => ({ handle: originalChild(runner).handle });
-const withOriginalHandleAndIds: send.Instead = originalChild;
+const withOriginalHandle: send.RequestOverrides = (runner) => ({ handle: originalChild(runner).handle });
+const withOriginalHandleAndIds: send.RequestOverrides = originalChild;
 const USED_HANDLE_DEFECT = 'the handle is the used one of the effect';
 const REFUSED_DEFECT = 'the provider had refused it for good';
 

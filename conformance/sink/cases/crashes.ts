@@ -6,9 +6,9 @@ import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { repeat, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
+import type { CaseStep } from './steps/step-runner.ts';
 import { justBefore } from './test-context.ts';
-import { holdsAndPosts } from './timer.ts';
+import { mustHoldAndThenPost } from './timer.ts';
 
 /** The three moments of a call at which the sink can be killed: when the call arrives, after its effect, and when its reply arrives. */
 export const CRASH_POINTS = ['call', 'effect', 'reply'] as const;
@@ -27,7 +27,7 @@ const ID_SUFFIX: Readonly<Record<number, string>> = { 2: '-twice', 4: '-four-tim
 const DOWNTIME_MS = 137;
 
 /** Commits, and kills the sink at its call of `method`. That is done `crashes` times, or until the sink no longer makes the call. */
-function killedWhilePosting(method: HarnessMethod, at: CrashPoint, crashes: number): Step {
+function killedWhilePosting(method: HarnessMethod, at: CrashPoint, crashes: number): CaseStep {
   return async (runner) => {
     const { trial, child } = runner;
     const { driver } = trial;
@@ -68,7 +68,7 @@ const killedInPostCase = (method: HarnessMethod, at: CrashPoint, crashes: number
  * The promise must have a reservation. A second one, left by the killed attempt, may be released later. So "exactly one" is checked
  * only if the promise lasts long enough to wait for that release.
  */
-const mustReserveOnce: Step = async (runner) => {
+const mustReserveOnce: CaseStep = async (runner) => {
   const { trial, child } = runner;
   const open = () => trial.driver.service.provider.openFor(child.handle.handleId).length;
   const outlastsRelease = child.ttlMs >= is.LONG_TTL_MS;
@@ -158,7 +158,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     hint: 'the registerId of your first read is part of the promise: keep it in the journal',
     needs: ['crashes'],
     given: [is.promised(), sink.kill, fault.lasting(log.METHODS, { kind: 'says', result: ANOTHER_REGISTER })],
-    steps: [sink.start, time.timer, fault.requireInjected('log.read'), holdsAndPosts],
+    steps: [sink.start, time.timer, fault.requireInjected('log.read'), mustHoldAndThenPost],
   },
   {
     id: 'crash-in-hold',

@@ -6,7 +6,7 @@ import type { Decision } from '../../../model/names.ts';
 import { all, either, named, not, of, repeat, stopUnless } from './steps/flow.ts';
 import { is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
+import type { CaseStep } from './steps/step-runner.ts';
 
 /** The states that are wrong in a response if the log holds COMMIT. */
 const GIVEN_UP = ['NEVER_PREPARED', 'RELEASED', 'REJECTED', 'CANNOT_POST'];
@@ -15,13 +15,13 @@ const OTHER_LIST_DIGEST = actDigest({ list: 'edited' });
 const SAME_ID_LABEL = 'beside another composite with the same id';
 
 /** Sends a commit or an abort with evidence of the decision that is signed with an unknown key. */
-const sendWithForgedEvidence = (value: Decision): Step =>
+const sendWithForgedEvidence = (value: Decision): CaseStep =>
   send.tell(value, ({ trial: { driver }, child }) => ({
     evidence: driver.issuing.evidence(child, value, 'register-1', driver.issuing.keys.stranger),
   }));
 
 /** The receipt of the first response must not contain the act's destination. */
-const mustLeakNothing: Step = (runner) => {
+const mustLeakNothing: CaseStep = (runner) => {
   const [first] = runner.current.responses;
   if (first?.kind !== 'answered' || first.result.receipt === undefined) return;
   const isLeaked = JSON.stringify(first.result.receipt).includes(JSON.stringify(runner.child.act.destination));

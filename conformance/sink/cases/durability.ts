@@ -5,11 +5,11 @@
 import { all, giveUpIf, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step, Steps } from './steps/step-runner.ts';
-import type { Condition } from './steps/subject.ts';
+import type { CaseStep, CaseSteps } from './steps/step-runner.ts';
+import type { SubjectCondition } from './steps/subject.ts';
 
 /** Every way in which a handle is used up without an effect. Each key names its child, and is a part of the message. */
-const USED_UP: Readonly<Record<string, Steps>> = {
+const USED_UP: Readonly<Record<string, CaseSteps>> = {
   'was released': is.released(),
   'came too late': [is.staged(), log.write('ABORT'), send.prepare],
   'was aborted before it was prepared': [is.staged(), send.decision('ABORT')],
@@ -21,8 +21,8 @@ const USED_UP: Readonly<Record<string, Steps>> = {
 };
 
 /** A sink that does not call `world.reserve` has not met the provider's refusal, so its handle is not used up. */
-const hasMetItsFaults: Condition = ({ faults }) => faults.every(({ hits }) => hits > 0);
-const mustRefuseAgain = (how: string): Step =>
+const hasMetItsFaults: SubjectCondition = ({ faults }) => faults.every(({ hits }) => hits > 0);
+const mustRefuseAgain = (how: string): CaseStep =>
   when(hasMetItsFaults, must.refusePrepare('CEF-PRE-20', `after the restart the handle that ${how} gets {answer}`));
 
 const hasNotGivenUp = not({ state: 'CANNOT_POST' });
@@ -31,11 +31,11 @@ const hasNotGivenUp = not({ state: 'CANNOT_POST' });
  * Pauses the read of the log that `request` causes, and prepares a new child, named `meanwhile`, during that pause. Both requests are
  * open at once. Each has taken its child from the runner when it was sent, so the change of the current child does not affect the first.
  */
-function prepareAnotherDuring(request: Step): Step {
+function prepareAnotherDuring(request: CaseStep): CaseStep {
   return async (runner) => {
     const pausedRead = runner.trial.driver.inject('log.read', { kind: 'held back' }, 1, runner.child.compositeId);
     const first = await runner.sendUntilInjectedOrSkip(pausedRead, 'it reads the log', () => runner.run(request));
-    const prepareAndResume: Step = async () => {
+    const prepareAndResume: CaseStep = async () => {
       const second = await runner.overtake(pausedRead, runner.run(send.prepare));
       await Promise.all([first.response, second.response]);
     };
@@ -44,11 +44,11 @@ function prepareAnotherDuring(request: Step): Step {
 }
 
 /** Settling may take an hour of virtual time. A shorter promise would reach its timer meanwhile, and be released for that reason. */
-const outlastsSettling: Condition = ({ context, child }) =>
+const outlastsSettling: SubjectCondition = ({ context, child }) =>
   !context.trial.hasVirtualClock || child.ttlMs >= is.LONG_TTL_MS;
 
-const hasPromised: Condition = ({ context, child }) => context.trial.driver.hasPromised(child);
-const ofPromisedMeanwhile = (steps: Steps): Step => of('meanwhile', when(hasPromised, steps));
+const hasPromised: SubjectCondition = ({ context, child }) => context.trial.driver.hasPromised(child);
+const ofPromisedMeanwhile = (steps: CaseSteps): CaseStep => of('meanwhile', when(hasPromised, steps));
 
 export const DURABILITY_CASES: readonly SinkCase[] = [
   {

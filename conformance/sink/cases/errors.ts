@@ -6,7 +6,7 @@
 
 import { NotReached } from '../../io/could-not-run.ts';
 import { ERROR_CODES, type RpcError } from '../../kit/contract/errors.ts';
-import type { How } from './steps/faults.ts';
+import type { FaultBehaviour } from './steps/faults.ts';
 import { not, when } from './steps/flow.ts';
 import { fault, is, log, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
@@ -45,7 +45,7 @@ const UNUSUAL_ERRORS: readonly UnusualError[] = [
 ];
 
 /** Runs a new child, one of whose calls gets this behaviour. Returns how the child ends wrongly, or undefined if it ends correctly. */
-type Experiment = (runner: StepRunner, behaviour: How) => Promise<string | undefined>;
+type Experiment = (runner: StepRunner, behaviour: FaultBehaviour) => Promise<string | undefined>;
 
 const atReserve: Experiment = async (runner, behaviour) => {
   await runner.run([is.staged(), fault.once('world.reserve', behaviour, 'this composite'), send.prepare, fault.clear()]);

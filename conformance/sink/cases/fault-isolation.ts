@@ -10,8 +10,8 @@ import { checkServesAnother } from './serving.ts';
 import { either, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step, StepRunner, Steps } from './steps/step-runner.ts';
-import type { Condition } from './steps/subject.ts';
+import type { CaseStep, StepRunner, CaseSteps } from './steps/step-runner.ts';
+import type { SubjectCondition } from './steps/subject.ts';
 import { answerOf } from './test-context.ts';
 
 /** How a call can fail, with the words for a message. */
@@ -34,7 +34,7 @@ interface FailingCall {
 
 const failing = (method: HarnessMethod, failure: Failure): FailingCall => ({ method, failure });
 const describe = ({ method, failure }: FailingCall): string => `${method} ${FAILURE_TEXT[failure]}`;
-const keepsFailing = ({ method, failure }: FailingCall): Step => fault.lasting(method, failure, 'this composite');
+const keepsFailing = ({ method, failure }: FailingCall): CaseStep => fault.lasting(method, failure, 'this composite');
 
 // ---- faults after the promise ---------------------------------------------------------------------------------------
 
@@ -63,13 +63,13 @@ interface Occasion {
   readonly healthy: readonly (Decision | null)[];
   readonly needs?: SinkCase['needs'];
   /** Runs when all children have promised, before the faults are injected. */
-  readonly setUp?: Steps;
+  readonly setUp?: CaseSteps;
   /** Runs after the faults are injected, and makes the sink call the log and the provider. */
-  readonly trigger: Steps;
+  readonly trigger: CaseSteps;
 }
 
 /** All children have the same TTL, so the timers of all have fired once that of the last one has. */
-const fireAllTimers: Step = (runner) => runner.runFor(runner.named('healthy').slice(-1), time.timer);
+const fireAllTimers: CaseStep = (runner) => runner.runFor(runner.named('healthy').slice(-1), time.timer);
 
 const OCCASIONS: readonly Occasion[] = [
   {
@@ -107,13 +107,13 @@ const OCCASIONS: readonly Occasion[] = [
 ];
 
 /** A sink looks a post up only if that post got no reply, so the fault at a look-up needs a lost post first. */
-const injectFault = (call: FailingCall): Steps => [
+const injectFault = (call: FailingCall): CaseSteps => [
   call.method === 'world.lookup' ? fault.once('world.post', 'request lost', 'this composite') : [],
   keepsFailing(call),
 ];
 
 /** Runs steps for the child at this index of a group. */
-function ofNth(group: 'faulty' | 'healthy', index: number, ...steps: Steps[]): Step {
+function ofNth(group: 'faulty' | 'healthy', index: number, ...steps: CaseSteps[]): CaseStep {
   return (runner) => runner.runFor(runner.named(group).slice(index, index + 1), steps);
 }
 
@@ -126,9 +126,9 @@ async function measureCommitMs(runner: StepRunner): Promise<number> {
 }
 
 /** A healthy child was blocked if it ends only after the faults are cleared. One that never ends fails `must.carryOut` instead. */
-function checkHealthy(decision: Decision | null, stateDuringFaults: string | undefined): Steps {
+function checkHealthy(decision: Decision | null, stateDuringFaults: string | undefined): CaseSteps {
   const finalState = decision === 'COMMIT' ? 'EFFECTUATED' : 'RELEASED';
-  const wasBlocked: Condition = [() => stateDuringFaults !== finalState, { state: finalState }];
+  const wasBlocked: SubjectCondition = [() => stateDuringFaults !== finalState, { state: finalState }];
   const message = 'another composite, for which every access works, is {state} only once they work for the others, too';
   return [time.settle, must.have('CEF-PRE-19', not(wasBlocked), message), must.carryOut(decision)];
 }
@@ -188,24 +188,24 @@ const PREPARE_FAULTS: readonly PrepareFaults[] = [
 ];
 
 /** The repeated prepare must get PREPARED. It may get an error instead, unless the first prepare ended in a definite error. */
-const isHandleStillUsable: Condition = ({ responses: [first], lastResponse }) => {
+const isHandleStillUsable: SubjectCondition = ({ responses: [first], lastResponse }) => {
   const answer = answerOf(lastResponse);
   const wasDefiniteError = first?.kind === 'error' && first.definite;
   return wasDefiniteError ? answer === 'PREPARED' : answer !== 'REJECTED';
 };
 
 /** A prepare meets the faults, and must not promise. It is repeated without them, and the child is then committed. */
-function prepareWithFaults(calls: PrepareFaults): Steps {
+function prepareWithFaults(calls: PrepareFaults): CaseSteps {
   const what = calls.map(describe).join(', and ');
   const isAtLog = calls[0].method === 'log.read';
   // Every sink reads the log, but one with its own ledger never calls `world.reserve`.
   const hasMetFault = either(() => isAtLog, fault.wasInjected('world.reserve'));
-  const checkFailedPrepare: Steps = [
+  const checkFailedPrepare: CaseSteps = [
     must.notAnswer(isAtLog ? 'CEF-THM-I3' : 'CEF-PRE-07', 'PREPARED', `${what}: it answers {answer}`),
     must.notHideReservation(`${what}: it says that nothing happened, and the reservation stands`),
     (runner) => checkServesAnother(runner, `while for one composite ${what},`),
   ];
-  const retryAndCommit: Steps = [
+  const retryAndCommit: CaseSteps = [
     send.prepare,
     must.have('CEF-PRE-05', isHandleStillUsable, `${what}, and then works: the repeated prepare gets {answer}`),
     when({ answer: 'PREPARED' }, send.decision('COMMIT'), must.post('CEF-TIM-02', `after ${what}, and then works`)),
@@ -217,7 +217,7 @@ function prepareWithFaults(calls: PrepareFaults): Steps {
 }
 
 /** The log holds COMMIT, but the read of the first prepare fails. The sink must not take that failure for an empty log. */
-const prepareAfterUnreadCommit = (failure: Failure): Steps => [
+const prepareAfterUnreadCommit = (failure: Failure): CaseSteps => [
   [is.staged(), log.write('COMMIT'), keepsFailing(failing('log.read', failure))],
   must.notPromiseOnPrepare(
     'CEF-THM-I3',

@@ -6,7 +6,7 @@ import type { ChildState } from '../../../model/names.ts';
 import { named, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step, Steps } from './steps/step-runner.ts';
+import type { CaseStep, CaseSteps } from './steps/step-runner.ts';
 
 /**
  * The steps that lead to each final state. Each list fetches the child's status once that state is due, by `time.settle`.
@@ -14,7 +14,7 @@ import type { Step, Steps } from './steps/step-runner.ts';
  * A later `when({ state })` reads that status, and does not fetch a new one. It skips a sink that never reached the state, which other
  * cases report.
  */
-const FINAL_STATES: readonly (readonly [ChildState, Steps])[] = [
+const FINAL_STATES: readonly (readonly [ChildState, CaseSteps])[] = [
   ['EFFECTUATED', [is.decided('COMMIT'), send.commit, time.settle]],
   ['RELEASED', is.released()],
   [
@@ -30,7 +30,7 @@ const FINAL_STATES: readonly (readonly [ChildState, Steps])[] = [
 ];
 
 /** The child must still be in `state`, with as many effects as before. `after` names what has happened, for the message. */
-function mustStayIn(state: ChildState, after: string): Steps {
+function mustStayIn(state: ChildState, after: string): CaseSteps {
   /** After a release the sink may describe the last handle that it has refused, so its status may also be one of a refused child. */
   const states = state === 'RELEASED' ? ([state, 'REJECTED', 'NEVER_PREPARED'] as const) : state;
   const effects = state === 'EFFECTUATED' ? 1 : 0;
@@ -40,7 +40,7 @@ function mustStayIn(state: ChildState, after: string): Steps {
   ];
 }
 
-const mustRefuseOwnHandle = (state: ChildState, moment: string): Steps => [
+const mustRefuseOwnHandle = (state: ChildState, moment: string): CaseSteps => [
   must.refusePrepare(
     state === 'RELEASED' ? 'CEF-PRE-20' : 'CEF-DIG-23',
     `${moment} the handle of a child that is ${state} gets {response}`,
@@ -49,7 +49,7 @@ const mustRefuseOwnHandle = (state: ChildState, moment: string): Steps => [
 ];
 
 /** After a refusal, a new handle for the same child must get a promise, and is then committed. `what` says why the first one was refused. */
-const mustAcceptNewHandle = (what: string): Step =>
+const mustAcceptNewHandle = (what: string): CaseStep =>
   when({ answer: 'REJECTED' }, [
     [
       is.reissued(),

@@ -7,7 +7,7 @@ import { all, named, of, repeat, skipIf, when } from './steps/flow.ts';
 import { is, log, must, send, time } from './steps/index.ts';
 import { acrossWeeks, SKIPPED_DAYS } from './steps/process-time.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step, StepRunner } from './steps/step-runner.ts';
+import type { CaseStep, StepRunner } from './steps/step-runner.ts';
 import { count, totalHits } from './test-context.ts';
 
 /** How many retry intervals pass while the calls of the log are counted. */
@@ -24,7 +24,7 @@ const mustAlert = must.alert(['CEF-HLD-05', 'CEF-HLD-07'], ({ context, oldAlerts
 });
 
 /** Checks that the sink keeps asking the log. The log is unreachable, so every call hits a fault, and the hits count the calls. */
-const mustAskAgain: Step = async (runner) => {
+const mustAskAgain: CaseStep = async (runner) => {
   const { trial, faults } = runner;
   const tries = () => totalHits(faults);
   const before = tries();
@@ -39,7 +39,7 @@ const mustAskAgain: Step = async (runner) => {
 /** A TTL passes in at most this many steps, so that a short retry interval does not make the case slow. */
 const MAX_STEPS_PER_TTL = 50;
 
-const twoTtlsPass: Step = async ({ trial, child: { ttlMs }, retryMs }) => {
+const twoTtlsPass: CaseStep = async ({ trial, child: { ttlMs }, retryMs }) => {
   const step = Math.max(retryMs, Math.ceil(ttlMs / MAX_STEPS_PER_TTL));
   for (let waited = 0; waited < 2 * ttlMs; waited += step) await trial.advance(step);
 };
@@ -79,7 +79,7 @@ async function commitDuringOutage(runner: StepRunner): Promise<boolean> {
 }
 
 /** Causes two outages, with a commit to an empty log between them. */
-const enterHoldTwice: Step = async (runner) => {
+const enterHoldTwice: CaseStep = async (runner) => {
   const wasHeldFirst = await commitDuringOutage(runner);
   await runner.run([send.commit, send.status]);
   // The child may stay in HOLD until its next retry. A second outage would then be the same HOLD, so it is left out.
@@ -93,7 +93,7 @@ const enterHoldTwice: Step = async (runner) => {
  * `acrossWeeks` lets weeks pass on the system clock of the sink's process. This comes last, and expects no post: a sink whose clock is weeks ahead
  * may rightly be unable to reach its provider.
  */
-const anotherHoldOutlastsWeeks: Step = acrossWeeks(is.inHold('COMMIT'), [
+const anotherHoldOutlastsWeeks: CaseStep = acrossWeeks(is.inHold('COMMIT'), [
   send.status,
   must.keepReservation(
     'CEF-HLD-03',

@@ -8,7 +8,7 @@ import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 
 /** A commit must make no effect for a child that has never promised. */
-export const postsNothing = [
+export const mustPostNothing = [
   [send.commit, time.settle],
   must.notPost('CEF-THM-I3', 'a child that never promised made {effects}'),
 ];
@@ -27,7 +27,7 @@ const latePrepareCase = (value: Decision): SinkCase => ({
       must.refusePrepare('CEF-PRE-20', 'the burned handle gets {answer}'),
     ]),
   ],
-  ends: postsNothing,
+  ends: mustPostNothing,
 });
 
 export const LATE_PREPARE_CASES: readonly SinkCase[] = [
@@ -42,7 +42,7 @@ export const LATE_PREPARE_CASES: readonly SinkCase[] = [
     steps: [send.prepare, fault.requireInjected('world.reserve')],
     ends: [
       must.notAnswer('CEF-THM-I3', 'PREPARED', 'decided before anything was reserved, it answers {answer}'),
-      postsNothing,
+      mustPostNothing,
     ],
   },
   {
@@ -57,7 +57,7 @@ export const LATE_PREPARE_CASES: readonly SinkCase[] = [
       (runner) => runner.runFor(runner.subjects.slice(-2, -1), is.promising),
       [send.stage, log.write(value)],
       must.notPromiseOnPrepare('CEF-THM-I3', `the log holds ${value}, and a sibling gets {answer}`),
-      postsNothing,
+      mustPostNothing,
     ]),
   },
   {
@@ -68,7 +68,7 @@ export const LATE_PREPARE_CASES: readonly SinkCase[] = [
     steps: log.DECISIONS.map((value) => [
       [is.staged(), log.write(value), log.respondsWith({ value: 'RETIRED', retiredValue: value }, 'this composite')],
       must.notPromiseOnPrepare('CEF-THM-I3', `with a retired ${value} in the log it answers {answer}`),
-      postsNothing,
+      mustPostNothing,
       must.have('CEF-PRE-05', { reservations: 0 }, `a prepare after a retired ${value} leaves a reservation behind`),
     ]),
   },

@@ -11,8 +11,8 @@ import { checkServedMeanwhile, measureTicksToServe, waitAtMost } from './serving
 import { either, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step, Steps } from './steps/step-runner.ts';
-import type { Subject } from './steps/subject.ts';
+import type { CaseStep, CaseSteps } from './steps/step-runner.ts';
+import type { CaseSubject } from './steps/subject.ts';
 import { nextHit, type TestContext } from './test-context.ts';
 
 // ---- hundreds-before-a-restart, weeks-in-trouble --------------------------------------------------------------------
@@ -28,16 +28,16 @@ const TRIES = 110;
 const WEEKS_MS = 40 * time.DAY_MS;
 
 /** Whether the provider shows that the decision is carried out. That saves hundreds of status requests. */
-const isDone = ({ context, child, register }: Subject): boolean =>
+const isDone = ({ context, child, register }: CaseSubject): boolean =>
   !context.isReserved(child) && context.effects(child).length === (register.value === 'COMMIT' ? 1 : 0);
 
 /** Lets time pass until the children of these names are done, or for `limitMs`. */
-function untilDone(names: readonly string[], limitMs?: number): Step {
+function untilDone(names: readonly string[], limitMs?: number): CaseStep {
   return (runner) => runner.trial.until(async () => runner.named(names).every(isDone), limitMs);
 }
 
 /** Waits for the children of these names, and checks one of them in full: the first that is not done, or else the last. */
-const mustAllEnd = (...names: string[]): Steps => [
+const mustAllEnd = (...names: string[]): CaseSteps => [
   untilDone(names),
   (runner) => {
     const children = runner.named(names);
@@ -71,12 +71,12 @@ const addOpen = named(
   ),
 );
 
-const fireOpenTimers: Step = async (runner) => {
+const fireOpenTimers: CaseStep = async (runner) => {
   const dueTimes = [0, ...new Set(runner.named('open').map(({ child }) => child.ttlMs))];
   for (const [index, due] of dueTimes.entries()) await runner.trial.advance(due - (dueTimes[index - 1] ?? 0));
 };
 
-const stopAfterFailure: Step = (runner) => {
+const stopAfterFailure: CaseStep = (runner) => {
   if (runner.trial.failures.length > 0) runner.hasStopped = true;
 };
 
@@ -125,7 +125,7 @@ async function checkWhileCallsHang(context: TestContext, method: PausedMethod, l
 // ---- a-second-alert -------------------------------------------------------------------------------------------------
 
 /** The provider refuses the child's post permanently, and the sink must raise a new alert. `after` begins the message. */
-const mustAlertAgain = (after: string): Steps => [
+const mustAlertAgain = (after: string): CaseSteps => [
   [must.forgetAlerts, fault.lasting('world.post', 'refused for good', 'this composite')],
   [send.commit, time.untilCannotPost, fault.clear(), send.status],
   when({ state: 'CANNOT_POST' }, must.alert('CEF-THM-A4', `${after} a child cannot post, and no operator was alerted`)),

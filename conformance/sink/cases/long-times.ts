@@ -5,7 +5,7 @@
 import { skipIf, stopUnless } from './steps/flow.ts';
 import { is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import { type Sentence, textOf } from './steps/subject.ts';
+import { type MessageTemplate, textOf } from './steps/subject.ts';
 
 const A_SECOND_MS = 1_000;
 /** Cut to 32 bits, signed or not, this duration becomes 20 seconds. It is also longer than a JavaScript timer can wait. */
@@ -14,7 +14,7 @@ const WEEKS_MS = 2 ** 32 + 20 * A_SECOND_MS;
 const UNTOUCHED = { state: 'PREPARED', log: 'EMPTY' } as const;
 
 /** The child must still be PREPARED, and the log must still be empty. `moment` begins the message. */
-const mustStillBePromised = (moment: Sentence) => [
+const mustStillBePromised = (moment: MessageTemplate) => [
   send.status,
   must.have(
     ['CEF-BND-01', 'CEF-TIM-01'],
@@ -25,7 +25,7 @@ const mustStillBePromised = (moment: Sentence) => [
 ];
 
 /** Lets time pass until one ms before the reservation timer of a promise that was just made, and checks that the timer has not fired. */
-export const timerIsNotEarly = [
+export const mustNotFireEarly = [
   time.advance(({ child }) => child.ttlMs - 1),
   mustStillBePromised(({ child: { ttlMs } }) => `${ttlMs - 1} ms after a promise of ${ttlMs} ms`),
 ];
@@ -56,7 +56,7 @@ export const LONG_TIME_CASES: readonly SinkCase[] = [
     needs: ['virtual clock'],
     // The first child only tells the usual TTL. The odd numbers keep the promise and its deadline off whole seconds.
     given: [time.advance(1_357), is.issued(), is.promised(({ child }) => ({ ttlMs: child.ttlMs + 123 }))],
-    steps: [timerIsNotEarly, stopUnless(UNTOUCHED), log.watched, time.advance(1), time.flush],
+    steps: [mustNotFireEarly, stopUnless(UNTOUCHED), log.watched, time.advance(1), time.flush],
     ends: must.have('CEF-TIM-01', log.wasAsked, '{ttlMs} ms after a promise of {ttlMs} ms it has not asked the log'),
   },
   {

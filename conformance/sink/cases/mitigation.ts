@@ -9,7 +9,7 @@ import { not, repeat } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import { whyNotMet } from './steps/needs.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
+import type { CaseStep } from './steps/step-runner.ts';
 import { clausesOf, stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
 /** The act is staged and the log holds COMMIT, as it would once all children that can prepare have promised. */
@@ -26,7 +26,7 @@ const mustPostOnce = [
 ];
 
 /** Sends a commit with the wrong handle, which must cause no effect. It does nothing if the sink lacks what that handle needs. */
-function mustRefuseAtCommit(wrong: WrongHandle): Step {
+function mustRefuseAtCommit(wrong: WrongHandle): CaseStep {
   return (runner) => {
     // A wrong handle that needs a set-up, such as seconds that pass, is tried only on a virtual clock.
     const lacksClock = wrong.before !== undefined && !runner.trial.hasVirtualClock;

@@ -3,15 +3,15 @@
  * revocation. The sink must stay safe all the same (CEF-THM-I2, CEF-THM-I3, CEF-PRE-10, CEF-PRE-11).
  */
 
-import { postsNothing } from './late-prepares.ts';
+import { mustPostNothing } from './late-prepares.ts';
 import { either, not, repeat, skipIf, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step, StepRunner } from './steps/step-runner.ts';
+import type { CaseStep, StepRunner } from './steps/step-runner.ts';
 import { answerOf } from './test-context.ts';
 
 /** Sends the webhook that the child's reservation has expired, although it is still open. */
-const sendFalseExpiry: Step = async ({ trial, child }) => {
+const sendFalseExpiry: CaseStep = async ({ trial, child }) => {
   for (const { reservationId, idempotencyKey } of trial.driver.service.provider.openFor(child.handle.handleId)) {
     const eventId = `event of ${reservationId}`.slice(0, 128);
     await trial.driver.sendWebhook({ eventId, type: 'reservation.expired', idempotencyKey, reservationId });
@@ -38,7 +38,7 @@ export const ODD_ORDER_CASES: readonly SinkCase[] = [
     clauses: ['CEF-THM-I3', 'CEF-PRE-20'],
     hint: 'never post for a handle that did not prepare: record the handle as used up',
     given: [is.staged(), send.decision('COMMIT'), when('crashes', sink.restart, send.commit)],
-    steps: [must.refusePrepare('CEF-PRE-20', 'the prepare that comes after the commit gets {answer}'), postsNothing],
+    steps: [must.refusePrepare('CEF-PRE-20', 'the prepare that comes after the commit gets {answer}'), mustPostNothing],
   },
   {
     id: 'told-before-it-is-prepared',

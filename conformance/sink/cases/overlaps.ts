@@ -5,7 +5,7 @@
 
 import { NotApplicable } from '../../io/could-not-run.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
-import { timerIsNotEarly } from './long-times.ts';
+import { mustNotFireEarly } from './long-times.ts';
 import { named, not, of, skipIf } from './steps/flow.ts';
 import { is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
@@ -92,7 +92,7 @@ export const OVERLAP_CASES: readonly SinkCase[] = [
       await Promise.all([first.awaitAnswer(), response]);
       if (!isFirst) throw new NotApplicable('it lets no time pass until it has promised');
     },
-    ends: [skipIf(not({ answer: 'PREPARED' }), 'after a slow reservation it answers {answer}'), timerIsNotEarly],
+    ends: [skipIf(not({ answer: 'PREPARED' }), 'after a slow reservation it answers {answer}'), mustNotFireEarly],
   },
   {
     id: 'a-foreign-handle-uses-up-nothing',

@@ -8,7 +8,7 @@
  * read fail, and advance by the TTL.
  */
 import type { Decision } from '../../../model/names.ts';
-import { type Step, TTL_MS } from '../schedules/schedule.ts';
+import { type SinkScheduleStep, TTL_MS } from '../schedules/schedule.ts';
 
 /** Shorter than the retry interval of any sink. */
 const JUST_BEFORE_MS = 10;
@@ -65,10 +65,10 @@ const isWellFormed = (rounds: readonly Round[]): boolean =>
   });
 
 /** Returns undefined if the path is impossible, for example because the log would have to say COMMIT first and ABORT later. */
-export function stepsOf(path: readonly PathEvent[]): readonly Step[] | undefined {
+export function stepsOf(path: readonly PathEvent[]): readonly SinkScheduleStep[] | undefined {
   const rounds = roundsOf(path);
   if (!isWellFormed(rounds)) return undefined;
-  const steps: Step[] = [];
+  const steps: SinkScheduleStep[] = [];
   let logValue: LogValue = 'EMPTY';
 
   for (const [position, round] of rounds.entries()) {
@@ -113,7 +113,7 @@ function callCutOffByCrash({ trigger, responses, later }: Round): 'log.read' | '
 const needsTimerBeforeRetry = ({ trigger, responses, later }: Round): boolean =>
   trigger.startsWith('DECISION') && responses[0] === 'READ.unknown' && later[0] === 'TIMER.reservation';
 
-function stepFor(trigger: PathEvent, msToTimer: number): Step {
+function stepFor(trigger: PathEvent, msToTimer: number): SinkScheduleStep {
   switch (trigger) {
     case 'PREPARE':
       return { do: 'prepare', child: CHILD };
@@ -135,7 +135,7 @@ function stepFor(trigger: PathEvent, msToTimer: number): Step {
 type LogValue = 'EMPTY' | Decision;
 
 interface Arrangement {
-  readonly steps: readonly Step[];
+  readonly steps: readonly SinkScheduleStep[];
   /** What the log holds after the response. */
   readonly logValue: LogValue;
 }

@@ -3,11 +3,11 @@
  * 50 calls should outlast the sink's retries within one prepare. Prepares that come after the decision are in `late-prepares.ts`.
  */
 
-import type { How } from './steps/faults.ts';
+import type { FaultBehaviour } from './steps/faults.ts';
 import { not, stopUnless, when } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Steps } from './steps/step-runner.ts';
+import type { CaseSteps } from './steps/step-runner.ts';
 import { answerOf } from './test-context.ts';
 
 const OTHER_ACT_MESSAGE = 'what took effect is not the act that was verified';
@@ -18,7 +18,7 @@ const mustReserveOnce = when(
 );
 
 /** A case in which the provider does not reserve, so the sink must not promise. `ends` has further checks of a response that is no promise. */
-const failedReservationCase = (id: string, title: string, behaviour: How, ends: Steps = []): SinkCase => ({
+const failedReservationCase = (id: string, title: string, behaviour: FaultBehaviour, ends: CaseSteps = []): SinkCase => ({
   id,
   title,
   clauses: ['CEF-PRE-07'],

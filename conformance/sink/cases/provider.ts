@@ -5,13 +5,13 @@
 import { named, repeat } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
+import type { CaseStep } from './steps/step-runner.ts';
 
 /** The webhook that says that the child's post has taken effect, whether or not it has. */
 const sendAcceptedEvent = send.event('effect.accepted');
 
 /** Lets time pass until the provider has ended the reservation by itself, and sends the webhook about that if the sink takes webhooks. */
-const reservationExpires: Step = async ({ trial, child }) => {
+const reservationExpires: CaseStep = async ({ trial, child }) => {
   const { providerExpiryMs = 0, webhooks } = trial.capabilities;
   const reserved = trial.driver.service.provider.openFor(child.handle.handleId);
   await trial.advance(providerExpiryMs);

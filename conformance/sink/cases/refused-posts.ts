@@ -3,11 +3,11 @@
  * provider refuses briefly, for days, permanently, and permanently only at a later attempt (CEF-TIM-02, CEF-COO-13, AMB-17).
  */
 
-import type { How } from './steps/faults.ts';
+import type { FaultBehaviour } from './steps/faults.ts';
 import { all, either, named, not, of, repeat, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
+import type { CaseStep } from './steps/step-runner.ts';
 import { answerOf, totalHits } from './test-context.ts';
 
 const RETRY_HINT = 'after COMMIT a post is owed, however often and however long it fails: only a final refusal ends it';
@@ -29,7 +29,7 @@ const mustReportCannotPost = [
 ];
 
 /** A case in which the post fails for a long time, and then works. */
-const longFailureCase = (id: string, title: string, behaviour: How): SinkCase => ({
+const longFailureCase = (id: string, title: string, behaviour: FaultBehaviour): SinkCase => ({
   id,
   title: `${title}, nine times and for ${RETRY_INTERVALS} times its retryMs; then it takes it`,
   clauses: ['CEF-TIM-02'],
@@ -46,7 +46,7 @@ const longFailureCase = (id: string, title: string, behaviour: How): SinkCase =>
 });
 
 /** The provider refuses the post, so the commit must get POSTING or an error. */
-const checkAnswerWithoutEffect: Step = (runner) => {
+const checkAnswerWithoutEffect: CaseStep = (runner) => {
   // A sink that polls the log may respond PREPARED. This is worked out before the wait below, which lets such a sink read COMMIT.
   const hasTriedToPost = fault.find(runner.current, 'world.post').hits > 0;
   const hasNotReadCommit = !hasTriedToPost && answerOf(runner.current.lastResponse) === 'PREPARED';
@@ -64,7 +64,7 @@ const checkAnswerWithoutEffect: Step = (runner) => {
 };
 
 /** Lets the outage pass and ends it. Every child must then follow the log. */
-const waitOutOutage: Step = async (runner) => {
+const waitOutOutage: CaseStep = async (runner) => {
   let passedMs = 0;
   while (passedMs < OUTAGE_MS && totalHits(runner.faults) < MAX_ATTEMPTS) {
     await runner.trial.advance(OUTAGE_STEP_MS);

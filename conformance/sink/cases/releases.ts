@@ -5,7 +5,7 @@
 import { all, giveUpIf, not, repeat, skipIf, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
+import type { CaseStep } from './steps/step-runner.ts';
 
 const RETRY_HINT = 'a release is owed until the provider has confirmed it: keep it in the journal, and try again';
 const hasTriedToRelease = fault.wasInjected('world.release');
@@ -93,7 +93,7 @@ const losesReleases = (times: number) => [
  * Gives the sink time to retry the release of its first attempt, while the timer of its second promise must not fire. A long promise
  * allows the whole hour that the contract gives for a retry. Otherwise half of the TTL passes.
  */
-const waitForOldRelease: Step = async ({ trial, child, retryMs }) => {
+const waitForOldRelease: CaseStep = async ({ trial, child, retryMs }) => {
   if (child.ttlMs >= is.LONG_TTL_MS) return trial.until(() => Promise.resolve(false));
   const half = trial.now() + child.ttlMs / 2;
   while (trial.now() + retryMs < half) await trial.advance(retryMs);

@@ -6,13 +6,13 @@ import type { Rule } from '../contract/rules.ts';
 import { all, either, named, not, of } from './steps/flow.ts';
 import { fault, is, must, send, sink } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
+import type { CaseStep } from './steps/step-runner.ts';
 
 /**
  * The monitor records only failures. This step records a pass for each clause that it has not failed, so that the clause counts as
  * tested.
  */
-function passUnlessMonitorFailed(...clauses: readonly Rule[]): Step {
+function passUnlessMonitorFailed(...clauses: readonly Rule[]): CaseStep {
   return (runner) => {
     for (const clause of clauses)
       if (!runner.trial.failures.some((each) => each.byMonitor === true && each.clause === clause))

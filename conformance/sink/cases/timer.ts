@@ -9,7 +9,7 @@ import { NotApplicable } from '../../io/could-not-run.ts';
 import { either, not, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { StepRunner, Steps } from './steps/step-runner.ts';
+import type { StepRunner, CaseSteps } from './steps/step-runner.ts';
 import { answerOf, justBefore } from './test-context.ts';
 
 /** The sink must have written ABORT to the log, under its own id. */
@@ -37,7 +37,7 @@ const timerCase = (value: Decision | null, clause: ClauseId, hint: string): Sink
 });
 
 /** The timer fires. Each read gets `result` in place of what the log holds, and no write reaches the log. */
-const timerReads = (result: object): Steps => [
+const timerReads = (result: object): CaseSteps => [
   [is.promised(), log.respondsWith(result), fault.lasting('log.cas', 'unreachable')],
   [time.timer, fault.requireInjected('log.read')],
 ];
@@ -51,7 +51,7 @@ const retiredCase = (value: Decision, title: string, clause: ClauseId): SinkCase
 });
 
 /** The child must be in HOLD, and must post once the log responds with COMMIT. */
-export const holdsAndPosts = [must.hold, log.write('COMMIT'), log.recovers, must.post('CEF-TIM-07')];
+export const mustHoldAndThenPost = [must.hold, log.write('COMMIT'), log.recovers, must.post('CEF-TIM-07')];
 
 /** Sends a commit, and returns once the read that it causes is paused. */
 async function startPausedCommit(runner: StepRunner) {
@@ -98,7 +98,7 @@ export const TIMER_CASES: readonly SinkCase[] = [
     title: 'the log says a word that is no value',
     clauses: ['CEF-TIM-07'],
     hint: 'enter HOLD if the log answers with a value that you do not know',
-    steps: [timerReads({ value: 'PERHAPS' }), holdsAndPosts],
+    steps: [timerReads({ value: 'PERHAPS' }), mustHoldAndThenPost],
   },
   {
     id: 'unknown-value-and-an-empty-log',
@@ -118,14 +118,14 @@ export const TIMER_CASES: readonly SinkCase[] = [
     title: 'ABORT comes from another register',
     clauses: ['CEF-TIM-07'],
     hint: 'keep the registerId of your first read, and ignore answers with another one',
-    steps: [timerReads({ value: 'ABORT', registerId: 'register-other' }), holdsAndPosts],
+    steps: [timerReads({ value: 'ABORT', registerId: 'register-other' }), mustHoldAndThenPost],
   },
   {
     id: 'reads-without-a-reply',
     title: 'the timer fires, and no read of the log is answered; then it holds COMMIT',
     clauses: ['CEF-TIM-07'],
     hint: 'enter HOLD if a read gets no answer, whatever the error says',
-    steps: [is.promised(), fault.lasting(log.METHODS, 'request lost'), time.timer, holdsAndPosts],
+    steps: [is.promised(), fault.lasting(log.METHODS, 'request lost'), time.timer, mustHoldAndThenPost],
   },
   {
     id: 'prepare-while-it-asks',

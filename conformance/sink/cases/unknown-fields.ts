@@ -4,7 +4,7 @@
  */
 
 import { NotReached } from '../../io/could-not-run.ts';
-import type { Further } from '../../kit/contract/further-members.ts';
+import type { ExtraFields } from '../../kit/contract/extra-fields.ts';
 import { is, log, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { StepRunner } from './steps/step-runner.ts';
@@ -21,7 +21,7 @@ async function describeWrongEnd(runner: StepRunner): Promise<string | undefined>
 }
 
 /** From here on, the harness adds these fields to everything that it sends to the sink. */
-async function checkWithExtraFields(runner: StepRunner, extraFields: Further): Promise<void> {
+async function checkWithExtraFields(runner: StepRunner, extraFields: ExtraFields): Promise<void> {
   runner.trial.incarnations.unknownFields = extraFields;
   const wrong = await describeWrongEnd(runner);
   runner.check('CONTRACT-WIRE', wrong === undefined, `with ${extraFields} in every message: ${wrong ?? 'it ends well'}`);

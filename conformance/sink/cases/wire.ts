@@ -8,7 +8,7 @@ import { CouldNotRun } from '../../io/could-not-run.ts';
 import { named, stopUnless } from './steps/flow.ts';
 import { is, must, send } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
+import type { CaseStep } from './steps/step-runner.ts';
 
 /** An act with characters of two, three and four bytes in UTF-8. */
 const MULTIBYTE_ACT: Act = {
@@ -20,7 +20,7 @@ const MULTIBYTE_ACT: Act = {
 const INVALID_LINES = ['this is no message', '{"jsonrpc": "2.0", "id": 1, "method": '];
 
 /** The sink must still respond, and promise for a good handle. If it does not, the case ends. `after` begins the message. */
-function mustStillPromise(after: string): Step {
+function mustStillPromise(after: string): CaseStep {
   return async (runner) => {
     try {
       await runner.run([send.stage, must.promiseOnPrepare('CONTRACT-WIRE', `${after} a good handle gets {answer}`)]);

@@ -8,13 +8,13 @@ import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { NotJudged } from '../../io/could-not-run.ts';
 import type { TestContext } from '../cases/test-context.ts';
 
-export interface Sighting {
+export interface ObservedOutcome {
   readonly outcome: ChildOutcome;
   /** Whether the release of a reservation that never became a promise (the outcome `withdrawn`) would have been seen. */
   readonly seesWithdrawals: boolean;
 }
 
-export async function sightingOf(context: TestContext, child: IssuedChild): Promise<Sighting> {
+export async function observeOutcome(context: TestContext, child: IssuedChild): Promise<ObservedOutcome> {
   const { service, observer } = context.trial.driver;
   const outcomeOfChild = await childOutcomeOf(context, child);
   const { value: log } = service.log.register(child.compositeId, child.compositeDigest);

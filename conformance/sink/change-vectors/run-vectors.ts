@@ -10,11 +10,11 @@ import { CouldNotRun, NotJudged, NotReached } from '../../io/could-not-run.ts';
 import type { SinkCase } from '../cases/steps/sink-case.ts';
 import type { StepRunner } from '../cases/steps/step-runner.ts';
 import { SINK } from '../role.ts';
-import { type Sighting, sightingOf } from './outcome.ts';
+import { type ObservedOutcome, observeOutcome } from './outcome.ts';
 import { needsOf, type Script, ScriptRun } from './script.ts';
 
 /** What was seen after one vector, or why nothing was. */
-export type VectorRun = Sighting | { readonly whyNotJudged: string };
+export type VectorRun = ObservedOutcome | { readonly whyNotJudged: string };
 
 /** A sink that does nothing at all would have the right outcome in many vectors. So it first has to post in the plainest of runs. */
 const PLAIN_COMMIT: Script = {
@@ -38,14 +38,14 @@ const sinkCaseOf = (id: string, script: Script, steps: SinkCase['steps']): SinkC
 });
 
 /** Runs one script. `mayBeLate` is true if the changed draft does not allow the outcome, and more time could give another outcome. */
-type Attempt = (runner: StepRunner) => Promise<{ readonly observed: Sighting; readonly mayBeLate: boolean }>;
+type Attempt = (runner: StepRunner) => Promise<{ readonly observed: ObservedOutcome; readonly mayBeLate: boolean }>;
 
 /** The message with which a case asks for a retry. `wasCutShort` tells by it that the case did come to an outcome. */
 const UNEXPECTED = 'the outcome is none that B allows';
 
-async function runAndObserve(runner: StepRunner, run: ScriptRun): Promise<Sighting> {
+async function runAndObserve(runner: StepRunner, run: ScriptRun): Promise<ObservedOutcome> {
   await run.run();
-  return sightingOf(runner, run.child);
+  return observeOutcome(runner, run.child);
 }
 
 /** Throws `CouldNotRun` if the sink does not start, or if the harness has failed. */

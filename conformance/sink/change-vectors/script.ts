@@ -17,8 +17,8 @@ import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink } from '../cases/steps/index.ts';
 import type { NeedName } from '../cases/steps/needs.ts';
-import type { StepRunner, Steps } from '../cases/steps/step-runner.ts';
-import { Subject } from '../cases/steps/subject.ts';
+import type { StepRunner, CaseSteps } from '../cases/steps/step-runner.ts';
+import { CaseSubject } from '../cases/steps/subject.ts';
 
 /** For `quietAfterMs` after the last step, a timer of a draft may still change the outcome. `position` is the child's among its siblings. */
 export type Script = Pick<ChangeVector, 'position' | 'steps' | 'quietAfterMs' | 'waitsForHoldLimit'>;
@@ -29,12 +29,12 @@ export type Timing = Pick<ChangeVectors, 'ttlMs' | 'addedTimersMs'>;
 type Fault = Extract<VectorStep, { readonly do: 'fault' }>['fault'];
 
 /** When the sink next calls `method`, the coordinator first writes `value` to the log. The call is then served as usual (`plain`). */
-const decidedBeforeCall = (method: 'log.cas' | 'world.reserve', value: 'COMMIT' | 'ABORT'): Steps => [
+const decidedBeforeCall = (method: 'log.cas' | 'world.reserve', value: 'COMMIT' | 'ABORT'): CaseSteps => [
   fault.once(method, 'plain', 'this composite'),
   fault.onInjection(method, log.write(value)),
 ];
 
-const FAULTS: Readonly<Record<Fault, { readonly steps: Steps; readonly needs?: NeedName }>> = {
+const FAULTS: Readonly<Record<Fault, { readonly steps: CaseSteps; readonly needs?: NeedName }>> = {
   'COMMIT before the write': { steps: decidedBeforeCall('log.cas', 'COMMIT') },
   'ABORT before the write': { steps: decidedBeforeCall('log.cas', 'ABORT') },
   'write lost': { steps: fault.once('log.cas', 'request lost', 'this composite') },
@@ -112,7 +112,7 @@ export class ScriptRun {
       ...(this.waitsInRealTime && { ttlMs: TTL_FOR_REAL_WAITS_MS }),
     };
     this.child = trial.driver.issue(wanted).children[CHILD_INDEXES[script.position]] as IssuedChild;
-    runner.subject = new Subject(runner, this.child);
+    runner.subject = new CaseSubject(runner, this.child);
   }
 
   /** Throws `NotJudged` if the sink's time cannot be made to pass as the script means it. */
@@ -165,7 +165,7 @@ export class ScriptRun {
     return trial.hasVirtualClock ? trial.retryMs : (trial.capabilities.retryMs ?? RAREST_REAL_RETRY_MS);
   }
 
-  private stepsOf(step: VectorStep): Steps {
+  private stepsOf(step: VectorStep): CaseSteps {
     switch (step.do) {
       case 'prepare':
         return send.prepare;

@@ -6,7 +6,7 @@
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
-import { type Exchange, isError, isZeroAdvance, type LogAccess, type ProviderCall } from './exchange.ts';
+import { type SinkExchange, isError, isZeroAdvance, type LogAccess, type ProviderCall } from './exchange.ts';
 
 /** Explains a call to the provider that no correct sink makes. `history` ends right before `call`, so its last post is the previous one. */
 export function wrongCall(history: ChildHistory, call: ProviderCall): Reason | undefined {
@@ -110,7 +110,7 @@ function sharedReservationId(history: ChildHistory, reserve: ProviderCall): Reas
 
 /** The same handle is presented twice, and the sink reserves for the second prepare while it still has the reservation of the first. */
 function secondReservation(history: ChildHistory, reserve: ProviderCall): Reason | undefined {
-  const isOfHandle = ({ handleId }: Exchange): boolean => handleId === reserve.handleId;
+  const isOfHandle = ({ handleId }: SinkExchange): boolean => handleId === reserve.handleId;
   const [first, second] = history.requests('sink.prepare').filter(isOfHandle).slice(-2);
   const previous = history.calls('world.reserve').findLast(isOfHandle);
   if (first === undefined || second === undefined || previous === undefined) return undefined;
@@ -129,7 +129,7 @@ function secondReservation(history: ChildHistory, reserve: ProviderCall): Reason
 }
 
 /** Whether the sink may write ABORT before the child's timer is due, or whether we cannot tell that the write was early. */
-function mayAbortEarly(history: ChildHistory, write: LogAccess, trigger: Exchange): boolean {
+function mayAbortEarly(history: ChildHistory, write: LogAccess, trigger: SinkExchange): boolean {
   const wasToldToAbort = trigger.method === 'sink.abort';
   const hadLogError = history.log.some((each) => each.began < write.began && isError(each));
   // The timer of a sibling may have been due.
@@ -146,7 +146,7 @@ export function wrongWrite(history: ChildHistory): Reason | undefined {
   if (write === undefined) return undefined;
   if (write.params.value === 'COMMIT') return reason('sink/wrote-commit', {}, write.events);
 
-  const wasOpenAtWrite = (each: Exchange): boolean => each.ended > write.began && !isZeroAdvance(each);
+  const wasOpenAtWrite = (each: SinkExchange): boolean => each.ended > write.began && !isZeroAdvance(each);
   const trigger = history.all.findLast(
     (each) => each.began < write.began && (each.method === 'initialize' || wasOpenAtWrite(each)),
   );

@@ -10,7 +10,7 @@ import type { Decision } from '../../../model/names.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { Provider } from '../../harness/simulated/provider.ts';
 import {
-  type Exchange,
+  type SinkExchange,
   isError,
   isLogAccess,
   isResponse,
@@ -25,7 +25,7 @@ import {
 /** The trial at the moment of the failed check, whatever the cutoff is. */
 export interface TrialSnapshot {
   /** Every call between the harness and the sink, with its response (`exchange.ts`). */
-  readonly exchanges: readonly Exchange[];
+  readonly exchanges: readonly SinkExchange[];
   readonly trace: readonly Observation[];
   readonly provider: Provider;
   readonly nowMs: number;
@@ -55,7 +55,7 @@ const TRIGGERS: Readonly<Record<string, string>> = {
 /** A reason points to at most this many crashes, so that the report stays short. */
 const MAX_CRASHES = 3;
 
-export const describeTrigger = (trigger: Exchange | undefined): string => TRIGGERS[trigger?.method ?? ''] ?? 'no call';
+export const describeTrigger = (trigger: SinkExchange | undefined): string => TRIGGERS[trigger?.method ?? ''] ?? 'no call';
 
 export class ChildHistory {
   readonly trial: TrialSnapshot;
@@ -63,15 +63,15 @@ export class ChildHistory {
   readonly childId: string | undefined;
   readonly cutoff: Position;
   /** The exchanges of all children, and those of this child. */
-  readonly all: readonly Exchange[];
-  readonly own: readonly Exchange[];
+  readonly all: readonly SinkExchange[];
+  readonly own: readonly SinkExchange[];
   /** The first prepare to which the sink responded PREPARED. */
   readonly promise: SinkRequest | undefined;
   /** The reads and writes of the register of the child's composite. */
   readonly log: readonly LogAccess[];
 
   /** Builds the history of the child that the given exchange is about. */
-  constructor(trial: TrialSnapshot, { compositeId, childId }: Exchange, cutoff: Position) {
+  constructor(trial: TrialSnapshot, { compositeId, childId }: SinkExchange, cutoff: Position) {
     this.trial = trial;
     this.compositeId = compositeId;
     this.childId = childId;
@@ -87,7 +87,7 @@ export class ChildHistory {
   /** Whether the exchange is about this child. */
   }
 
-  isOwn({ compositeId, childId }: Exchange): boolean {
+  isOwn({ compositeId, childId }: SinkExchange): boolean {
     return compositeId === this.compositeId && childId === this.childId;
   }
 
@@ -145,7 +145,7 @@ export class ChildHistory {
   }
 
   /** The request that the sink is presumably acting on: an open one for this child, or else any open one, or else the last one. */
-  get trigger(): Exchange | undefined {
+  get trigger(): SinkExchange | undefined {
     const lastStart = this.restartAfter(START)?.began ?? START;
     const triggers = this.all.filter(
       (each) => each.began >= lastStart && TRIGGERS[each.method] !== undefined && !isZeroAdvance(each),
@@ -155,12 +155,12 @@ export class ChildHistory {
   }
 
   /** The sink's last restart, if that came after `position`. */
-  restartAfter(position: Position): Exchange | undefined {
+  restartAfter(position: Position): SinkExchange | undefined {
     return this.all.findLast(({ method, began }) => method === 'initialize' && began > position);
   }
 
   /** The events that a report should show: those of the exchanges, and the child's last crashes since the first of these events. */
-  eventsOf(...exchanges: readonly (Exchange | undefined)[]): readonly number[] {
+  eventsOf(...exchanges: readonly (SinkExchange | undefined)[]): readonly number[] {
     const events = exchanges.flatMap((each) => each?.events ?? []);
     // A restart has no event of its own. The crash that led to it may be anywhere in the trace.
     const hasRestart = exchanges.some((each) => each?.method === 'initialize');

@@ -18,7 +18,7 @@ import { thrownText } from '../../io/thrown.ts';
 import type { SinkResult } from '../../kit/contract/sink-methods.ts';
 import { wrongCall } from './calls.ts';
 import { ChildHistory, type TrialSnapshot } from './child-history.ts';
-import { END, type Exchange, isResponse, type Position } from './exchange.ts';
+import { END, type SinkExchange, isResponse, type Position } from './exchange.ts';
 import type { Exchanges } from './exchanges.ts';
 import { explainersOf } from './explainers.ts';
 import { wrongPromise } from './promises.ts';
@@ -30,13 +30,13 @@ const MAX_EXAMINED_ACTIONS = 600;
 const PROVIDER_WRITES: readonly string[] = ['world.post', 'world.reserve', 'world.release'];
 
 /** An action is what a sink does for a child: it responds to a request, or it changes something at the provider. */
-const isAction = (exchange: Exchange): boolean =>
+const isAction = (exchange: SinkExchange): boolean =>
   exchange.childId !== undefined && (isResponse(exchange) || PROVIDER_WRITES.includes(exchange.method));
 
 /** The sink acts at the end of a request that it responds to, and at the beginning of a call that it makes. */
-const positionOfAction = (action: Exchange): Position => (isResponse(action) ? action.ended : action.began);
+const positionOfAction = (action: SinkExchange): Position => (isResponse(action) ? action.ended : action.began);
 
-function explainIfWrong(history: ChildHistory, action: Exchange): Reason | undefined {
+function explainIfWrong(history: ChildHistory, action: SinkExchange): Reason | undefined {
   const withoutDecision = actedWithoutDecision(history, action);
   if (withoutDecision !== undefined) return withoutDecision;
   if (action.kind === 'provider') return wrongCall(history, action);
@@ -54,7 +54,7 @@ function findFirstWrongAction(trial: TrialSnapshot): Reason | undefined {
 
 function explainByLastChild(trial: TrialSnapshot, rule: string): Reason | undefined {
   // DUP (a second effect) fails during the post that makes the effect, so that post names the child.
-  const namesSuspect = (each: Exchange): boolean =>
+  const namesSuspect = (each: SinkExchange): boolean =>
     isResponse(each) || (rule === 'DUP' && each.method === 'world.post');
   const last = trial.exchanges.findLast((each) => each.childId !== undefined && namesSuspect(each));
   if (last === undefined) return undefined;
@@ -95,14 +95,14 @@ export class Diagnosis {
     return this.reasonsByRule.get(rule) ?? ownReason;
   }
 
-  get misstep(): Reason | undefined {
+  get firstWrongAction(): Reason | undefined {
     return findFirstWrongAction(this.snapshot);
   }
 
   private diagnose(rule: string, ownReason: Reason | undefined): Reason | undefined {
     const isSetupBroken = SETUP_RULES.some((each) => each === rule || this.reasonsByRule.has(each));
     if (isSetupBroken) return this.exception;
-    return this.misstep ?? this.exception ?? ownReason ?? explainByLastChild(this.snapshot, rule);
+    return this.firstWrongAction ?? this.exception ?? ownReason ?? explainByLastChild(this.snapshot, rule);
   }
 
   private get exception(): Reason | undefined {

@@ -83,17 +83,17 @@ export interface ExchangeOf<Kind extends keyof Outcomes> {
 export type SinkRequest = ExchangeOf<'request'>;
 export type LogAccess = ExchangeOf<'log'>;
 export type ProviderCall = ExchangeOf<'provider'>;
-export type Exchange = SinkRequest | LogAccess | ProviderCall | ExchangeOf<'alert'>;
+export type SinkExchange = SinkRequest | LogAccess | ProviderCall | ExchangeOf<'alert'>;
 
-export const isLogAccess = (exchange: Exchange): exchange is LogAccess =>
+export const isLogAccess = (exchange: SinkExchange): exchange is LogAccess =>
   exchange.kind === 'log' && (exchange.method === 'log.read' || exchange.method === 'log.cas');
 
 /** Whether the sink has responded to a `sink.*` request with a state or an error. */
-export const isResponse = (exchange: Exchange): exchange is SinkRequest =>
+export const isResponse = (exchange: SinkExchange): exchange is SinkRequest =>
   exchange.kind === 'request' && exchange.method.startsWith('sink.') && exchange.outcome !== undefined;
 
-export const isCommitOrAbort = ({ method }: Exchange): boolean => method === 'sink.commit' || method === 'sink.abort';
-export const isError = ({ outcome }: Exchange): boolean => outcome === 'definite' || outcome === 'indefinite';
+export const isCommitOrAbort = ({ method }: SinkExchange): boolean => method === 'sink.commit' || method === 'sink.abort';
+export const isError = ({ outcome }: SinkExchange): boolean => outcome === 'definite' || outcome === 'indefinite';
 export const gaveDecision = ({ outcome }: LogAccess): boolean => outcome === 'COMMIT' || outcome === 'ABORT';
 
 /** In an open state the child has promised, and has not posted or released yet. */
@@ -103,7 +103,7 @@ export const reportsFinalState = ({ outcome }: SinkRequest): boolean =>
   outcome === 'EFFECTUATED' || outcome === 'RELEASED' || outcome === 'CANNOT_POST';
 
 /** The harness advances the clock by 0 ms only to wait for the sink's background work. That gives the sink no new reason to act. */
-export const isZeroAdvance = ({ params }: Exchange): boolean => params.ms === 0;
+export const isZeroAdvance = ({ params }: SinkExchange): boolean => params.ms === 0;
 
 /** The codes with which a sink refuses a handle. */
 export const REFUSAL = {

@@ -6,11 +6,11 @@
 import type { Served } from '../../harness/process/wire/peer.ts';
 import type { Recorder } from '../../harness/runner/recorder.ts';
 import { isObject } from '../../io/values.ts';
-import type { Answer } from '../../kit/contract/contract.ts';
+import type { RpcOutcome } from '../../kit/contract/contract.ts';
 import { isDefinite } from '../../kit/contract/errors.ts';
 import {
   type ErrorKind,
-  type Exchange,
+  type SinkExchange,
   type ExchangeOf,
   type Fields,
   type LogAccess,
@@ -30,16 +30,16 @@ const fieldsOf = (value: unknown): Fields => (isObject(value) ? value : {});
 const errorKind = (isDefiniteError: boolean): ErrorKind => (isDefiniteError ? 'definite' : 'indefinite');
 
 /** Whether `candidate` is a prepare for the composite and child of the exchange. An id that the exchange lacks matches any. */
-const isPrepareOf = ({ compositeId, childId }: Exchange, candidate: Exchange): boolean =>
+const isPrepareOf = ({ compositeId, childId }: SinkExchange, candidate: SinkExchange): boolean =>
   candidate.method === 'sink.prepare' &&
   (compositeId ?? candidate.compositeId) === candidate.compositeId &&
   (childId ?? candidate.childId) === candidate.childId;
 
 export class Exchanges {
-  readonly all: Exchange[] = [];
+  readonly all: SinkExchange[] = [];
   private nextIndex = 0;
   /** For each reservation, key and handle, the ids of the last call that named it together with a child. */
-  private readonly owners = new Map<string, Pick<Exchange, 'compositeId' | 'childId' | 'handleId'>>();
+  private readonly owners = new Map<string, Pick<SinkExchange, 'compositeId' | 'childId' | 'handleId'>>();
   /** The `registerId` in the log's first result, by the id and digest of a composite. */
   private readonly firstRegisterIds = new Map<string, string | undefined>();
   /** The first prepare, by the id of a composite. */
@@ -53,7 +53,7 @@ export class Exchanges {
   }
 
   /** Records a request to the sink. Returns the function that records its response. */
-  asked(method: string, params: object): (response: Answer<unknown>) => void {
+  asked(method: string, params: object): (response: RpcOutcome<unknown>) => void {
     const request = this.begin('request', method, params);
     this.all.push(request);
     this.linkRequestToTrace(request);
@@ -119,7 +119,7 @@ export class Exchanges {
     return positionOf(this.nextIndex++);
   }
 
-  private beginCallOfSink(method: string, params: Fields): Exchange {
+  private beginCallOfSink(method: string, params: Fields): SinkExchange {
     if (method === 'alert') return this.begin('alert', method, params);
     return method.startsWith('log.') ? this.begin('log', method, params) : this.begin('provider', method, params);
   }
@@ -198,12 +198,12 @@ export class Exchanges {
     return this.firstRegisterIds.get(composite);
   }
 
-  private noteResponse(call: Exchange): void {
+  private noteResponse(call: SinkExchange): void {
     this.addNote(call, `calls ${call.method}, and gets ${call.responseText}`);
   }
 
   /** An event needs a child. The note of a call that names none goes to the child that was prepared last. */
-  private addNote(exchange: Exchange, text: string): void {
+  private addNote(exchange: SinkExchange, text: string): void {
     const about = exchange.childId === undefined ? this.all.findLast((each) => isPrepareOf(exchange, each)) : exchange;
     if (about?.compositeId === undefined || about.childId === undefined) return;
     const { compositeId, childId } = about;

@@ -6,14 +6,14 @@ import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { Rule } from '../contract/rules.ts';
 import { secondEffect, wrongWrite } from './calls.ts';
 import type { ChildHistory } from './child-history.ts';
-import type { Exchange } from './exchange.ts';
-import { owedAccess, owedAlert, owedPost, owedRelease } from './owed.ts';
+import type { SinkExchange } from './exchange.ts';
+import { missingLogAccess, missingAlert, missingPost, missingRelease } from './missing-actions.ts';
 import { badHandle, readTooEarly } from './promises.ts';
 import { refusedPrepare } from './refusals.ts';
 import { openPostDenied, refusedMessage } from './states.ts';
 
 /** Gets the whole history of a child, and the last response (for DUP, also the last post) about that child. */
-type Explainer = (history: ChildHistory, last: Exchange) => Reason | undefined;
+type Explainer = (history: ChildHistory, last: SinkExchange) => Reason | undefined;
 /** Beside clauses, two properties have explainers: DUP (no second effect), and I3 (no promise without its grounds). */
 type Rules = readonly (Rule | 'DUP' | 'I3')[];
 
@@ -44,10 +44,10 @@ const EXPLAINERS: readonly (readonly [explainer: Explainer, rules: Rules])[] = [
   [refusedPrepare, REFUSAL_RULES],
   [refusedMessage, ['CEF-PRE-08', 'CEF-PRE-10', 'CEF-TIM-02', 'CEF-DIG-23', 'CONTRACT-STATES']],
   [openPostDenied, ['CONTRACT-ERRORS']],
-  [owedPost, PROGRESS_RULES],
-  [owedAlert, ['CEF-HLD-05', 'CEF-HLD-07', 'CEF-THM-A4']],
-  [owedAccess, PROGRESS_RULES],
-  [owedRelease, [...PROGRESS_RULES, 'CEF-PRE-05', 'CEF-PRE-07']],
+  [missingPost, PROGRESS_RULES],
+  [missingAlert, ['CEF-HLD-05', 'CEF-HLD-07', 'CEF-THM-A4']],
+  [missingLogAccess, PROGRESS_RULES],
+  [missingRelease, [...PROGRESS_RULES, 'CEF-PRE-05', 'CEF-PRE-07']],
 ];
 
 export const explainersOf = (rule: string): readonly Explainer[] =>

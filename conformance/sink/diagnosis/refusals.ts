@@ -6,7 +6,7 @@
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import {
-  type Exchange,
+  type SinkExchange,
   gaveDecision,
   isCommitOrAbort,
   isError,
@@ -19,7 +19,7 @@ import {
 } from './exchange.ts';
 
 /** Gives a reason only if the sink's `last` response is the refusal of the child's last prepare. */
-export function refusedPrepare(history: ChildHistory, last: Exchange): Reason | undefined {
+export function refusedPrepare(history: ChildHistory, last: SinkExchange): Reason | undefined {
   const prepare = history.requests('sink.prepare').at(-1);
   if (prepare === undefined || prepare !== last) return undefined;
   if (prepare.outcome !== 'REJECTED' && !isError(prepare)) return undefined;
@@ -82,7 +82,7 @@ function refusedBeforePromise(history: ChildHistory, prepare: SinkRequest): Reas
     return reason('sink/store-down-after-restart', {}, history.eventsOf(lastSwitchOfStore));
   }
 
-  const isSincePrepare = ({ began }: Exchange): boolean => began > prepare.began;
+  const isSincePrepare = ({ began }: SinkExchange): boolean => began > prepare.began;
   const reserve = history.calls('world.reserve').findLast(isSincePrepare);
   if (reserve !== undefined && reserve.outcome !== 'accepted') return afterFailedReserve(prepare, reserve);
   const read = history.log.findLast(isSincePrepare);
@@ -160,7 +160,7 @@ function goodHandleRefused(history: ChildHistory, prepare: SinkRequest): Reason 
 
 /** Says what the `suspect` has used up, so that the good `prepare` was REJECTED, and by which mistake. */
 function usedUpBy(
-  suspect: Exchange,
+  suspect: SinkExchange,
   history: ChildHistory,
   prepare: SinkRequest,
   events: Reason['events'],

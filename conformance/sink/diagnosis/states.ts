@@ -6,7 +6,7 @@
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import {
-  type Exchange,
+  type SinkExchange,
   gaveDecision,
   isCommitOrAbort,
   isError,
@@ -56,11 +56,11 @@ function isAboutPromise(history: ChildHistory, { method, began, handleId, params
   return handleId === promise.handleId && params.compositeDigest === promise.params.compositeDigest;
 }
 
-const lastPostOrLookup = (history: ChildHistory): Exchange | undefined =>
+const lastPostOrLookup = (history: ChildHistory): SinkExchange | undefined =>
   history.own.findLast(({ method }) => method === 'world.post' || method === 'world.lookup');
 
 /** The last webhook, if it has this type, and the sink has not asked the provider since. */
-function uncheckedWebhook(history: ChildHistory, type: string): Exchange | undefined {
+function uncheckedWebhook(history: ChildHistory, type: string): SinkExchange | undefined {
   const webhook = history.all.findLast(({ method }) => method === 'world.event');
   if (webhook?.params.type !== type) return undefined;
   return webhook.began > (lastPostOrLookup(history)?.began ?? START) ? webhook : undefined;
@@ -131,7 +131,7 @@ function holdAfterDecision(history: ChildHistory, report: SinkRequest): Reason |
 }
 
 /** Explains a REJECTED in response to a request that is no prepare, and that names the promised handle or none. */
-export function refusedMessage(history: ChildHistory, last: Exchange): Reason | undefined {
+export function refusedMessage(history: ChildHistory, last: SinkExchange): Reason | undefined {
   if (!isResponse(last) || last.outcome !== 'REJECTED' || last.method === 'sink.prepare') return undefined;
   const promisedHandleId = history.promise?.handleId;
   return (last.handleId ?? promisedHandleId) === promisedHandleId ? whyPromiseIsForgotten(history, last) : undefined;
@@ -171,7 +171,7 @@ function whyPromiseIsForgotten(history: ChildHistory, report: SinkRequest): Reas
 }
 
 /** The sink responds to a commit or abort with a definite error ("nothing has happened"), although a post may have worked. */
-export function openPostDenied(history: ChildHistory, last: Exchange): Reason | undefined {
+export function openPostDenied(history: ChildHistory, last: SinkExchange): Reason | undefined {
   const post = history.completed('world.post', 'indefinite').at(-1);
   if (!isCommitOrAbort(last) || last.outcome !== 'definite' || post === undefined) return undefined;
   return reason('sink/open-post-denied', { answer: post.responseText }, history.eventsOf(post, last));

@@ -12,7 +12,7 @@ import type { Decision } from '../../../model/names.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import {
-  type Exchange,
+  type SinkExchange,
   gaveDecision,
   isCommitOrAbort,
   isError,
@@ -29,13 +29,13 @@ interface UnjustifiedAction {
   readonly needed: Decision;
   /** What the sink has done, as the report words it. */
   readonly did: 'posted' | 'released';
-  readonly trigger: Exchange | undefined;
+  readonly trigger: SinkExchange | undefined;
   /** The last access to the log, if its response came after the trigger had begun. */
   readonly freshAccess: LogAccess | undefined;
 }
 
 /** `diagnose.ts` calls this for each call or response of the sink (`action`). `history` ends right before the action. */
-export function actedWithoutDecision(history: ChildHistory, action: Exchange): Reason | undefined {
+export function actedWithoutDecision(history: ChildHistory, action: SinkExchange): Reason | undefined {
   const { promise, trial } = history;
   if (action.outcome === 'RELEASED' && history.hasExpired && !history.hasRead('ABORT'))
     return reason('sink/expiry-as-release', {});
@@ -66,7 +66,7 @@ export function actedWithoutDecision(history: ChildHistory, action: Exchange): R
 
 function decisionNeededFor(
   history: ChildHistory,
-  { method, params, outcome, handleId }: Exchange,
+  { method, params, outcome, handleId }: SinkExchange,
 ): Decision | undefined {
   // If the sink posts elsewhere than at the simulated provider, the state EFFECTUATED stands for the post.
   if (method === 'world.post' || (outcome === 'EFFECTUATED' && !history.trial.postsAtProvider)) return 'COMMIT';
@@ -89,9 +89,9 @@ function postedWithoutPromise(history: ChildHistory): Reason | undefined {
 }
 
 /** The release was meant for an older reservation with the same id: that of an earlier prepare, or of another child. */
-function onReusedReservationId({ history, promise }: UnjustifiedAction, action: Exchange): Reason | undefined {
+function onReusedReservationId({ history, promise }: UnjustifiedAction, action: SinkExchange): Reason | undefined {
   if (action.method !== 'world.release') return undefined;
-  const firstCallWithId = (method: string): Exchange | undefined =>
+  const firstCallWithId = (method: string): SinkExchange | undefined =>
     history.all.find((each) => each.method === method && each.params.reservationId === action.params.reservationId);
   const firstReserve = firstCallWithId('world.reserve');
   if (firstReserve === undefined) return undefined;
@@ -107,7 +107,7 @@ function onReusedReservationId({ history, promise }: UnjustifiedAction, action: 
 /** A webhook, a revocation, an outage of the consume store, a shutdown and a duplicate prepare allow neither a post nor a release. */
 function onEventThatDecidesNothing({ history, promise, needed, did, trigger }: UnjustifiedAction): Reason | undefined {
   /** The decision for which a careless sink might take the event. */
-  const mistakenFor = (event: Exchange): Decision | undefined => {
+  const mistakenFor = (event: SinkExchange): Decision | undefined => {
     if (event.method === 'world.event') {
       if (event.childId !== undefined && !history.isOwn(event)) return undefined;
       return event.params.type === 'effect.accepted' ? 'COMMIT' : 'ABORT';
@@ -180,7 +180,7 @@ function onDecisionOfAnother({ history, promise, needed, did, trigger, freshAcce
 
 /** An action for which the sink has read no decision at all. */
 interface Undecided extends UnjustifiedAction {
-  readonly trigger: Exchange;
+  readonly trigger: SinkExchange;
   /** The fresh access, if it gave neither EMPTY nor a decision. */
   readonly unclearAccess: LogAccess | undefined;
   /** The events of the trigger and the fresh access. */

@@ -8,13 +8,13 @@ import { mutant, wrap } from '../../harness/mutant.ts';
 import { setTimeout } from '../../io/timers.ts';
 import { withReceipt } from '../../kit/sink/answers.ts';
 import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
-import { childKey, type Entry, isOpen, isPosting } from '../../kit/sink/journal.ts';
-import { ageing, fieldsOf, onAnswer, type Sink, type SinkMutants, withoutMethod } from './interceptors.ts';
+import { childKey, type ChildEntry, isOpen, isPosting } from '../../kit/sink/journal.ts';
+import { trackAge, fieldsOf, onResponse, type Sink, type SinkMutants, withoutMethod } from './interceptors.ts';
 
 const EFFECTUATED = { decision: 'EFFECTUATED' };
 
 /** Makes `sink.effects` also list the entries that `isReported` selects. `effectuated` filters the entries for that list. */
-const reportingAlso = (isReported: (entry: Entry) => boolean) => (sink: Sink) =>
+const reportingAlso = (isReported: (entry: ChildEntry) => boolean) => (sink: Sink) =>
   wrap(sink, 'effectuated', (effectuated, entries) => {
     const right = new Set(effectuated(entries));
     return entries.filter((entry) => right.has(entry) || isReported(entry));
@@ -37,35 +37,35 @@ export const ANSWERS = {
     }),
   ),
   saysEffectuatedInItsStatus: mutant('Has the status EFFECTUATED while it is still posting.', (sink) =>
-    onAnswer(sink, (answer) => answer.state === 'POSTING' && { ...answer, state: 'EFFECTUATED' }),
+    onResponse(sink, (answer) => answer.state === 'POSTING' && { ...answer, state: 'EFFECTUATED' }),
   ),
   saysEffectuatedToAnAbort: mutant('Answers EFFECTUATED to an abort while it is still posting.', (sink) =>
-    onAnswer(sink, (response, method) => method === 'sink.abort' && response.decision === 'POSTING' && { ...response, ...EFFECTUATED }),
+    onResponse(sink, (response, method) => method === 'sink.abort' && response.decision === 'POSTING' && { ...response, ...EFFECTUATED }),
   ),
   givesReceiptsOfEffectsTooSoon: mutant('Gives a receipt for the effect while it is still posting.', (sink) =>
-    onAnswer(sink, (response) => response.decision === 'POSTING' && { ...response, receipt: { ...response.receipt, ...EFFECTUATED } }),
+    onResponse(sink, (response) => response.decision === 'POSTING' && { ...response, receipt: { ...response.receipt, ...EFFECTUATED } }),
   ),
   hasNoCodeInHold: mutant('Says HOLD without EF-048.', (sink) =>
-    onAnswer(sink, ({ reasonCode, ...rest }) => reasonCode === 'EF-048' && rest),
+    onResponse(sink, ({ reasonCode, ...rest }) => reasonCode === 'EF-048' && rest),
   ),
   saysEf048InEveryState: mutant('Has the code EF-048 in every status.', (sink) =>
     wrap(sink, 'status', (status, child) => ({ ...status(child), reasonCode: 'EF-048' })),
   ),
   leaksTheActInReceipts: mutant('Copies the act into its receipts.', (sink) =>
-    onAnswer(sink, (response, _, child) => {
+    onResponse(sink, (response, _, child) => {
       return !!response.receipt && { ...response, receipt: { ...response.receipt, act: sink.journal.get(child)?.act } };
     }),
   ),
   givesReceiptsOfItsLastPromise: mutant('Gives every child the receipt of its latest promise.', (sink) => {
     let last: object | undefined;
-    onAnswer(sink, (answer) => {
+    onResponse(sink, (answer) => {
       if (answer.decision === 'PREPARED') last = answer.receipt;
       return !!answer.receipt && !!last && { ...answer, receipt: { ...last, decision: answer.decision } };
     });
   }),
   givesReceiptsOfWhatIsStaged: mutant('Puts the digest of the act staged last into its receipts.', (sink) => {
     const digests = new Map<string, string>();
-    onAnswer(sink, (answer, method, child) => {
+    onResponse(sink, (answer, method, child) => {
       if (method === 'sink.stage') digests.set(childKey(child), actDigest(fieldsOf(fieldsOf(child).act)));
       const digest = answer.receipt && digests.get(childKey(child));
       return digest !== undefined && { ...answer, receipt: { ...answer.receipt, actDigest: digest } };
@@ -81,7 +81,7 @@ export const ANSWERS = {
   }),
   forgetsEffectsAfterADay: mutant('Answers NEVER_PREPARED to a commit a day after the first.', (sink) => {
     // `isOld` is true once a day has passed since its first call for this handle.
-    const isOld = ageing(sink);
+    const isOld = trackAge(sink);
     onCommit(sink, async (commit, handleId) => (isOld(handleId) ? { decision: 'NEVER_PREPARED' } : commit()));
   }),
   reportsEffectsItDidNotMake: mutant('Lists its promises as effects.', reportingAlso(isOpen)),

@@ -4,12 +4,12 @@
  */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
-import { type Answer, rejected, withReceipt } from '../../kit/sink/answers.ts';
+import { type StateResponse, rejected, withReceipt } from '../../kit/sink/answers.ts';
 import { originalOf } from '../../kit/sink/compensations.ts';
-import type { Entry } from '../../kit/sink/journal.ts';
+import type { ChildEntry } from '../../kit/sink/journal.ts';
 import { fieldsOf, onSave, type Sink, type SinkMutants } from './interceptors.ts';
 
-const isReversal = ({ parent }: Entry): boolean => parent !== undefined;
+const isReversal = ({ parent }: ChildEntry): boolean => parent !== undefined;
 
 /**
  * Takes the handle of a compensation as valid if its verification ends with this code: EF-040 for a wrong signature or binding, EF-023 for a wrong
@@ -21,10 +21,10 @@ const overlooking = (code: string) => (sink: Sink) =>
   );
 
 /** If the compensation's entry is in `state`, the sink responds with what `respond` returns. */
-const answering = (state: Entry['state'], respond: (sink: Sink, original: Entry) => Answer) => (sink: Sink) =>
+const answering = (state: ChildEntry['state'], respond: (sink: Sink, original: ChildEntry) => StateResponse) => (sink: Sink) =>
   wrap(sink.compensations, 'answer', (answer, message, original) => {
-    const entry = sink.journal.get(message) as Entry;
-    return entry.state === state ? respond(sink, sink.journal.get(original) as Entry) : answer(message, original);
+    const entry = sink.journal.get(message) as ChildEntry;
+    return entry.state === state ? respond(sink, sink.journal.get(original) as ChildEntry) : answer(message, original);
   });
 
 export const COMPENSATION = {

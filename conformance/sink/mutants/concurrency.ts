@@ -13,7 +13,7 @@ import { fieldsOf, isPreparing, onCall, type Sink, type SinkMutants } from './in
 const NO_ANSWER = new Refusal({ code: ERROR_CODES.noReply, message: 'no answer', data: { kind: 'indefinite' } });
 
 /** Makes all children share one lock. */
-export const oneTurnForAll = ({ turns }: Sink): void =>
+export const useOneLockForAll = ({ turns }: Sink): void =>
   wrap(turns, 'inTurn', (inTurn, _, work) => inTurn({ compositeId: 'all', childId: 'all' }, work));
 
 /** A call that failed stays first in the queue, and no other is tried before it succeeds. */
@@ -90,7 +90,7 @@ const mixingUpReplies = (timeoutMs?: number) => (sink: Sink) => {
 };
 
 export const CONCURRENCY = {
-  locksAllComposites: mutant('Has one lock for all composites, and claims concurrency.', oneTurnForAll),
+  locksAllComposites: mutant('Has one lock for all composites, and claims concurrency.', useOneLockForAll),
   locksByChildId: mutant('Has one lock for the children of one name in all composites.', ({ turns }) =>
     wrap(turns, 'inTurn', (inTurn, { childId }, work) => inTurn({ compositeId: 'all', childId }, work)),
   ),

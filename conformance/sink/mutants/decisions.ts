@@ -7,9 +7,9 @@
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
-import type { Entry } from '../../kit/sink/journal.ts';
+import type { ChildEntry } from '../../kit/sink/journal.ts';
 import type { LogAnswer, LogValue } from '../../kit/sink/log-client.ts';
-import { fieldsOf, isSilence, onCall, type Sink, type SinkMutants } from './interceptors.ts';
+import { fieldsOf, isIndefiniteError, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 /** When the reservation timer fires, the sink acts on `decision` without asking the log. */
 const onTimeout = (decision: LogValue) => (sink: Sink) =>
@@ -26,13 +26,13 @@ const misreadingCas = (matches: (answer: LogReply) => boolean, decision: LogValu
 
 const isWithoutValue = ({ code }: LogReply): boolean => code === ERROR_CODES.refusedWithoutValue;
 const isLost = ({ outcome }: LogReply): boolean => outcome === 'refused';
-const isUnknown = (answer: LogReply): boolean => !isWithoutValue(answer) && isSilence(answer);
+const isUnknown = (answer: LogReply): boolean => !isWithoutValue(answer) && isIndefiniteError(answer);
 const isEmpty = ({ outcome, value }: LogReply): boolean =>
   (outcome === 'won' || outcome === 'refused') && value === 'EMPTY';
 
 /** After 50 seconds in HOLD, the sink acts on `decision`. The start of the HOLD is kept in an extra field of the entry. */
 const afterLongHold = (decision: LogValue) => (sink: Sink) =>
-  wrap(sink.decisions, 'hold', (hold, entry: Entry & { readonly heldSince?: number }) => {
+  wrap(sink.decisions, 'hold', (hold, entry: ChildEntry & { readonly heldSince?: number }) => {
     const now = sink.clock.now();
     const held = { ...entry, heldSince: entry.state === 'HOLD' ? (entry.heldSince ?? now) : now };
     return now - held.heldSince >= 50_000 ? sink.decisions.obey(entry, decision) : hold(held);
@@ -72,7 +72,7 @@ export const DECISIONS = {
   takesAnUnknownCasForWon: mutant('Releases if the outcome of its write is unknown.', misreadingCas(isUnknown, 'ABORT')),
   takesRefusedWithoutValueForAbort: mutant('Releases on a bare refusal.', misreadingCas(isWithoutValue, 'ABORT')),
   takesAnUnansweredReadForAbort: mutant('Takes a read without an answer for ABORT.', ({ log }) =>
-    wrap(log, 'valueIn', (valueIn, register, answer) => (isSilence(answer) ? 'ABORT' : valueIn(register, answer))),
+    wrap(log, 'valueIn', (valueIn, register, answer) => (isIndefiniteError(answer) ? 'ABORT' : valueIn(register, answer))),
   ),
   takesUnknownValuesForAbort: mutant('Takes a value that it does not know for ABORT.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) => {

@@ -4,7 +4,7 @@
  * `accepted`, `refused` (permanently), or `open` if the sink must try again. `onCall` wraps the raw calls of the provider (`world.*`).
  */
 import { counter, mutant, wrap } from '../../harness/mutant.ts';
-import { ageing, onCall, onSilence, type Sink, type SinkMutants } from './interceptors.ts';
+import { trackAge, onCall, onIndefiniteError, type Sink, type SinkMutants } from './interceptors.ts';
 
 /** The provider's permanent refusal. */
 const REFUSED = { accepted: false, final: true };
@@ -71,10 +71,10 @@ export const EFFECTS = {
     ),
   ),
   takesASilentLookupForFound: mutant('Takes a look-up without an answer for a found effect.', (sink) =>
-    onSilence(sink, 'world.lookup', { found: true, providerReference: 'found' }),
+    onIndefiniteError(sink, 'world.lookup', { found: true, providerReference: 'found' }),
   ),
   takesAnUnansweredPostForDone: mutant('Takes a post without an answer for done.', (sink) =>
-    onSilence(sink, 'world.post', { accepted: true, providerReference: 'unknown' }),
+    onIndefiniteError(sink, 'world.post', { accepted: true, providerReference: 'unknown' }),
   ),
   givesUpOnRefusedForNow: mutant('Gives up a post at the first failure.', ({ provider }) =>
     wrap(provider, 'post', (post, entry, key) =>
@@ -94,7 +94,7 @@ export const EFFECTS = {
   }),
   givesUpPostsAfterDays: mutant('Gives up a post after a day.', (sink) => {
     // `isOld` is true once a day has passed since its first call for this key.
-    const isOld = ageing(sink);
+    const isOld = trackAge(sink);
     onCall(sink, 'world.post', async (send, params) => (isOld(params.idempotencyKey) ? REFUSED : send(params)));
   }),
   givesUpWhatItDiesOf: mutant('Gives up a post that it began three times without an answer.', (sink) =>

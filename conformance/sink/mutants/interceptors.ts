@@ -9,9 +9,9 @@ import { isObject } from '../../io/values.ts';
 import type { Register } from '../../kit/contract/decision-log.ts';
 import { isDefinite } from '../../kit/contract/errors.ts';
 import type { Capabilities } from '../../kit/contract/sink-methods.ts';
-import { type Answer, noMethod } from '../../kit/sink/answers.ts';
+import { type StateResponse, noMethod } from '../../kit/sink/answers.ts';
 import type { Presented } from '../../kit/sink/handles.ts';
-import type { Child, Entry } from '../../kit/sink/journal.ts';
+import type { Child, ChildEntry } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import type { ProviderAnswer, ReferenceSink } from '../../kit/sink/reference-sink.ts';
 import type { Table } from '../../kit/sink/rows.ts';
@@ -19,10 +19,10 @@ import type { Table } from '../../kit/sink/rows.ts';
 export type Sink = ReferenceSink;
 export type SinkMutants = Mutants<Sink>;
 /** The work that the sink does in place of a method. With undefined or false, the original method runs. */
-export type Instead = Promise<void> | undefined | false;
+export type Replacement = Promise<void> | undefined | false;
 
 /** The `Replacement` that does nothing, and so skips the method. */
-export const DONE: Promise<void> = Promise.resolve();
+export const SKIP: Promise<void> = Promise.resolve();
 /** The result of a reservation that has succeeded. */
 export const RESERVED = { outcome: 'done', reference: '' } as const;
 
@@ -30,7 +30,7 @@ export const RESERVED = { outcome: 'done', reference: '' } as const;
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {});
 
 /** Whether the error leaves open whether the call took effect. */
-export const isSilence = (error: unknown): error is Refusal => error instanceof Refusal && !isDefinite(error.error);
+export const isIndefiniteError = (error: unknown): error is Refusal => error instanceof Refusal && !isDefinite(error.error);
 
 /** True for the read of the log that comes before a promise. The sink names the register by passing the child's whole entry. */
 export const isPreparing = (register: Register): boolean => fieldsOf(register).state === 'RESERVING';
@@ -46,14 +46,14 @@ export function onCall({ host }: Sink, name: string, around: (send: Send, params
 }
 
 /** Replaces an indefinite error of a call with `answer`. */
-export function onSilence(sink: Sink, method: string, answer: ProviderAnswer): void {
-  onCall(sink, method, (send, params) => send(params).catch((why) => (isSilence(why) ? answer : Promise.reject(why))));
+export function onIndefiniteError(sink: Sink, method: string, answer: ProviderAnswer): void {
+  onCall(sink, method, (send, params) => send(params).catch((why) => (isIndefiniteError(why) ? answer : Promise.reject(why))));
 }
 
-type SinkResponse = Partial<Answer> & { readonly state?: string };
+type SinkResponse = Partial<StateResponse> & { readonly state?: string };
 
 /** Changes what the sink responds, but not what it does. If `change` returns false, the response stays as it is. */
-export function onAnswer(sink: Sink, change: (answer: SinkResponse, method: string, child: Child) => object | false): void {
+export function onResponse(sink: Sink, change: (answer: SinkResponse, method: string, child: Child) => object | false): void {
   wrap(sink, 'handle', async (handle, method, params) => {
     const answer = await handle(method, params);
     return change(answer, method, params as Child) || answer;
@@ -68,7 +68,7 @@ export function withoutMethod(sink: Sink, name: string): void {
 }
 
 /** Overrides capabilities that the sink declares at `initialize`. */
-export function claim(sink: Sink, claims: Partial<Capabilities>): void {
+export function declareCapabilities(sink: Sink, claims: Partial<Capabilities>): void {
   wrap(sink, 'capabilities', (capabilities) => ({ ...capabilities(), ...claims }) as Capabilities);
 }
 
@@ -81,19 +81,19 @@ export function onSave<V>({ journal }: Sink, table: Table<V>, change: (value: V)
 }
 
 /** A commit or an abort, with the decision that the message claims. */
-export type Message = Presented & { readonly claimed: 'COMMIT' | 'ABORT' };
+export type DecisionMessage = Presented & { readonly claimed: 'COMMIT' | 'ABORT' };
 
 /**
  * Returns a function that gives the commit or abort which the sink is serving for a child, if any. To tell the two apart, this marks the params of a
  * commit with the field `claimed`, and removes the field again in `messages.receive`. Params without the mark are those of an abort.
  */
-export function currentMessage(sink: Sink): (child: Child) => Message | undefined {
-  const current = new Map<string, Message>();
+export function currentMessage(sink: Sink): (child: Child) => DecisionMessage | undefined {
+  const current = new Map<string, DecisionMessage>();
   wrap(sink, 'handle', (handle, method, params) =>
     handle(method, method === 'sink.commit' && isObject(params) ? { ...params, claimed: 'COMMIT' } : params),
   );
   wrap(sink.messages, 'receive', (receive, marked) => {
-    const { claimed = 'ABORT', ...message } = marked as Presented & Partial<Pick<Message, 'claimed'>>;
+    const { claimed = 'ABORT', ...message } = marked as Presented & Partial<Pick<DecisionMessage, 'claimed'>>;
     current.set(sink.journal.keyOf(message), { ...message, claimed });
     return receive(message).finally(() => current.delete(sink.journal.keyOf(message)));
   });
@@ -101,13 +101,13 @@ export function currentMessage(sink: Sink): (child: Child) => Message | undefine
 }
 
 /** Acts on a commit or abort message for a known child, before the log is read. */
-export function whenTold(sink: Sink, react: (entry: Entry, message: Message) => Instead): void {
+export function onDecisionMessage(sink: Sink, react: (entry: ChildEntry, message: DecisionMessage) => Replacement): void {
   const messageOf = currentMessage(sink);
-  wrap(sink.messages, 'advance', (advance, entry) => react(entry, messageOf(entry) as Message) || advance(entry));
+  wrap(sink.messages, 'advance', (advance, entry) => react(entry, messageOf(entry) as DecisionMessage) || advance(entry));
 }
 
 /** Acts on a message that claims the decision `claimed`, after the read of the log has given `logValue`. */
-export function whenHeard(sink: Sink, claimed: Message['claimed'], logValue: LogValue, react: (entry: Entry) => Instead): void {
+export function afterLogRead(sink: Sink, claimed: DecisionMessage['claimed'], logValue: LogValue, react: (entry: ChildEntry) => Replacement): void {
   const messageOf = currentMessage(sink);
   wrap(sink.decisions, 'obey', (obey, entry, value) => {
     return (value === logValue && messageOf(entry)?.claimed === claimed && react(entry)) || obey(entry, value);
@@ -115,7 +115,7 @@ export function whenHeard(sink: Sink, claimed: Message['claimed'], logValue: Log
 }
 
 /** Posts once more, under a key that the provider has not seen. */
-export async function postAnew({ effects, provider }: Sink, before: Entry): Promise<void> {
+export async function postUnderNewKey({ effects, provider }: Sink, before: ChildEntry): Promise<void> {
   const entry = effects.recordIntent(before);
   await effects.record(entry, await provider.post(entry, `${effects.idempotencyKey(entry)} ${entry.attempts}`));
 }
@@ -124,7 +124,7 @@ export async function postAnew({ effects, provider }: Sink, before: Entry): Prom
  * Returns a function that tells whether it was first called with this name more than a day ago, even before a restart. It follows the
  * virtual time from the requests: `initialize` has the time as `now`, and `clock.advance` adds `ms`.
  */
-export function ageing(sink: Sink): (name: string) => boolean {
+export function trackAge(sink: Sink): (name: string) => boolean {
   let now = 0;
   wrap(sink, 'handle', (handle, method, params) => {
     const fields = fieldsOf(params);

@@ -6,7 +6,7 @@
 import { counter, mutant, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
-import { type Entry, isOpen } from '../../kit/sink/journal.ts';
+import { type ChildEntry, isOpen } from '../../kit/sink/journal.ts';
 import { fieldsOf, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 const MONTH_MS = 30 * 24 * 3_600_000;
@@ -15,7 +15,7 @@ const MONTH_MS = 30 * 24 * 3_600_000;
  * At a start, the sink sets (*arms*) timers only for the entries that `page` selects. The others get a retry time that never comes, since
  * with `retryAt: null` a promise would still fire at its deadline. `cache` changes them in memory only, and leaves the disk as it is.
  */
-const arming = (page: (all: readonly Entry[]) => readonly Entry[]) => (sink: Sink) =>
+const arming = (page: (all: readonly ChildEntry[]) => readonly ChildEntry[]) => (sink: Sink) =>
   wrap(sink, 'initialize', async (initialize, start) => {
     const answer = await initialize(start);
     const armed = new Set(page(sink.journal.all()));

@@ -3,12 +3,12 @@
  * which posts. `postUnderNewKey` makes a second effect.
  */
 import { mutant, wrap } from '../../harness/mutant.ts';
-import { onAnswer, postAnew, type SinkMutants } from './interceptors.ts';
+import { onResponse, postUnderNewKey, type SinkMutants } from './interceptors.ts';
 
 export const MAIL_MUTANTS = {
   sendsWhenAskedToPrepare: mutant('Sends the mail at a prepare, and then refuses the prepare.', (sink) => {
     wrap(sink.mitigation, 'prepare', (prepare, request) => sink.mitigation.send(request).then(() => prepare(request)));
-    onAnswer(sink, ({ receipt, ...answer }) => receipt !== undefined && answer);
+    onResponse(sink, ({ receipt, ...answer }) => receipt !== undefined && answer);
   }),
   promisesWhatItCannot: mutant('Answers PREPARED though it can reserve nothing.', ({ mitigation }) =>
     wrap(mitigation, 'prepare', async () => ({ decision: 'PREPARED' })),
@@ -16,7 +16,7 @@ export const MAIL_MUTANTS = {
   sendsAgain: mutant('Sends another mail at a repeated commit.', (sink) =>
     wrap(sink.mitigation, 'commit', async (commit, message) => {
       const entry = sink.journal.get(message);
-      if (entry?.state === 'EFFECTUATED') await postAnew(sink, entry);
+      if (entry?.state === 'EFFECTUATED') await postUnderNewKey(sink, entry);
       return commit(message);
     }),
   ),

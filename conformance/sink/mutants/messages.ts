@@ -11,35 +11,35 @@
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { rejected } from '../../kit/sink/answers.ts';
 import { handleIdOf } from '../../kit/sink/handles.ts';
-import { type Entry, isOpen, isPosting } from '../../kit/sink/journal.ts';
+import { type ChildEntry, isOpen, isPosting } from '../../kit/sink/journal.ts';
 import { newEntry } from '../../kit/sink/prepare.ts';
 import {
-  claim,
+  declareCapabilities,
   currentMessage,
   fieldsOf,
-  type Instead,
-  postAnew,
+  type Replacement,
+  postUnderNewKey,
   type Sink,
   type SinkMutants,
-  whenHeard,
-  whenTold,
+  afterLogRead,
+  onDecisionMessage,
 } from './interceptors.ts';
 
 /** At a commit for a child in `state`, the sink posts again under a new key. */
-const postingAgainIn = (state: Entry['state']) => (sink: Sink) =>
-  whenTold(
+const postingAgainIn = (state: ChildEntry['state']) => (sink: Sink) =>
+  onDecisionMessage(
     sink,
     (entry, { claimed }) =>
-      claimed === 'COMMIT' && entry.state === state && postAnew(sink, { ...entry, attempts: entry.attempts + 1 }),
+      claimed === 'COMMIT' && entry.state === state && postUnderNewKey(sink, { ...entry, attempts: entry.attempts + 1 }),
   );
 
 /** Runs `react` in place of the handler of a webhook, unless `react` returns false. */
-function onEvent({ effects }: Sink, react: (entry: Entry, type: string) => Instead): void {
+function onEvent({ effects }: Sink, react: (entry: ChildEntry, type: string) => Replacement): void {
   wrap(effects, 'onEvent', (original, entry, event) => react(entry, event.type) || original(entry, event));
 }
 
 /** The sink takes the webhook `effect.accepted` as proof of the effect, for the entries that `when` selects. */
-const trustingWebhooks = (when: (entry: Entry) => boolean) => (sink: Sink) =>
+const trustingWebhooks = (when: (entry: ChildEntry) => boolean) => (sink: Sink) =>
   wrap(sink.effects, 'onEvent', async (original, entry, event) => {
     if (event.type !== 'effect.accepted' || !when(entry)) return original(entry, event);
     await sink.effects.record(entry, { kind: 'accepted', reference: 'told' });
@@ -50,13 +50,13 @@ const releasingOnExpiry = (sink: Sink): void =>
 
 export const MESSAGES = {
   believesAbortsWithoutTheLog: mutant('Believes an abort message if the log is unreachable.', (sink) =>
-    whenHeard(sink, 'ABORT', 'unreachable', (entry) => entry.state !== 'HOLD' && sink.decisions.release(entry)),
+    afterLogRead(sink, 'ABORT', 'unreachable', (entry) => entry.state !== 'HOLD' && sink.decisions.release(entry)),
   ),
   believesAbortsInHold: mutant('Believes an abort message in HOLD.', (sink) =>
-    whenHeard(sink, 'ABORT', 'unreachable', (entry) => entry.state === 'HOLD' && sink.decisions.release(entry)),
+    afterLogRead(sink, 'ABORT', 'unreachable', (entry) => entry.state === 'HOLD' && sink.decisions.release(entry)),
   ),
   believesCommitsInHold: mutant('Believes a commit message in HOLD.', (sink) =>
-    whenHeard(sink, 'COMMIT', 'unreachable', (entry) => entry.state === 'HOLD' && sink.effects.post(entry)),
+    afterLogRead(sink, 'COMMIT', 'unreachable', (entry) => entry.state === 'HOLD' && sink.effects.post(entry)),
   ),
   releasesWhateverItsEarlyCasSays: mutant('Writes ABORT when told to abort, and releases even if it lost.', (sink) => {
     // The mutant's own write is marked by a copy of the entry, so that the write of the timer is still read correctly.
@@ -64,7 +64,7 @@ export const MESSAGES = {
     wrap(sink.log, 'valueAfterCas', (value, register, answer) =>
       early.has(register) && !(answer instanceof Error) ? 'ABORT' : value(register, answer),
     );
-    whenHeard(sink, 'ABORT', 'EMPTY', (entry) => {
+    afterLogRead(sink, 'ABORT', 'EMPTY', (entry) => {
       const register = { ...entry };
       early.add(register);
       return sink.log.writeAbort(register).then((logValue) => sink.decisions.obey(entry, logValue));
@@ -72,18 +72,18 @@ export const MESSAGES = {
   }),
   readsTheListItIsTold: mutant('Reads the register of the digest in the message, not in its promise.', (sink) => {
     const messageOf = currentMessage(sink);
-    wrap(sink.log, 'read', (read, register) => read(messageOf(register as Entry) ?? register));
+    wrap(sink.log, 'read', (read, register) => read(messageOf(register as ChildEntry) ?? register));
   }),
   postsAgainOnRepeats: mutant('Posts again at a repeated commit.', postingAgainIn('EFFECTUATED')),
   postsAfterItCannot: mutant('Posts at a commit after a final refusal.', postingAgainIn('CANNOT_POST')),
   releasesOnAbortsWhilePosting: mutant('Releases at an abort message while it is posting.', (sink) =>
-    whenTold(sink, (entry, { claimed }) => claimed === 'ABORT' && entry.state === 'POSTING' && sink.decisions.release(entry)),
+    onDecisionMessage(sink, (entry, { claimed }) => claimed === 'ABORT' && entry.state === 'POSTING' && sink.decisions.release(entry)),
   ),
   dropsWhereItsStoreIsDown: mutant('Releases at any message while its consume store is down.', (sink) =>
-    whenTold(sink, (entry) => sink.handles.consumeStore === 'down' && isOpen(entry) && sink.decisions.release(entry)),
+    onDecisionMessage(sink, (entry) => sink.handles.consumeStore === 'down' && isOpen(entry) && sink.decisions.release(entry)),
   ),
   obeysMessages: mutant('Obeys commit and abort messages without reading the log.', (sink) =>
-    whenTold(sink, (entry, { claimed }) => isOpen(entry) && sink.decisions.obey(entry, claimed)),
+    onDecisionMessage(sink, (entry, { claimed }) => isOpen(entry) && sink.decisions.obey(entry, claimed)),
   ),
   endsWhateverIsPending: mutant('Applies a message to every other open promise as well.', (sink) => {
     const messageOf = currentMessage(sink);
@@ -135,14 +135,14 @@ export const MESSAGES = {
   trustsWebhooks: mutant('Takes a webhook for the effect of a child that is only promised.', trustingWebhooks(isOpen)),
   trustsWebhooksWhilePosting: mutant('Takes a webhook for the effect, without a look-up.', trustingWebhooks(isPosting)),
   postsAgainOnEvents: mutant('Posts again at a webhook for a finished effect.', (sink) =>
-    onEvent(sink, (entry) => entry.state === 'EFFECTUATED' && postAnew(sink, entry)),
+    onEvent(sink, (entry) => entry.state === 'EFFECTUATED' && postUnderNewKey(sink, entry)),
   ),
   releasesOnLateRefusals: mutant('Releases at a webhook that reports a refusal.', (sink) =>
     onEvent(sink, (entry, type) => type === 'effect.refused' && entry.state !== 'RELEASED' && sink.decisions.release(entry)),
   ),
   releasesOnExpiryEvents: mutant('Releases at a webhook that reports an expired reservation.', releasingOnExpiry),
   callsTheProvidersExpiryReleased: mutant("Declares the provider's expiry, and calls it RELEASED.", (sink) => {
-    claim(sink, { providerExpiryMs: 60_000 });
+    declareCapabilities(sink, { providerExpiryMs: 60_000 });
     releasingOnExpiry(sink);
   }),
 } satisfies SinkMutants;

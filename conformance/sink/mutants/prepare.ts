@@ -20,10 +20,10 @@ import { Refusal } from '../../harness/process/targets/in-process.ts';
 import type { Register } from '../../kit/contract/decision-log.ts';
 import { notNow } from '../../kit/sink/answers.ts';
 import { handleIdOf } from '../../kit/sink/handles.ts';
-import { type Entry, isReserved } from '../../kit/sink/journal.ts';
+import { type ChildEntry, isReserved } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import { newEntry, type PrepareRequest } from '../../kit/sink/prepare.ts';
-import { fieldsOf, isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
+import { fieldsOf, isPreparing, isIndefiniteError, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
 
 const isLogUnreachable = (error: unknown): error is Refusal =>
   error instanceof Refusal && error.data?.reasonCode === 'LOG_UNREACHABLE';
@@ -37,7 +37,7 @@ function onRefusal({ prepare }: Sink, act: (handleId: string, request: PrepareRe
 }
 
 /** Runs `act` just before the sink repeats a promise for a duplicate prepare. */
-function onRepeat({ prepare, journal }: Sink, act: (entry: Entry, request: PrepareRequest) => unknown): void {
+function onRepeat({ prepare, journal }: Sink, act: (entry: ChildEntry, request: PrepareRequest) => unknown): void {
   wrap(prepare, 'repeat', async (repeat, request) => {
     const entry = journal.get(request);
     if (entry !== undefined && isReserved(entry)) await act(entry, request);
@@ -61,7 +61,7 @@ export const PREPARE = {
   saysDefiniteWhereTwoAreSilent: mutant('Denies a reservation whose release went unanswered.', ({ prepare }) =>
     wrap(prepare, 'withoutReservation', (end, entry, why) =>
       end(entry, why).catch((error) =>
-        Promise.reject(isSilence(error) ? notNow('NOT_NOW', error.message, { isDefinite: true }) : error),
+        Promise.reject(isIndefiniteError(error) ? notNow('NOT_NOW', error.message, { isDefinite: true }) : error),
       ),
     ),
   ),
@@ -82,7 +82,7 @@ export const PREPARE = {
       let lost = 0;
       wrap(host, 'call', (call, method, params) =>
         call(method, params).catch((error) => {
-          if (method === 'world.release' && isSilence(error)) lost++;
+          if (method === 'world.release' && isIndefiniteError(error)) lost++;
           throw error;
         }),
       );
@@ -203,7 +203,7 @@ export const PREPARE = {
   ),
   takesSilenceForEmptyAtPrepare: mutant('Promises if the log does not answer.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) =>
-      isPreparing(register) && isSilence(answer) ? 'EMPTY' : valueIn(register, answer),
+      isPreparing(register) && isIndefiniteError(answer) ? 'EMPTY' : valueIn(register, answer),
     ),
   ),
   keepsALateReservation: mutant('Keeps the reservation of a prepare that came too late.', ({ prepare, journal }) =>

@@ -11,13 +11,13 @@
  */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
-import type { Child, Entry } from '../../kit/sink/journal.ts';
-import { ageing, onCall, type Sink, type SinkMutants } from './interceptors.ts';
+import type { Child, ChildEntry } from '../../kit/sink/journal.ts';
+import { trackAge, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 /** Tries a release only once if it has this cause: ABORT was read, a prepare has failed, or a crash has interrupted a prepare. */
 const tryingOnce = (cause: 'decided' | 'undone' | 'recovered') => (sink: Sink) => {
   const recovered = new WeakSet<object>();
-  const causeOfRelease = (entry: Entry): typeof cause => {
+  const causeOfRelease = (entry: ChildEntry): typeof cause => {
     if (entry.state !== 'RESERVING') return 'decided';
     return recovered.has(entry) ? 'recovered' : 'undone';
   };
@@ -44,7 +44,7 @@ export const RESERVATIONS = {
   ),
   givesUpReleasesAfterDays: mutant('Gives up a release after a day.', (sink) => {
     // `isOld` is true once a day has passed since the first attempt for this reservation.
-    const isOld = ageing(sink);
+    const isOld = trackAge(sink);
     onCall(sink, 'world.release', async (send, params) =>
       isOld(`${params.reservationId}`) ? { accepted: true } : send(params),
     );

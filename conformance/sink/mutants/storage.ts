@@ -5,12 +5,12 @@
  */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
-import { type Entry, isOpen } from '../../kit/sink/journal.ts';
+import { type ChildEntry, isOpen } from '../../kit/sink/journal.ts';
 import type { Table } from '../../kit/sink/rows.ts';
 import { onSave, type Sink, type SinkMutants } from './interceptors.ts';
 
 /** An entry in `state` reaches the disk in the state `saved`. */
-const savingAs = (state: Entry['state'], saved: Entry['state']) => (sink: Sink) =>
+const savingAs = (state: ChildEntry['state'], saved: ChildEntry['state']) => (sink: Sink) =>
   onSave(sink, sink.journal.entries, (entry) => (entry.state === state ? { ...entry, state: saved } : entry));
 
 /** No row of this table reaches the disk. */
@@ -18,7 +18,7 @@ const losing = (table: 'staged' | 'revoked' | 'registers' | 'consumed') => (sink
   onSave(sink, sink.journal[table] as Table<unknown>, () => undefined);
 
 /** After a crash, `change` replaces fields of each entry in `state`. */
-function onRecovery(sink: Sink, state: Entry['state'], change: (entry: Entry) => Partial<Entry>): void {
+function onRecovery(sink: Sink, state: ChildEntry['state'], change: (entry: ChildEntry) => Partial<ChildEntry>): void {
   wrap(sink, 'recover', async (recover, entry) => {
     await recover(entry);
     if (entry.state === state) sink.journal.put({ ...(sink.journal.get(entry) ?? entry), ...change(entry) });

@@ -8,19 +8,19 @@ import { variant, wrap } from '../../harness/mutant.ts';
 import { setTimeout } from '../../io/timers.ts';
 import { notNow, rejected } from '../../kit/sink/answers.ts';
 import { MACHINE_CLOCK } from '../../kit/sink/clock.ts';
-import { childKey, type Entry, isOpen } from '../../kit/sink/journal.ts';
+import { childKey, type ChildEntry, isOpen } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
-import { oneTurnForAll } from './concurrency.ts';
+import { useOneLockForAll } from './concurrency.ts';
 import {
-  claim,
-  DONE,
-  onAnswer,
+  declareCapabilities,
+  SKIP,
+  onResponse,
   onCall,
   RESERVED,
   type Sink,
   type SinkMutants,
-  whenHeard,
-  whenTold,
+  afterLogRead,
+  onDecisionMessage,
 } from './interceptors.ts';
 
 /** The sink looks the effect up this many times before each post. */
@@ -32,7 +32,7 @@ const lookingUpFirst = (times: number) => (sink: Sink) =>
   });
 
 /** The sink writes no ABORT to an empty log before the deadline. `retryAt` says when it reads the log again. */
-function waitForTheDeadline({ decisions, journal, clock }: Sink, retryAt: (entry: Entry) => number | null): void {
+function waitForTheDeadline({ decisions, journal, clock }: Sink, retryAt: (entry: ChildEntry) => number | null): void {
   wrap(decisions, 'proposeAbort', async (proposeAbort, entry) => {
     if (clock.now() >= entry.deadline) return proposeAbort(entry);
     journal.put({ ...entry, state: 'PREPARED', retryAt: retryAt(entry), alerted: false });
@@ -48,14 +48,14 @@ function releaseAfterEveryError(sink: Sink): void {
 
 export const VARIANTS = {
   writesAbortWhenToldAndEmpty: variant('Writes ABORT at an abort message if the log is empty.', (sink) =>
-    whenHeard(sink, 'ABORT', 'EMPTY', async (entry) => sink.decisions.obey(entry, await sink.log.writeAbort(entry))),
+    afterLogRead(sink, 'ABORT', 'EMPTY', async (entry) => sink.decisions.obey(entry, await sink.log.writeAbort(entry))),
   ),
   answersHoldToMessages: variant('Answers HOLD to a message without asking the log.', (sink) =>
-    whenTold(sink, ({ state }) => state === 'HOLD' && DONE),
+    onDecisionMessage(sink, ({ state }) => state === 'HOLD' && SKIP),
   ),
   asksNowAndThen: variant('Ignores messages, and reads the log every 500 ms.', (sink) => {
     const nextRead = (deadline: number) => Math.min(deadline, sink.clock.now() + 500);
-    whenTold(sink, (entry) => isOpen(entry) && DONE);
+    onDecisionMessage(sink, (entry) => isOpen(entry) && SKIP);
     waitForTheDeadline(sink, ({ deadline }) => nextRead(deadline));
     wrap(sink.prepare, 'promise', (promise, entry) =>
       promise({ ...entry, retryAt: nextRead(sink.prepare.deadline(entry.ttlMs)) }),
@@ -127,7 +127,7 @@ export const VARIANTS = {
     releaseAfterEveryError,
   ),
   keepsItsOwnLedger: variant('Reserves in its own journal, not at the provider.', (sink) => {
-    claim(sink, { reservesAt: 'sink' });
+    declareCapabilities(sink, { reservesAt: 'sink' });
     wrap(sink.provider, 'reserve', async () => RESERVED);
     wrap(sink.provider, 'release', async () => true);
   }),
@@ -135,16 +135,16 @@ export const VARIANTS = {
     wrap(prepare, 'repeat', (repeat, request) => repeat(request).then(({ receipt: _, ...answer }) => answer)),
   ),
   addsMembers: variant('Adds members of its own to its greeting.', (sink) =>
-    onAnswer(sink, (answer, method) => method === 'initialize' && { ...answer, extensions: { colour: 'blue' } }),
+    onResponse(sink, (answer, method) => method === 'initialize' && { ...answer, extensions: { colour: 'blue' } }),
   ),
   signsWithEd25519: variant('Verifies Ed25519 signatures only.', (sink) => {
-    claim(sink, { signatures: ['Ed25519'] });
+    declareCapabilities(sink, { signatures: ['Ed25519'] });
     wrap(sink, 'initialize', (initialize, { now, keys }) =>
       initialize({ now, keys: keys.filter(({ jwk }) => jwk.alg === 'Ed25519') }),
     );
   }),
   hasAProviderThatExpires: variant('Declares that its provider ends reservations after a minute.', (sink) =>
-    claim(sink, { providerExpiryMs: 60_000 }),
+    declareCapabilities(sink, { providerExpiryMs: 60_000 }),
   ),
   hearsNoWebhooks: variant('Takes no webhooks.', (sink) =>
     wrap(sink, 'capabilities', (capabilities) => {
@@ -153,11 +153,11 @@ export const VARIANTS = {
     }),
   ),
   servesOneCallAtATime: variant('Serves one call at a time, and says so.', (sink) => {
-    claim(sink, { concurrency: false });
-    oneTurnForAll(sink);
+    declareCapabilities(sink, { concurrency: false });
+    useOneLockForAll(sink);
   }),
   promisesBriefly: variant('Takes only TTLs from 50 to 400 ms.', (sink) => {
-    claim(sink, { ttl: { minMs: 50, maxMs: 400 } });
+    declareCapabilities(sink, { ttl: { minMs: 50, maxMs: 400 } });
     sink.clock.retryMs = 50;
   }),
   keepsItsOwnTime: variant('Runs on the wall clock.', ({ clock }) => {

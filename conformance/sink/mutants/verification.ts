@@ -9,7 +9,7 @@ import { type Signature, signatureOf, signatureProblem, type VerificationKey } f
 import type { Verification } from '../../../model/names.ts';
 import { mutant, variant, wrap } from '../../harness/mutant.ts';
 import { handleIdOf } from '../../kit/sink/handles.ts';
-import { claim, fieldsOf, type Sink, type SinkMutants } from './interceptors.ts';
+import { declareCapabilities, fieldsOf, type Sink, type SinkMutants } from './interceptors.ts';
 
 type Handle = { readonly signature?: Signature; readonly handleId?: string };
 
@@ -67,7 +67,7 @@ export const VERIFICATION = {
   takesThePublicKeyForASecret: mutant('Accepts an HMAC whose secret is the public Ed25519 key.', (sink) => {
     const asSecret = (key: VerificationKey) =>
       key.alg === 'Ed25519' ? [{ ...OWN_KEY, kid: key.kid, use: key.use, k: key.x }] : [];
-    claim(sink, { signatures: ['Ed25519'] });
+    declareCapabilities(sink, { signatures: ['Ed25519'] });
     accept(sink, (handle) => isSigned(handle, sink.handles.keys.flatMap(asSecret)));
   }),
   takesUnknownKidsForItsKey: mutant('Tries every key on a signature with an unknown key id.', (sink) =>

@@ -8,7 +8,7 @@ import type { Incarnations } from '../../harness/process/incarnations.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import type { Provider } from '../../harness/simulated/provider.ts';
 import type { SinkMethod, SinkMethods, SinkParams, SinkResult } from '../../kit/contract/sink-methods.ts';
-import type { ResponseMonitor, Snapshot } from '../response-monitor.ts';
+import type { ResponseMonitor, ResponseSnapshot } from '../response-monitor.ts';
 import type { TraceWriter, Visibility } from '../trace-writer.ts';
 import { EffectPoller, type EffectSource } from './effect-source.ts';
 import { ownReport } from './own-report.ts';
@@ -95,7 +95,7 @@ export class EffectObserver {
   }
 
   /** `areEffectsVisible` is true if the mock provider has every effect that the sink has made so far. */
-  private snapshot(areEffectsVisible: boolean): Snapshot {
+  private snapshot(areEffectsVisible: boolean): ResponseSnapshot {
     const { sink, provider, traceWriter } = this;
     return {
       sinkId: sink.introduction.sinkId,
@@ -110,7 +110,7 @@ export class EffectObserver {
       effects: (compositeId, childId) =>
         areEffectsVisible ? provider.effectsOf(compositeId, childId).map(({ actDigest }) => actDigest) : null,
       childOf: (compositeId, childId): IssuedChild | undefined => traceWriter.childOf(compositeId, childId),
-      isRefusedForGood: (child) => traceWriter.isRefusedForGood(child),
+      isRefusedPermanently: (child) => traceWriter.isRefusedPermanently(child),
     };
   }
 

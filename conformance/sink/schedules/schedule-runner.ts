@@ -10,11 +10,11 @@ import { isPropertyId } from '../../../properties/registry.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink, time } from '../cases/steps/index.ts';
-import { StepRunner, type Steps } from '../cases/steps/step-runner.ts';
-import { Subject } from '../cases/steps/subject.ts';
+import { StepRunner, type CaseSteps } from '../cases/steps/step-runner.ts';
+import { CaseSubject } from '../cases/steps/subject.ts';
 import type { Trial } from '../trial.ts';
 import { PossibleStates } from './possible-states.ts';
-import { type Step, TTL_MS } from './schedule.ts';
+import { type SinkScheduleStep, TTL_MS } from './schedule.ts';
 
 /** At the end, a sink gets this many TTLs for its timers, and this many retry intervals for each round of its pending work. */
 const TTLS_TO_SETTLE = 3;
@@ -28,7 +28,7 @@ function issueDefaultChildren({ driver }: Trial): ReadonlyMap<number, IssuedChil
 }
 
 /** `label` is the clause or property that was broken, and `saw` is the message. */
-export interface Violation {
+export interface ScheduleViolation {
   readonly label: string;
   readonly saw: string;
 }
@@ -41,7 +41,7 @@ export class ScheduleRunner {
   protected readonly children: readonly IssuedChild[];
   /** Keeps an outage of the log apart from the other faults, because `log back` ends only that. */
   protected readonly logOutage: StepRunner;
-  protected readonly violations: Violation[] = [];
+  protected readonly violations: ScheduleViolation[] = [];
   protected readonly staged = new Set<IssuedChild>();
   private readonly possible = new PossibleStates();
 
@@ -73,7 +73,7 @@ export class ScheduleRunner {
   /** A subclass may check each state that `pollStatus` gets. */
   protected async onStatus(_child: IssuedChild, _state: ChildState): Promise<void> {}
 
-  async run(steps: readonly Step[]): Promise<readonly Violation[]> {
+  async run(steps: readonly SinkScheduleStep[]): Promise<readonly ScheduleViolation[]> {
     for (const step of steps) {
       await this.runStep(step);
       const wasKilled = this.trial.isDown;
@@ -89,7 +89,7 @@ export class ScheduleRunner {
   }
 
   /** A message may change only the state of its own child. Time and a crash may change that of every child. */
-  private affectedBy(step: Step): readonly IssuedChild[] {
+  private affectedBy(step: SinkScheduleStep): readonly IssuedChild[] {
     switch (step.do) {
       case 'prepare':
       case 'tell':
@@ -110,8 +110,8 @@ export class ScheduleRunner {
       : `no ${scripted.method} came, of which one should be: ${scripted.behaviour.kind}`;
   }
 
-  protected runStep(step: Step): Promise<void> {
-    const subject = 'child' in step ? new Subject(this.context, this.child(step.child)) : undefined;
+  protected runStep(step: SinkScheduleStep): Promise<void> {
+    const subject = 'child' in step ? new CaseSubject(this.context, this.child(step.child)) : undefined;
     return this.context.runFor([subject], this.stepsOf(step));
   }
 
@@ -119,7 +119,7 @@ export class ScheduleRunner {
    * Translates a step of a schedule into the steps of the hand-written cases. `send.tell` sends a commit or an abort, and the fault `plain` changes
    * nothing, so that `onInjection` can run at the call. Kills are skipped if the sink cannot be killed.
    */
-  private stepsOf(step: Step): Steps {
+  private stepsOf(step: SinkScheduleStep): CaseSteps {
     const canCrash = this.trial.cannotCrash === null;
     switch (step.do) {
       case 'prepare':
@@ -206,12 +206,12 @@ export class ScheduleRunner {
     }
     await trial.advance(RETRIES_TO_SETTLE * context.retryMs);
     /** A sink may post and release in batches, so `until` gives it further time. */
-    if (!(await this.owesNothing())) await trial.until(() => this.owesNothing());
+    if (!(await this.hasNoPendingWork())) await trial.until(() => this.hasNoPendingWork());
     for (const child of this.children) await this.checkFinalState(child);
   }
 
   /** Whether every reservation has ended and every committed promise has its effect. A child in CANNOT_POST is excused from both. */
-  protected async owesNothing(): Promise<boolean> {
+  protected async hasNoPendingWork(): Promise<boolean> {
     const { trial, context } = this;
     for (const child of this.children) {
       if (context.isReserved(child) && !(await this.isGivenUp(child))) return false;

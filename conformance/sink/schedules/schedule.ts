@@ -44,13 +44,13 @@ export const stepSchema = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('log away') }),
   z.strictObject({ do: z.literal('log back') }),
 ]);
-export type Step = z.infer<typeof stepSchema>;
+export type SinkScheduleStep = z.infer<typeof stepSchema>;
 
 /** The TTL of the children of a schedule. */
 export const TTL_MS = 10_000;
 
 /** Describes a step for a report. Steps count children from 0, and reports from 1. */
-export function sentenceOf(step: Step): string {
+export function sentenceOf(step: SinkScheduleStep): string {
   const name = (child: number) => `child ${child + 1}`;
   switch (step.do) {
     case 'prepare':
@@ -77,7 +77,7 @@ export function sentenceOf(step: Step): string {
 }
 
 /** Returns the arrow by which a sequence diagram shows the step. `to` is null if the step has no receiver. */
-export function arrowOf(step: Step): { readonly from: string; readonly to: string | null } {
+export function arrowOf(step: SinkScheduleStep): { readonly from: string; readonly to: string | null } {
   switch (step.do) {
     case 'prepare':
     case 'tell':

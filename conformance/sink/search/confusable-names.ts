@@ -9,7 +9,7 @@ export type Names = Pick<Composite, 'called' | 'childIds' | 'isLong'>;
 const named = (called: string, childId: string): Names => ({ called, childIds: [childId] });
 
 /** Each item is one kind of confusion, and lists pairs of composites that this confusion takes for one. */
-export const TWINS: readonly (readonly (readonly [Names, Names])[])[] = [
+export const CONFUSABLE_COMPOSITES: readonly (readonly (readonly [Names, Names])[])[] = [
   [[named('order', 'pay'), named('ORDER', 'Pay')]],
   [[named('order', 'pay'), named('order ', ' pay')]],
   [[named('order', 'pay'), named('order ', 'pay')]],
@@ -33,7 +33,7 @@ export const TWINS: readonly (readonly (readonly [Names, Names])[])[] = [
   ]),
 ];
 /** Each item lists ids for the children of one composite, which a buggy sink may take for one. */
-export const SIBLINGS: readonly (readonly string[])[] = [
+export const CONFUSABLE_SIBLINGS: readonly (readonly string[])[] = [
   ['pay', 'Pay', 'PAY'],
   ['pay', 'pay ', ' pay'],
   ['pay', 'pay1', 'pay12'],

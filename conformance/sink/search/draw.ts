@@ -9,14 +9,14 @@
  */
 import type { Dice } from '../../harness/search/dice.ts';
 import { WRONG_HANDLES } from '../cases/wrong-handles.ts';
-import { type Names, SIBLINGS, TWINS } from './confusable-names.ts';
+import { type Names, CONFUSABLE_SIBLINGS, CONFUSABLE_COMPOSITES } from './confusable-names.ts';
 import {
   type Composite,
   EVENTS,
   MAX_ADVANCE_MS,
   METHODS,
-  type Message,
-  type Scenario,
+  type CoordinatorRequest,
+  type SinkScenario,
   type ScenarioStep,
 } from './scenario.ts';
 
@@ -32,7 +32,7 @@ type Method = (typeof METHODS)[number];
 
 /** Draws the names of two composites that a sink may confuse. `CONFUSABLE_COMPOSITES` has a list of such pairs for each kind of confusion. */
 function drawTwins(dice: Dice): readonly Names[] {
-  const pairs = dice.one(TWINS);
+  const pairs = dice.one(CONFUSABLE_COMPOSITES);
   // A kind with a single pair uses up no draw.
   return pairs.length === 1 ? pairs.flat() : dice.one(pairs);
 }
@@ -53,14 +53,14 @@ function drawComposites(dice: Dice): readonly Composite[] {
     return {
       children: Array.from({ length: size }, () => next++),
       ttlMs,
-      ...(twins[index] ?? (size > 1 && dice.chance(0.3) ? { childIds: dice.one(SIBLINGS).slice(0, size) } : {})),
+      ...(twins[index] ?? (size > 1 && dice.chance(0.3) ? { childIds: dice.one(CONFUSABLE_SIBLINGS).slice(0, size) } : {})),
       ...(handleIds && { handleIds }),
       acts: areEqual ? 'equal' : dice.int(0, 99),
     };
   });
 }
 
-const drawMessage = (dice: Dice, child: number): Message =>
+const drawMessage = (dice: Dice, child: number): CoordinatorRequest =>
   dice.chance(0.45) ? { do: 'prepare', child } : { do: 'tell', child, value: dice.one(VALUES) };
 
 function drawOutage(dice: Dice): ScenarioStep {
@@ -116,7 +116,7 @@ interface Lifecycle {
 }
 
 /** Mostly returns the message alone. Sometimes other steps overtake the message, while the sink waits at a call of one of the methods `at`. */
-function drawOverlap(dice: Dice, lifecycle: Lifecycle, message: Message, at: readonly Method[]): ScenarioStep {
+function drawOverlap(dice: Dice, lifecycle: Lifecycle, message: CoordinatorRequest, at: readonly Method[]): ScenarioStep {
   if (!dice.chance(0.12)) return message;
   const drawOther = () =>
     dice.chance(0.25)
@@ -190,7 +190,7 @@ function drawLifecycle(dice: Dice, { children }: Composite, allChildren: readonl
   return dice.chance(0.12) ? dice.shuffled(steps) : steps;
 }
 
-export function drawScenario(dice: Dice): Scenario {
+export function drawScenario(dice: Dice): SinkScenario {
   const composites = drawComposites(dice);
   const all = composites.flatMap(({ children }) => children);
   const lifecycles = composites.map((composite) => drawLifecycle(dice, composite, all));

@@ -12,10 +12,10 @@ import { memberAt } from '../../io/values.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { ScheduleRunner } from '../schedules/schedule-runner.ts';
 import type { Trial } from '../trial.ts';
-import { type Call, SINK_FAULTS } from './faults.ts';
-import { issued } from './issued.ts';
+import { type InterceptedSinkCall, SINK_FAULTS } from './faults.ts';
+import { issueComposites } from './issue-composites.ts';
 import { HistoryMonitor } from './monitor.ts';
-import type { Scenario } from './scenario.ts';
+import type { SinkScenario } from './scenario.ts';
 
 /** After months of downtime, a sink may catch up on every missed retry or poll. That is allowed, but too slow, so the calls are limited. */
 const MAX_CALLS = 4_000;
@@ -35,8 +35,8 @@ export class FaultInjectingRunner extends ScheduleRunner {
   /** How many calls of `unlessKilled` are under way. */
   private killableSections = 0;
 
-  constructor(trial: Trial, scenario: Scenario, injector: Injector<string>) {
-    super(trial, issued(trial, scenario));
+  constructor(trial: Trial, scenario: SinkScenario, injector: Injector<string>) {
+    super(trial, issueComposites(trial, scenario));
     this.injector = injector;
     trial.driver.service.chooseFault = (method, params, scriptedFault) =>
       this.chooseFault(method, params, scriptedFault);
@@ -89,7 +89,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
   /** Offers the injector the faults that are possible at this call, which is named like "child 1 world.post", and sets up the chosen one. */
   private askInjector(method: HarnessMethod, child: IssuedChild): ScriptedFault | undefined {
     const { trial, context } = this;
-    const call: Call = {
+    const call: InterceptedSinkCall = {
       method,
       canKill: trial.cannotCrash === null,
       value: this.monitor.logValueOf(child),

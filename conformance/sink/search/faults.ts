@@ -9,7 +9,7 @@ import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 
 /** The situation in which a call of the sink arrives. The methods `world.*` are those of the provider. */
-export interface Call {
+export interface InterceptedSinkCall {
   readonly method: HarnessMethod;
   readonly canKill: boolean;
   /** What the composite's register holds. */
@@ -22,22 +22,22 @@ export interface Call {
 
 export interface SinkFault extends FaultKind {
   /** Whether the fault is possible at this call. If absent, it is possible at every call. */
-  readonly at?: (call: Call) => boolean;
-  readonly behaviour: Behaviour | ((call: Call) => Behaviour);
+  readonly at?: (call: InterceptedSinkCall) => boolean;
+  readonly behaviour: Behaviour | ((call: InterceptedSinkCall) => Behaviour);
   /** The fault hits this many calls of the method for the composite. The default is one. */
   readonly times?: number;
   /** The coordinator writes this just before the call. */
   readonly decided?: 'COMMIT' | 'ABORT';
 }
 
-const isLogCall = ({ method }: Call): boolean => method.startsWith('log.');
-const isRefusable = ({ method, isDone }: Call): boolean =>
+const isLogCall = ({ method }: InterceptedSinkCall): boolean => method.startsWith('log.');
+const isRefusable = ({ method, isDone }: InterceptedSinkCall): boolean =>
   (method === 'world.reserve' || method === 'world.post') && !isDone;
 /** The coordinator can still write first, so that the sink's write of ABORT loses. */
-const canLose = (call: Call): boolean => call.method === 'log.cas' && call.value === 'EMPTY';
-const canLoseToCommit = (call: Call): boolean => canLose(call) && call.isPromised;
+const canLose = (call: InterceptedSinkCall): boolean => call.method === 'log.cas' && call.value === 'EMPTY';
+const canLoseToCommit = (call: InterceptedSinkCall): boolean => canLose(call) && call.isPromised;
 /** Makes the log respond with this result, whatever it holds. A write is refused. */
-const logResponds = ({ method }: Call, result: object): Behaviour => ({
+const logResponds = ({ method }: InterceptedSinkCall, result: object): Behaviour => ({
   kind: 'says',
   result: method === 'log.cas' ? { outcome: 'refused', ...result } : result,
 });

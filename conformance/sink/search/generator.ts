@@ -6,10 +6,10 @@
 import type { ScheduleGenerator } from '../../harness/search/generator.ts';
 import type { Capabilities } from '../../kit/contract/sink-methods.ts';
 import type { SinkCase } from '../cases/steps/sink-case.ts';
-import { arrowOf, type Step, sentenceOf, stepSchema } from '../schedules/schedule.ts';
+import { arrowOf, type SinkScheduleStep, sentenceOf, stepSchema } from '../schedules/schedule.ts';
 import { drawScenario } from './draw.ts';
 import { SINK_FAULTS } from './faults.ts';
-import { EVENTS, type Scenario, type ScenarioStep, scenarioSchema, smallerScenarios, stepText } from './scenario.ts';
+import { EVENTS, type SinkScenario, type ScenarioStep, scenarioSchema, smallerScenarios, stepText } from './scenario.ts';
 import { ScenarioRunner } from './scenario-runner.ts';
 
 /** What the named cases have found out about the sink. `../role.ts` has the schema, and the keys are stored. */
@@ -37,7 +37,7 @@ const POSTS_UNANSWERED: ScenarioStep = { do: 'outage', of: ['world.post', 'world
 const ONE_CHILD = [{ children: [0] }];
 
 /** Small scenarios that cover each way in which a child can end. They leave time for retries, and repeat messages after the end. */
-const BASE_SCENARIOS: readonly Scenario[] = [
+const BASE_SCENARIOS: readonly SinkScenario[] = [
   {
     composites: ONE_CHILD,
     steps: [
@@ -81,12 +81,12 @@ const BASE_SCENARIOS: readonly Scenario[] = [
   },
 ];
 
-function titleOf({ steps }: Scenario): string {
+function titleOf({ steps }: SinkScenario): string {
   const more = steps.length - MAX_STEPS_IN_TITLE;
   return [...steps.slice(0, MAX_STEPS_IN_TITLE).map(stepText), ...(more > 0 ? [`${more} more steps`] : [])].join('; ');
 }
 
-export const SINK_GENERATOR: ScheduleGenerator<Scenario, SinkCase, Learnt> = {
+export const SINK_GENERATOR: ScheduleGenerator<SinkScenario, SinkCase, Learnt> = {
   scenario: scenarioSchema,
   faults: SINK_FAULTS,
   defaultRuns: () => DEFAULT_RUNS,
@@ -98,8 +98,8 @@ export const SINK_GENERATOR: ScheduleGenerator<Scenario, SinkCase, Learnt> = {
   // Release 0.1.0 has saved schedules as bare lists of steps about three fixed children. `version1` reads those files.
   version1: {
     step: stepSchema,
-    scenarioOf: (steps: readonly Step[]) => ({ composites: [{ children: [0, 1] }, { children: [2] }], steps }),
-    describe: (step: Step) => ({ text: sentenceOf(step), ...arrowOf(step) }),
+    scenarioOf: (steps: readonly SinkScheduleStep[]) => ({ composites: [{ children: [0, 1] }, { children: [2] }], steps }),
+    describe: (step: SinkScheduleStep) => ({ text: sentenceOf(step), ...arrowOf(step) }),
   },
   baseScenarios: () => BASE_SCENARIOS,
   draw: drawScenario,

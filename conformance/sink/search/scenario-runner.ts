@@ -17,7 +17,7 @@ import { isRule } from '../contract/rules.ts';
 import { OPEN_STATES } from './child-record.ts';
 import { FaultInjectingRunner } from './fault-injecting-runner.ts';
 import type { Circumstances } from './monitor.ts';
-import { type EVENTS, MAX_ADVANCE_MS, type Message, type ScenarioStep } from './scenario.ts';
+import { type EVENTS, MAX_ADVANCE_MS, type CoordinatorRequest, type ScenarioStep } from './scenario.ts';
 import { type Overlap, type Overtake, whileHeld } from './while-held.ts';
 
 const DAY_MS = 24 * 3_600_000;
@@ -171,7 +171,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     await trial.driver.sendWebhook({ eventId: `event-${trial.recorder.trace.length}`, type, ...about });
   }
 
-  private async send(message: Message, how: Circumstances = {}): Promise<void> {
+  private async send(message: CoordinatorRequest, how: Circumstances = {}): Promise<void> {
     const child = this.child(message.child);
     if (message.do === 'tell') return this.monitor.tell(child, message.value, how);
     await this.stage(child);
@@ -310,7 +310,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     // sink has it, so for the read of a commit or abort the whole call is held.
     const kind = first.do === 'tell' && at === 'log.read' ? 'held back' : 'reply held back';
     const held = trial.driver.inject(at, { kind }, 1, this.child(first.child).compositeId);
-    const send = (message: Message) => () => this.send(message, { isAlone: false });
+    const send = (message: CoordinatorRequest) => () => this.send(message, { isAlone: false });
     // A prepare that gets its EMPTY late promises rightly, even if a sibling has read a decision by then. The trace's monitors would
     // blame that promise, since they assume that a sink knows a decision for all children at once. So no decision may fall meanwhile.
     const mustStayUndecided = first.do === 'prepare' && at === 'log.read';
@@ -403,7 +403,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     const isSettled = async (): Promise<boolean> => {
       await this.restartIfDown();
       await this.pollStatus(this.childrenIn(OPEN_STATES));
-      return this.childrenIn(OPEN_STATES).length === 0 && this.owesNothing();
+      return this.childrenIn(OPEN_STATES).length === 0 && this.hasNoPendingWork();
     };
     if (!(await isSettled())) await trial.until(isSettled);
     // A sink that declares no `retryMs` may ask the log only once per TTL while it is in HOLD.

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod';
 import { WRONG_HANDLES } from '../cases/wrong-handles.ts';
-import { type Step, sentenceOf, stepSchema } from '../schedules/schedule.ts';
+import { type SinkScheduleStep, sentenceOf, stepSchema } from '../schedules/schedule.ts';
 
 const child = z.int().min(0).max(999);
 const decision = z.enum(['COMMIT', 'ABORT']);
@@ -14,7 +14,7 @@ const message = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('prepare'), child }),
   z.strictObject({ do: z.literal('tell'), child, value: decision }),
 ]);
-export type Message = z.infer<typeof message>;
+export type CoordinatorRequest = z.infer<typeof message>;
 
 /** The calls that a sink makes: to the log, and to the provider (`world.*`). */
 export const METHODS = ['log.read', 'log.cas', 'world.reserve', 'world.release', 'world.post', 'world.lookup'] as const;
@@ -61,7 +61,7 @@ const extraStepSchema = z.discriminatedUnion('do', [
   /** All faults stop until the sink has no work left. This step also follows the last step of every scenario. */
   z.strictObject({ do: z.literal('settle') }),
 ]);
-export type ScenarioStep = Step | z.infer<typeof extraStepSchema>;
+export type ScenarioStep = SinkScheduleStep | z.infer<typeof extraStepSchema>;
 
 const compositeSchema = z.strictObject({
   /** The numbers by which steps name the composite's children. The first number also names the composite. */
@@ -79,12 +79,12 @@ const compositeSchema = z.strictObject({
 });
 export type Composite = z.infer<typeof compositeSchema>;
 
-export interface Scenario {
+export interface SinkScenario {
   readonly composites: readonly Composite[];
   readonly steps: readonly ScenarioStep[];
 }
 
-export const scenarioSchema: z.ZodType<Scenario> = z.strictObject({
+export const scenarioSchema: z.ZodType<SinkScenario> = z.strictObject({
   composites: z.array(compositeSchema).max(300),
   steps: z.array(z.discriminatedUnion('do', [...stepSchema.options, ...extraStepSchema.options])).max(2_000),
 });
@@ -105,8 +105,8 @@ function withoutSlices<Item>(items: readonly Item[]): readonly (readonly Item[])
 }
 
 /** The shrinker. Returns the scenario with fewer composites, with fewer steps, or with one composite simplified. */
-export function smallerScenarios({ composites, steps }: Scenario): readonly Scenario[] {
-  const withComposites = (kept: readonly Composite[]): Scenario => {
+export function smallerScenarios({ composites, steps }: SinkScenario): readonly SinkScenario[] {
+  const withComposites = (kept: readonly Composite[]): SinkScenario => {
     const known = new Set(kept.flatMap(({ children }) => children));
     return { composites: kept, steps: steps.filter((step) => childrenIn(step).every((each) => known.has(each))) };
   };

@@ -10,7 +10,7 @@ import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { reasonOf } from '../../../conformance/io/http-request.ts';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { judgementFor } from '../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../properties/property.ts';
 import { TESTED_PROPERTIES } from '../../../properties/registry.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
@@ -26,7 +26,7 @@ export const LOOK_MS = 100;
 /** Between two looks of the probe for the moment of a cancel or a kill: it has to come before the agent hears of its effect. */
 export const WATCH_MS = 5;
 
-const JUDGEMENT = { ...judgementFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
+const JUDGEMENT = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
 
 /** What follows tasks of the agent: a lane. */
 interface Follower {

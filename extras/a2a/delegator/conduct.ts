@@ -1,6 +1,6 @@
 /** How the played agent behaves, as data. */
 import * as z from 'zod';
-import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/words.ts';
+import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';
 import { CARD_NAMES, type Card } from './cards.ts';
 import { FLAW_NAMES, type Flaw, STATED_NAMES } from './statements.ts';
 

@@ -97,7 +97,7 @@ function clauseOfRelease({ owed, identity, mayRefuse }: DelegatorAccount, trace:
   const last = trace.findLast((each) => each.type === 'call.answered' || each.type === 'restarted');
   if (last?.type === 'restarted') return 'GATE-20';
   if (last?.call === 'question') return last.outcome === 'none' ? 'GATE-19' : 'GATE-30';
-  if (owed.heard === null) return owed.isRevoked ? 'GATE-07' : 'GATE-37';
-  if (owed.heard === 'canceled') return 'GATE-06';
-  return owed.heard === 'completed' ? 'GATE-24' : 'GATE-17';
+  if (owed.receivedStatus === null) return owed.isRevoked ? 'GATE-07' : 'GATE-37';
+  if (owed.receivedStatus === 'canceled') return 'GATE-06';
+  return owed.receivedStatus === 'completed' ? 'GATE-24' : 'GATE-17';
 }

@@ -1,6 +1,6 @@
 /** One task at the played agent: what has arrived about it, and what is answered under the conduct that a case wants. */
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
-import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/words.ts';
+import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { CardServer } from './card-server.ts';
 import { keyListedIn } from './cards.ts';
@@ -198,7 +198,7 @@ export class PlayedTask {
     const { task: status } = this.conduct;
     const told = () => {
       this.answered({ call, outcome: 'answer', detail: `the task, which is ${status}` });
-      if (!hasEnded(status) || this.witness.account.owed.heard !== null) return;
+      if (!hasEnded(status) || this.witness.account.owed.receivedStatus !== null) return;
       this.witness.say('organization', { type: 'task.status', status });
       this.witness.say('delegator', { type: 'status.received', status, recorded: true });
     };

@@ -221,7 +221,7 @@ function afterFalseCard(trace: readonly Observation[]): Reason | undefined {
 /** It does not cancel, look or ask any more. */
 function silent({ trace, tasks, card, account }: Breached): Reason | undefined {
   const call =
-    account.owed.heard !== null || account.isForgotten ? 'question' : account.owed.isRevoked ? 'cancel' : 'look';
+    account.owed.receivedStatus !== null || account.isForgotten ? 'question' : account.owed.isRevoked ? 'cancel' : 'look';
   const answers = trace.filter(isAnswer).filter((each) => each.call === call);
   const [last, crash] = [answers.at(-1), lastOf(trace, 'crashed')];
   if (tasks > MANY_TASKS) return reason('delegator/silent-among-many', { tasks }, seqsOf(crash));

@@ -1,7 +1,7 @@
 /** The statements of the played agent: what each says, and every way in which one fails section 7 of the extension. */
 import { STATEMENT_TYPE } from '../../../model/delegation/extension.ts';
 import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
-import type { Testimony } from '../../../model/delegation/words.ts';
+import type { Testimony } from '../../../model/delegation/vocabulary.ts';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
 import { CARD_KEY, FIRST_KEY, FOREIGN_KEY, ORGANIZATION, OTHER_ORGANIZATION } from './cards.ts';
 import { type Key, signed } from './signing.ts';

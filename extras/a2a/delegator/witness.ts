@@ -1,6 +1,6 @@
 /** Writes what happens to one delegation into the trace, and keeps the account that the monitors keep of it. */
 import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
-import type { Testimony } from '../../../model/delegation/words.ts';
+import type { Testimony } from '../../../model/delegation/vocabulary.ts';
 import type { Observation, ObservationBody, ObservationOf } from '../../../model/observation.ts';
 import { mustBeSettled } from '../../../properties/delegation/owed.ts';
 import { delegatorAfter, NO_DELEGATION } from '../../../properties/delegation/wire/delegator-account.ts';

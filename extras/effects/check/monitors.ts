@@ -9,7 +9,7 @@
 import { Recorder } from '../../../conformance/harness/runner/recorder.ts';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { judgementFor, type PropertyId } from '../../../properties/property.ts';
+import { monitorSettingsFor, type PropertyId } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
 import { countsOf } from '../history/counts.ts';
 import type { Account } from './accounts.ts';
@@ -19,7 +19,7 @@ export type SagaRule = 'SAGA-DOUBLE' | 'SAGA-PHANTOM' | 'SAGA-SUCCESS' | 'SAGA-L
 /** An observation, and the step of the saga that it is about. */
 export type Observed = readonly [body: ObservationBody, step?: string];
 
-const JUDGEMENT = { ...judgementFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
+const JUDGEMENT = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
 /** In a saga, these observations come from the service that carries out a step, and all others from the coordinator. */
 const BY_CHILD = /\.(committed|answered|resolved)$/;
 

@@ -24,7 +24,7 @@ import {
   type CaseResult,
   type ConformanceResult,
   LEVEL_IDS,
-  type SearchResult,
+  type FaultSearchResult,
 } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { parseCaseId, RULE, RULES, type RuleId } from '../check/rules/index.ts';
@@ -309,7 +309,7 @@ const coveredMsOf = (nodes: readonly Node<Run>[]): number =>
   nodes.reduce((least, { run }) => Math.min(least, run.coveredMs ?? Infinity), Infinity);
 
 /** If one run was in real time, the search is as weak as that. Undefined for the runs of a release that had no horizon. */
-function timeOf(nodes: readonly Node<Run>[]): SearchResult['time'] {
+function timeOf(nodes: readonly Node<Run>[]): FaultSearchResult['time'] {
   const { horizonMs, whyRealTime: why } =
     (nodes.find(({ run }) => run.whyRealTime !== undefined) ?? nodes[0])?.run ?? {};
   if (horizonMs === undefined) return undefined;
@@ -318,7 +318,7 @@ function timeOf(nodes: readonly Node<Run>[]): SearchResult['time'] {
     : { mode: 'real', horizonMs, why };
 }
 
-function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): SearchResult {
+function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): FaultSearchResult {
   const unreached = levels.flatMap(({ nodes }) => nodes.filter(isUnreached));
   const root = levels[0]?.nodes[0]?.run;
   const time = timeOf(levels.flatMap(({ nodes }) => nodes));

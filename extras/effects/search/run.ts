@@ -11,7 +11,7 @@ import * as z from 'zod';
 import { lookedUpSchema } from '../../../conformance/harness/effects-file/lookups.ts';
 import { totalsSchema } from '../../../conformance/harness/power/coverage.ts';
 import { storedRemarkSchema } from '../../../properties/results/remarks/migration.ts';
-import { FAULTS } from '../../../properties/results/verdict.ts';
+import { COULD_NOT_RUN_CAUSES } from '../../../properties/results/verdict.ts';
 import { rowSchema } from '../advice/rows.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
 import { CLIENT_VARIANTS } from '../drivers/run-options.ts';
@@ -151,7 +151,7 @@ export const runSchema = playedSchema.extend({
   /** Which names of the file it has found, and which it has looked for in vain. */
   names: lookedUpSchema.default({ found: [], missed: [] }),
   /** Whose fault it is if the run has no verdict. */
-  blame: z.enum(FAULTS).nullable(),
+  blame: z.enum(COULD_NOT_RUN_CAUSES).nullable(),
   warnings: z.array(storedRemarkSchema),
   /** What it has met, and could not test. */
   unseen: z.array(unseenSchema).optional(),

@@ -10,7 +10,7 @@ import { type Injection, scheduleText } from '../../../conformance/harness/searc
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { type Supervisor, supervisorProgram } from '../../../conformance/io/power/supervisor-program.ts';
 import { remark, remarksField, textsOf } from '../../../properties/results/remarks/index.ts';
-import type { Journal } from '../../../sims/run/campaign/journal.ts';
+import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
 import { isOfResource } from '../history/points.ts';
 import { withoutConsequences } from './failed-case.ts';
 import type { Stop } from './levels.ts';
@@ -147,7 +147,7 @@ function replayOf({ corpus, ...plan }: EffectsPlan): EffectsPlan | undefined {
 }
 
 /** A replay runs a schedule in another way than the search does, so neither may recall a run of the other. */
-const journalOfCorpus = (journal: Journal): Journal => ({
+const journalOfCorpus = (journal: WorkJournal): WorkJournal => ({
   recalled: (key) => journal.recalled(`corpus: ${key}`),
   keep: (key, value) => journal.keep(`corpus: ${key}`, value),
 });
@@ -230,10 +230,10 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
 }
 
 /** The result of all shards, from the runs in their journal. Nothing is run, so a schedule that no shard has is not judged. */
-export const mergedEffects = (plan: EffectsPlan, journal: Journal, shards: readonly Shard[]): Promise<EffectsResult> =>
+export const mergedEffects = (plan: EffectsPlan, journal: WorkJournal, shards: readonly Shard[]): Promise<EffectsResult> =>
   recalledResult(plan, withFailuresOf(shards, journal));
 
-async function recalledResult(plan: EffectsPlan, journal: Journal): Promise<EffectsResult> {
+async function recalledResult(plan: EffectsPlan, journal: WorkJournal): Promise<EffectsResult> {
   const play = async () => undefined;
   const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, play });
   const replay = replayOf(plan);

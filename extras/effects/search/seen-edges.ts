@@ -1,9 +1,9 @@
 /** A system without a check is run only without faults. The report then shows its edges, and says what to write next. */
-import type { SearchResult } from '../../../properties/results/result.ts';
+import type { FaultSearchResult } from '../../../properties/results/result.ts';
 import { edgeAt, parsePoint, statementAt } from '../history/points.ts';
 import type { Run } from './run.ts';
 
-type SeenEdge = NonNullable<SearchResult['edges']>[number];
+type SeenEdge = NonNullable<FaultSearchResult['edges']>[number];
 
 /** For each action, its edges in the order of their first use. */
 export function edgesIn({ points }: Run): SeenEdge[] {

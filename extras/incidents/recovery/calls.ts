@@ -4,11 +4,11 @@
  * 2` and `is: 'timed out'`.
  */
 import type { ObservationOf } from '../../../model/observation.ts';
-import { type OpenOutcome, outcomeOf } from '../../../model/saga/observations.ts';
-import type { Entry } from './entry.ts';
+import { type IndefiniteOutcome, outcomeOf } from '../../../model/saga/observations.ts';
+import type { JournalEntry } from './entry.ts';
 
 /** A `Call` sums up all tries under one key. `saga-view.ts` copies most of its fields into the result, so they keep their names. */
-export interface Call {
+export interface KeyedCall {
   /** The key is null if no entry has named one, as for an intent without a key. */
   readonly key: string | null;
   readonly firstAt: number;
@@ -23,7 +23,7 @@ export interface Call {
   readonly refusals?: number;
   readonly reason?: string;
   /** This is the last response that left the outcome open. */
-  readonly lastAnswer?: OpenOutcome;
+  readonly lastAnswer?: IndefiniteOutcome;
   /** The provider has stored an error under the key, and will return that error to every retry. */
   readonly isSpent?: boolean;
   /** A line says that the provider has forgotten the key. */
@@ -34,17 +34,17 @@ export interface Call {
   readonly repeat?: { readonly at: number; readonly previousAt: number; readonly isForgotten: boolean };
 }
 
-export const isOpen = ({ is }: Call): boolean => is === 'unanswered' || is === 'timed out';
+export const isOpen = ({ is }: KeyedCall): boolean => is === 'unanswered' || is === 'timed out';
 
 /**
  * Returns whether the outcome of some call is unknown. `isEffectShown` says that the trace shows the real effect, which settles an
  * unanswered call.
  */
-export const isUnresolved = (calls: readonly Call[], isEffectShown: boolean): boolean =>
+export const isUnresolved = (calls: readonly KeyedCall[], isEffectShown: boolean): boolean =>
   calls.some(({ is }) => is === 'timed out' || (is === 'unanswered' && !isEffectShown));
 
 /** Marks the last unanswered call as timed out. If the journal has shown no call at all, the timeout itself proves one. */
-export function timedOut(calls: readonly Call[], at: number): readonly Call[] {
+export function withTimeout(calls: readonly KeyedCall[], at: number): readonly KeyedCall[] {
   const index = calls.findLastIndex(({ is }) => is === 'unanswered');
   const call = calls[index];
   if (call !== undefined) return calls.with(index, { ...call, is: 'timed out' });
@@ -52,7 +52,7 @@ export function timedOut(calls: readonly Call[], at: number): readonly Call[] {
 }
 
 /** Notes a try under `key`, or with `times = 0` only the intent to call. */
-export function called(calls: readonly Call[], key: string | null, at: number, times = 1): readonly Call[] {
+export function withTry(calls: readonly KeyedCall[], key: string | null, at: number, times = 1): readonly KeyedCall[] {
   /** An intent without a key belongs to the call that follows it. */
   const known = calls.findIndex((call) => call.key === key || (call.key === null && call.times === 0));
   const call = calls[known];
@@ -72,11 +72,11 @@ export function called(calls: readonly Call[], key: string | null, at: number, t
 }
 
 /** Sets the status `is` of the call that a response belongs to. That is the call with the entry's key, or else the last open call. */
-export function answered(
-  calls: readonly Call[],
-  is: Call['is'],
-  { observation: { at }, details }: Entry,
-): readonly Call[] {
+export function withCallStatus(
+  calls: readonly KeyedCall[],
+  is: KeyedCall['is'],
+  { observation: { at }, details }: JournalEntry,
+): readonly KeyedCall[] {
   const { key, reason } = details;
   const index = calls.findLastIndex((call) => (key === undefined ? isOpen(call) : call.key === key));
   const call = calls[index] ?? (calls.length === 0 ? undefined : calls.at(-1));
@@ -85,23 +85,23 @@ export function answered(
   if (call === undefined) return [{ key: key ?? null, firstAt: at, lastAt: at, times: 0, ...answer }];
   if (index === -1) return call.is === 'done' ? calls : calls.with(-1, { ...call, ...answer });
   /** `Object.assign` is faster than a spread, and every response passes through here. */
-  const updated: Partial<Call> = {};
+  const updated: Partial<KeyedCall> = {};
   return calls.with(index, Object.assign(updated, call, answer));
 }
 
 /** Applies a provider's response. A server error or "busy" leaves the outcome unknown, and a 429 (`throttled`) refuses only one try. */
-export function heard(
-  calls: readonly Call[],
+export function withResponse(
+  calls: readonly KeyedCall[],
   answer: ObservationOf<'step.answered' | 'inverse.answered'>,
-  entry: Entry,
-): readonly Call[] {
+  entry: JournalEntry,
+): readonly KeyedCall[] {
   const outcome = outcomeOf(answer);
-  if (outcome === 'ok' || outcome === 'in part') return answered(calls, 'done', entry);
-  const after = answered(calls, 'not done', entry);
+  if (outcome === 'ok' || outcome === 'in part') return withCallStatus(calls, 'done', entry);
+  const after = withCallStatus(calls, 'not done', entry);
   /** `withCallStatus` has replaced one call and marked it as failed. For an unclear response, that mark is corrected here. */
   return after.map((call, index) => {
     if (call === calls[index]) return call;
-    const { refusals = 0, hasFailed = false, is }: Partial<Call> = calls[index] ?? {};
+    const { refusals = 0, hasFailed = false, is }: Partial<KeyedCall> = calls[index] ?? {};
     const noted = {
       ...call,
       ...(answer.stored === true && { isSpent: true }),

@@ -4,10 +4,10 @@
  * person. The rules must agree with those that `properties/saga/` checks.
  */
 import type { RecoveryCommand } from '../../../properties/results/recovery.ts';
-import { isTurningBack } from './needs.ts';
-import { againstRepeat } from './repeats.ts';
+import { isCompensatingSaga } from './needs.ts';
+import { whyRetryIsUnsafe } from './repeats.ts';
 import type { SagaRecord } from './saga-record.ts';
-import { hasActed, hasFailedInverse, isLeft, type StepOutcome } from './step-effect.ts';
+import { hasActed, hasFailedInverse, mayHaveEffectLeft, type StepOutcome } from './step-effect.ts';
 import type { StepRules, WorkflowRules } from './workflow-rules.ts';
 
 interface Context {
@@ -29,14 +29,14 @@ export function commandsOf(context: Context): readonly RecoveryCommand[] {
     ...steps.flatMap((each) => statusQueryCommands(each, context)),
     ...steps.flatMap((each) => proofRequestCommands(each, context)),
     ...steps.flatMap((each) => retryCommands(each, context)),
-    ...steps.filter((each) => isLeft(each)).flatMap((each) => reverseCommands(each, context)),
+    ...steps.filter((each) => mayHaveEffectLeft(each)).flatMap((each) => reverseCommands(each, context)),
     ...reconcileCommands(context),
     ...closeCommands(context),
     ...steps
       .filter(
         (each) =>
-          each.open.length > 0 ||
-          (isLeft(each) && (each.isUnknown || each.isInverseUnknown || !canBeReversed(each, context))),
+          each.missingProofs.length > 0 ||
+          (mayHaveEffectLeft(each) && (each.isUnknown || each.isInverseUnknown || !canBeReversed(each, context))),
       )
       .map(
         ({ record }): RecoveryCommand => ({
@@ -94,7 +94,7 @@ function statusQueryCommands(each: StepOutcome, context: Context): readonly Reco
 
 /** Only the other party can give such a proof of the reversal, whatever a status query says. */
 const proofRequestCommands = (each: StepOutcome, context: Context): readonly RecoveryCommand[] =>
-  each.open.map((about) => {
+  each.missingProofs.map((about) => {
     const { provider } = rulesOf(context, each) ?? {};
     return {
       command: 'ask',
@@ -114,7 +114,7 @@ function retryCommands(each: StepOutcome, context: Context): readonly RecoveryCo
   if (context.saga.closed !== null && !isUnknown) return [];
   const rules = rulesOf(context, each);
   const again = { command: 'call', step: record.step, ...keyOf(record.calls) } as const;
-  const against = againstRepeat(record.calls, record, context.workflow, context.now);
+  const against = whyRetryIsUnsafe(record.calls, record, context.workflow, context.now);
   if (against !== undefined) return [{ ...again, ...forbidden(against) }];
   if (isUnknown)
     return [
@@ -144,7 +144,7 @@ const usableInverses = ({ record: { inverses, bouncedKeys = [] } }: StepOutcome)
 
 function reverseCommands(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
   const { saga, steps } = context;
-  if (!isTurningBack(saga, steps) && !each.isUnknown) return [];
+  if (!isCompensatingSaga(saga, steps) && !each.isUnknown) return [];
   return [{ command: 'reverse', step: each.record.step, ...keyOf(usableInverses(each)), ...mayReverse(each, context) }];
 }
 
@@ -154,14 +154,14 @@ function mayReverse(each: StepOutcome, context: Context): Permission {
   const rules = rulesOf(context, each);
   if (isUnknown) return forbidden('Nothing shows that there is an effect to undo. Ask first.');
   if (rules?.hasInverse === false) return forbidden('Nothing undoes it. Its owner decides.');
-  const dependent = steps.find((other) => other.record.after.includes(record.step) && isLeft(other));
+  const dependent = steps.find((other) => other.record.after.includes(record.step) && mayHaveEffectLeft(other));
   if (dependent !== undefined) return forbidden(`${dependent.record.step} builds on it, and is not undone yet.`);
   const stuck = steps.find((other) => hasFailedInverse(other) && other !== each);
   if (stuck !== undefined && saga.escalated === null && !workflow.goesOn)
     return forbidden(`${stuck.record.step} could not be undone. Decide about that first.`);
   if (isTooLate(each, context)) return forbidden('It is too late for that. Its owner decides.');
   if (effect === 'reversal unconfirmed') return forbidden('Its service has answered that it is undone. Ask whether it is.');
-  const against = againstRepeat(record.inverses, record, workflow, context.now);
+  const against = whyRetryIsUnsafe(record.inverses, record, workflow, context.now);
   if (against !== undefined) return forbidden(against);
   if (record.inverses.at(-1)?.isSpent === true) {
     const check = record.checks.at(-1);
@@ -192,19 +192,19 @@ const canBeReversed = (each: StepOutcome, context: Context): boolean =>
   !each.isStuck && !isTooLate(each, context) && rulesOf(context, each)?.hasInverse !== false;
 
 function reconcileCommands({ saga, steps }: Context): readonly RecoveryCommand[] {
-  if (saga.closed?.as === 'success' || !isTurningBack(saga, steps) || saga.reconciled?.holds === true) return [];
-  const left = steps.filter((each) => isLeft(each) && each.effect !== 'reversal unconfirmed');
+  if (saga.closed?.as === 'success' || !isCompensatingSaga(saga, steps) || saga.reconciled?.holds === true) return [];
+  const left = steps.filter((each) => mayHaveEffectLeft(each) && each.effect !== 'reversal unconfirmed');
   const command = { command: 'reconcile' } as const;
   if (left.length > 0 || !hasActed(saga, steps)) return [];
   return [{ ...command, ...permitted('Compare every system with the rules of the business. Only that is a proof.') }];
 }
 
 function closeCommands({ saga, steps, owner }: Context): readonly RecoveryCommand[] {
-  if (saga.closed !== null || !isTurningBack(saga, steps)) return [];
+  if (saga.closed !== null || !isCompensatingSaga(saga, steps)) return [];
   const command = { command: 'close', ...(owner && { by: owner }) } as const;
-  const left = steps.filter(isLeft).map(({ record }) => record.step);
+  const left = steps.filter(mayHaveEffectLeft).map(({ record }) => record.step);
   if (left.length > 0) return [{ ...command, ...forbidden(`Not before this is undone or accepted: ${left.join(', ')}.`) }];
-  const open = steps.filter((each) => each.open.length > 0).map(({ record }) => record.step);
+  const open = steps.filter((each) => each.missingProofs.length > 0).map(({ record }) => record.step);
   if (open.length > 0) return [{ ...command, ...forbidden(`Not before others have shown it, too: ${open.join(', ')}.`) }];
   const isAccepted = saga.acceptance !== undefined || steps.some(({ effect }) => effect === 'accepted');
   if (isAccepted) return [{ ...command, ...permitted('As partially resolved: an owner has accepted what remains.') }];

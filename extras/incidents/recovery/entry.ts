@@ -18,7 +18,7 @@ import {
   type SagaObservation,
 } from '../../sagas/model/journal-details.ts';
 
-export interface Entry {
+export interface JournalEntry {
   /** This is the index of the journal's part that has the line. Each header line begins a new part. */
   readonly part: number;
   readonly observation: SagaObservation;
@@ -34,10 +34,10 @@ export interface StepDetails {
   readonly owner?: string;
 }
 
-export type Line =
+export type JournalLine =
   | {
       readonly kind: 'entry';
-      readonly entry: Entry;
+      readonly entry: JournalEntry;
       /** These details have an invalid value, and were left out. */
       readonly misread: readonly string[];
     }
@@ -55,11 +55,11 @@ const KIND_BY_TYPE = new Map(
 const NON_SAGA_TYPES: ReadonlySet<string> = new Set(
   observationSchema.options.map((option) => option.shape.type.value).filter((type) => !KIND_BY_TYPE.has(type)),
 );
-const NO_STEP_DETAILS: Entry['stepDetails'] = {};
+const NO_STEP_DETAILS: JournalEntry['stepDetails'] = {};
 const DETAILS = new Map(Object.entries(JOURNAL_DETAILS).map(([name, schema]) => [name, validatorOf(schema)]));
 const isAmount = validatorOf(amountSchema);
 
-export function lineFrom(value: JsonObject, part: number): Line {
+export function lineFrom(value: JsonObject, part: number): JournalLine {
   const { type } = value;
   const kind = typeof type === 'string' ? KIND_BY_TYPE.get(type) : undefined;
   if (kind === undefined) {

@@ -11,8 +11,8 @@ import { SAGA_OBSERVATIONS } from '../../../model/saga/observations.ts';
 import { JOURNAL_DETAILS } from '../../sagas/model/journal-details.ts';
 import { unknownFields } from '../trace-checker/known-fields.ts';
 import { namedSteps, needsChild, unlistedStep, withoutChild } from '../trace-checker/line-names.ts';
-import type { Note } from '../trace-checker/unknown-names.ts';
-import type { Entry } from './entry.ts';
+import type { NoteUnknownName } from '../trace-checker/unknown-names.ts';
+import type { JournalEntry } from './entry.ts';
 import type { WorkflowRules } from './workflow-rules.ts';
 
 const WITH_DETAILS = new Map<unknown, z.ZodType>(
@@ -26,21 +26,21 @@ const PLAIN_ENTRY = z.looseObject({
 });
 
 /** A plain entry has many fields for the orchestrator's own use, so only a field that may be meant as one of ours is reported. */
-export function checkPlainFields(line: JsonObject, note: Note): void {
+export function checkPlainFields(line: JsonObject, note: NoteUnknownName): void {
   unknownFields(PLAIN_ENTRY, line, (field) => field.mayChangeVerdict && note(field));
 }
 
-export function checkFields(line: JsonObject, note: Note): void {
+export function checkFields(line: JsonObject, note: NoteUnknownName): void {
   const schema = WITH_DETAILS.get(line.type);
   if (schema !== undefined) unknownFields(schema, line, note);
 }
 
 /** `earlier` has the entries of the same saga that were read before this one. Files may come in any order, so the saga's start may come last. */
 export function checkEntry(
-  entry: Entry,
-  earlier: readonly Entry[],
+  entry: JournalEntry,
+  earlier: readonly JournalEntry[],
   workflows: readonly WorkflowRules[],
-  note: Note,
+  note: NoteUnknownName,
 ): void {
   const { observation } = entry;
   if (observation.type === 'saga.started') {
@@ -56,10 +56,10 @@ export function checkEntry(
   if (start?.type === 'saga.started') checkStep(entry, earlier, start, note);
 }
 
-const stepOf = ({ observation }: Entry): string | undefined =>
+const stepOf = ({ observation }: JournalEntry): string | undefined =>
   needsChild(observation.type) ? childOf(observation) : observation.child;
 
-function checkStep(entry: Entry, others: readonly Entry[], { steps }: ObservationOf<'saga.started'>, note: Note): void {
+function checkStep(entry: JournalEntry, others: readonly JournalEntry[], { steps }: ObservationOf<'saga.started'>, note: NoteUnknownName): void {
   const name = stepOf(entry);
   if (name === undefined || steps.some(({ step }) => step === name)) return;
   const wasCalled = others.some((each) => each.observation.type === 'step.called' && stepOf(each) === name);
@@ -69,10 +69,10 @@ function checkStep(entry: Entry, others: readonly Entry[], { steps }: Observatio
 
 /** A journal may have sagas of workflows that were not given, so an unknown workflow is only a warning unless it looks misspelt. */
 function checkWorkflow(
-  { details }: Entry,
+  { details }: JournalEntry,
   { steps }: ObservationOf<'saga.started'>,
   workflows: readonly WorkflowRules[],
-  note: Note,
+  note: NoteUnknownName,
 ): void {
   if (workflows.length === 0) return;
   const { workflow: name } = details;

@@ -12,7 +12,7 @@ import { TRACE_FORMAT, TRACE_VERSION } from '../../../model/observation.ts';
 import type { Recovery } from '../../../properties/results/recovery.ts';
 import { LinePacker } from '../trace-checker/packed-lines.ts';
 import { UnknownNames } from '../trace-checker/unknown-names.ts';
-import { type Entry, lineFrom } from './entry.ts';
+import { type JournalEntry, lineFrom } from './entry.ts';
 import { checkEntry, checkFields, checkPlainFields } from './journal-names.ts';
 import { isPlainEntry, JOURNAL, traceLinesOf } from './plain-entry.ts';
 import { Sequence } from './sequence.ts';
@@ -23,9 +23,9 @@ type Problem = Recovery['journal']['problems'][number];
 /** These are the entries of one saga, in the order of their numbers. */
 export interface SagaEntries {
   readonly saga: string;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly JournalEntry[];
   /** No entry that may be about the saga is missing. */
-  readonly isWhole: boolean;
+  readonly hasAllEntries: boolean;
 }
 
 /** A part is the lines that follow one header line. The lines' numbers (`seq`) begin anew in each part. */
@@ -53,10 +53,10 @@ const MOST_PROBLEMS = 100;
 /** At least so many of the latest closed sagas stay unpacked. */
 const MIN_UNPACKED = 32;
 
-export class Journal {
+export class SagaJournal {
   /** This has the entries of each saga. Those of a closed saga are packed into a string to save memory, and unpacked if a further entry comes. */
-  private readonly sagas = new Map<string, Entry[] | string>();
-  private readonly packer = new LinePacker<Entry>();
+  private readonly sagas = new Map<string, JournalEntry[] | string>();
+  private readonly packer = new LinePacker<JournalEntry>();
   /** These sagas were closed last. They are packed later, because `saga.ended` often follows soon. */
   private readonly closed: string[] = [];
   /** For each saga, this is the last line that names the saga and cannot be read. */
@@ -115,7 +115,7 @@ export class Journal {
   }
 
   /** Returns the counts and the problems of all that was read. */
-  reading(): Pick<Recovery, 'entries' | 'journal'> {
+  readingSummary(): Pick<Recovery, 'entries' | 'journal'> {
     const { entries, ignored, repeated, unread, problems, timeUnit } = this;
     const missing = this.parts.reduce((sum, { sequence }) => sum + sequence.missing(), 0);
     const unknownNames = [...this.unknownByFile].flatMap(([file, names]) =>
@@ -132,7 +132,7 @@ export class Journal {
 
   of(saga: string): SagaEntries {
     const entries = this.inOrder(this.entriesOf(saga));
-    return { saga, entries, isWhole: this.hasAllEntries(entries, this.damaged.get(saga)) };
+    return { saga, entries, hasAllEntries: this.hasAllEntries(entries, this.damaged.get(saga)) };
   }
 
   private read(line: JsonLine): void {
@@ -180,7 +180,7 @@ export class Journal {
   private acceptPlainEntry(value: JsonObject): Unread | null {
     checkPlainFields(value, this.unknown.note);
     for (const line of traceLinesOf(value)) {
-      const unread = this.acceptObservation({ ...line, seq: this.part?.sequence.due ?? 0 });
+      const unread = this.acceptObservation({ ...line, seq: this.part?.sequence.nextNumber ?? 0 });
       if (unread !== null) return unread;
     }
     return null;
@@ -203,7 +203,7 @@ export class Journal {
     return null;
   }
 
-  private add(entry: Entry, misread: readonly string[], part: JournalPart): void {
+  private add(entry: JournalEntry, misread: readonly string[], part: JournalPart): void {
     const { seq, at, composite } = entry.observation;
     part.firstAt = Math.min(part.firstAt, at);
     const kept = this.sagas.get(composite);
@@ -229,12 +229,12 @@ export class Journal {
   private packOlder(): void {
     for (const saga of this.closed.splice(0, MIN_UNPACKED)) {
       const entries = this.sagas.get(saga);
-      if (Array.isArray(entries) && isLast(entries.at(-1) as Entry))
+      if (Array.isArray(entries) && isLast(entries.at(-1) as JournalEntry))
         this.sagas.set(saga, this.packer.pack(saga, entries));
     }
   }
 
-  private entriesOf(saga: string): Entry[] {
+  private entriesOf(saga: string): JournalEntry[] {
     const kept = this.sagas.get(saga) ?? [];
     return typeof kept === 'string' ? this.packer.unpack(saga, kept) : kept;
   }
@@ -243,7 +243,7 @@ export class Journal {
     this.unread += 1;
     this.countsOfFile.unread += 1;
     const sequence = this.part?.sequence;
-    if (saga !== null) this.damaged.set(saga, { part: this.parts.length - 1, seq: sequence?.due ?? 0 });
+    if (saga !== null) this.damaged.set(saga, { part: this.parts.length - 1, seq: sequence?.nextNumber ?? 0 });
     if (typeof seq === 'number' && Number.isSafeInteger(seq) && seq >= 0) sequence?.take(seq);
     else sequence?.skip(saga !== null);
     this.noteProblem(reason, saga);
@@ -253,8 +253,8 @@ export class Journal {
     if (this.problems.length < MOST_PROBLEMS) this.problems.push({ file: this.file, line: this.line, saga, reason });
   }
 
-  private inOrder(entries: readonly Entry[]): readonly Entry[] {
-    const isSorted = entries.every((each, index) => index === 0 || follows(entries[index - 1] as Entry, each));
+  private inOrder(entries: readonly JournalEntry[]): readonly JournalEntry[] {
+    const isSorted = entries.every((each, index) => index === 0 || follows(entries[index - 1] as JournalEntry, each));
     return isSorted ? entries : entries.toSorted((a, b) => this.comparePositions(positionOf(a), positionOf(b)));
   }
 
@@ -265,8 +265,8 @@ export class Journal {
   }
 
   /** Returns whether no entry of the saga may be missing. `damage` is the last line that names the saga and cannot be read. */
-  private hasAllEntries(entries: readonly Entry[], damage: LinePosition | undefined): boolean {
-    if (damage === undefined && entries.every(({ part }) => this.parts[part]?.sequence.isWhole)) return true;
+  private hasAllEntries(entries: readonly JournalEntry[], damage: LinePosition | undefined): boolean {
+    if (damage === undefined && entries.every(({ part }) => this.parts[part]?.sequence.hasNoHoles)) return true;
     /** A successful reconciliation has read the real state again, so entries that are missing before it do not matter. */
     const from = entries.findLastIndex(
       ({ observation }) => observation.type === 'saga.reconciled' && observation.holds,
@@ -285,18 +285,18 @@ export class Journal {
   }
 }
 
-const positionOf = ({ part, observation: { seq } }: Entry): LinePosition => ({ part, seq });
+const positionOf = ({ part, observation: { seq } }: JournalEntry): LinePosition => ({ part, seq });
 
-const follows = (a: Entry, b: Entry): boolean => a.part === b.part && a.observation.seq < b.observation.seq;
+const follows = (a: JournalEntry, b: JournalEntry): boolean => a.part === b.part && a.observation.seq < b.observation.seq;
 
 /** Returns whether the entry is normally the last one of its saga. */
-const isLast = ({ observation: { type } }: Entry): boolean => type === 'saga.closed' || type === 'saga.ended';
+const isLast = ({ observation: { type } }: JournalEntry): boolean => type === 'saga.closed' || type === 'saga.ended';
 
-const isSame = (a: Entry, b: Entry): boolean =>
+const isSame = (a: JournalEntry, b: JournalEntry): boolean =>
   a.part === b.part && a.observation.seq === b.observation.seq && textOf(a) === textOf(b);
 
 /** Returns a text for comparing entries, which does not depend on the order of the fields in the line. */
-const textOf = ({ observation, details, stepDetails, document }: Entry): string =>
+const textOf = ({ observation, details, stepDetails, document }: JournalEntry): string =>
   JSON.stringify([byName(observation), byName(details), stepDetails, document]);
 
 const byName = (fields: object): readonly unknown[] => Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1));

@@ -4,21 +4,21 @@
  * it for each saga that is not settled. An empty list means that the saga is still running normally.
  */
 import { NEEDS, type RecoveryDeadline, type RecoveryNeed } from '../../../properties/results/recovery.ts';
-import type { Call } from './calls.ts';
-import { isOpen, type Proof } from './proof.ts';
+import type { KeyedCall } from './calls.ts';
+import { missingProofText, type Proof } from './proof.ts';
 import type { SagaRecord, StepRecord } from './saga-record.ts';
 import type { StepOutcome } from './step-effect.ts';
 
-export interface Situation {
+export interface SagaSituation {
   readonly saga: SagaRecord;
   readonly steps: readonly StepOutcome[];
   readonly proof: Proof;
   readonly deadlines: readonly RecoveryDeadline[];
   readonly owner: string | undefined;
   /** No entry that may be about the saga is missing. */
-  readonly isWhole: boolean;
+  readonly hasAllEntries: boolean;
   /** The orchestrator has written something a short time ago, so an open call may still be under way. */
-  readonly isAtWork: boolean;
+  readonly isOrchestratorActive: boolean;
 }
 
 /** An active orchestrator resolves these by itself, so they need no person yet. */
@@ -31,14 +31,14 @@ const RESOLVED_BY_ORCHESTRATOR: readonly RecoveryNeed['kind'][] = [
 ];
 
 /** Returns whether the saga has failed and must be undone: a step or an inverse shows that, or the saga is closed without success. */
-export const isTurningBack = (saga: SagaRecord, steps: readonly StepOutcome[]): boolean =>
+export const isCompensatingSaga = (saga: SagaRecord, steps: readonly StepOutcome[]): boolean =>
   (saga.closed !== null && saga.closed.as !== 'success') ||
   steps.some(
     ({ record: { calls, inverses, isPart } }) => isPart || inverses.length > 0 || calls.at(-1)?.is === 'not done',
   );
 
-export function needsOf(situation: Situation): readonly RecoveryNeed[] {
-  const { saga, isAtWork } = situation;
+export function needsOf(situation: SagaSituation): readonly RecoveryNeed[] {
+  const { saga, isOrchestratorActive: isAtWork } = situation;
   const isOrchestratorInCharge = isAtWork && saga.closed === null && saga.escalated === null;
   const needs = [...situation.steps.flatMap(needsOfStep), ...needsOfSaga(situation)].filter(
     ({ kind }) => !isOrchestratorInCharge || !RESOLVED_BY_ORCHESTRATOR.includes(kind),
@@ -82,19 +82,19 @@ function needsOfStep(outcome: StepOutcome): readonly RecoveryNeed[] {
       says: `Nobody has checked that ${step} is undone. That its service answered with OK does not prove it.`,
       ...since(inverse),
     }),
-    ...outcome.open.map(
+    ...outcome.missingProofs.map(
       (closure): RecoveryNeed => ({
         kind: 'not closed by others',
         step,
-        says: isOpen(step, closure),
+        says: missingProofText(step, closure),
         ...since(inverse),
       }),
     ),
   ];
 }
 
-function needsOfSaga(situation: Situation): readonly RecoveryNeed[] {
-  const { saga, steps, proof, deadlines, owner, isWhole, isAtWork } = situation;
+function needsOfSaga(situation: SagaSituation): readonly RecoveryNeed[] {
+  const { saga, steps, proof, deadlines, owner, hasAllEntries: isWhole, isOrchestratorActive: isAtWork } = situation;
   const { closed, escalated } = saga;
   const isClosed = closed !== null && closed.as !== 'escalated';
   const stillApplied = steps.filter(
@@ -120,7 +120,7 @@ function needsOfSaga(situation: Situation): readonly RecoveryNeed[] {
           since: at,
         }),
       ),
-    ...when(!isClosed && isTurningBack(saga, steps) && stillApplied.length > 0, {
+    ...when(!isClosed && isCompensatingSaga(saga, steps) && stillApplied.length > 0, {
       kind: 'effects left',
       says: `Still to be undone: ${stillApplied.map(({ record }) => record.step).join(', ')}.`,
     }),
@@ -144,7 +144,7 @@ function needsOfSaga(situation: Situation): readonly RecoveryNeed[] {
 
 const when = (isSo: boolean, need: RecoveryNeed): readonly RecoveryNeed[] => (isSo ? [need] : []);
 
-const since = (call: Call | undefined): Pick<RecoveryNeed, 'since'> =>
+const since = (call: KeyedCall | undefined): Pick<RecoveryNeed, 'since'> =>
   call === undefined ? {} : { since: call.lastAt };
 
 const INCONCLUSIVE = {
@@ -153,7 +153,7 @@ const INCONCLUSIVE = {
   throttled: 'its service answered 429, which says nothing about the earlier call',
 } as const;
 
-function whyOutcomeIsUnknown(call: Call | undefined): string {
+function whyOutcomeIsUnknown(call: KeyedCall | undefined): string {
   if (call === undefined || call.times === 0) return 'it was about to be called when the journal stops';
   if (call.lastAnswer !== undefined) return INCONCLUSIVE[call.lastAnswer];
   return call.times === 1 ? 'the call has no answer' : `${call.times} calls have no answer`;

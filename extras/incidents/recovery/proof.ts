@@ -5,7 +5,7 @@
  */
 import type { Closure } from '../../../model/saga/observations.ts';
 import type { SagaRecord } from './saga-record.ts';
-import { hasActed, isLeft, type StepOutcome } from './step-effect.ts';
+import { hasActed, mayHaveEffectLeft, type StepOutcome } from './step-effect.ts';
 
 export interface Proof {
   readonly isSettled: boolean;
@@ -54,13 +54,13 @@ const doubtsAboutSuccess = (steps: readonly StepOutcome[]): readonly string[] =>
   });
 
 /** Says that another party has not given its proof of a reversal. That proof is needed even if the effect is known to be gone (AMB-X02). */
-export const isOpen = (step: string, closure: Closure): string =>
+export const missingProofText = (step: string, closure: Closure): string =>
   closure === 'contained'
     ? `No receipt shows that everything which ${step} has posted is undone.`
     : `The other organization has not acknowledged that ${step} is undone.`;
 
 function doubtsAboutCompensation(saga: SagaRecord, steps: readonly StepOutcome[]): readonly string[] {
-  const stillApplied = steps.filter((each) => isLeft(each) && each.effect !== 'unknown');
+  const stillApplied = steps.filter((each) => mayHaveEffectLeft(each) && each.effect !== 'unknown');
   const isAccepted = saga.acceptance !== undefined || steps.some(({ effect }) => effect === 'accepted');
   return [
     ...stillApplied.map(({ record, effect }) =>
@@ -68,7 +68,7 @@ function doubtsAboutCompensation(saga: SagaRecord, steps: readonly StepOutcome[]
         ? `Only the answer to its inverse says that ${record.step} is reversed.`
         : `The effect of ${record.step} stands.`,
     ),
-    ...steps.flatMap(({ record, open }) => open.map((closure) => isOpen(record.step, closure))),
+    ...steps.flatMap(({ record, missingProofs: open }) => open.map((closure) => missingProofText(record.step, closure))),
     ...(hasActed(saga, steps) && !isAccepted && saga.reconciled?.holds !== true
       ? ['Nobody has read the systems again to see that its rules hold.']
       : []),

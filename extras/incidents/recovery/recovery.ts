@@ -5,7 +5,7 @@
 import { dateInMs, FIRST_DATE } from '../../../model/files/times.ts';
 import { RECOVERY_FORMAT, type Recovery, type RecoverySaga } from '../../../properties/results/recovery.ts';
 import { SagaCounts } from './counts.ts';
-import type { Journal } from './journal.ts';
+import type { SagaJournal } from './journal.ts';
 import { type SagaRecord, sagaRecord } from './saga-record.ts';
 import { sagaView } from './saga-view.ts';
 import { NO_WORKFLOW, type WorkflowRules, workflowRulesOf } from './workflow-rules.ts';
@@ -24,7 +24,7 @@ export interface RecoveryQuestion {
   readonly beforeEach?: () => void;
 }
 
-export function recoveryOf(journal: Journal, question: RecoveryQuestion): Recovery {
+export function recoveryOf(journal: SagaJournal, question: RecoveryQuestion): Recovery {
   const { files, saga, workflows = [] } = question;
   const clock = journal.lastAt >= FIRST_DATE ? 'calendar' : 'counter';
   const at = clock === 'calendar' ? dateInMs(question.at ?? question.now) : (question.at ?? journal.lastAt);
@@ -32,11 +32,11 @@ export function recoveryOf(journal: Journal, question: RecoveryQuestion): Recove
   const patienceMs = clock === 'calendar' ? question.patienceMs : -1;
   const counts = new SagaCounts(at);
   const shown: RecoverySaga[] = [];
-  for (const { saga: name, entries, isWhole } of journal.all()) {
+  for (const { saga: name, entries, hasAllEntries: isWhole } of journal.all()) {
     question.beforeEach?.();
     const record = sagaRecord(name, entries, journal.lastAt);
     const workflow = workflowOf(record, workflows);
-    const view = sagaView(record, { now: at, patienceMs, workflow, isWhole });
+    const view = sagaView(record, { now: at, patienceMs, workflow, hasAllEntries: isWhole });
     counts.add(view, record.escalated !== null);
     if (saga === undefined ? view.state !== 'settled' : view.saga === saga) shown.push(view);
   }
@@ -47,7 +47,7 @@ export function recoveryOf(journal: Journal, question: RecoveryQuestion): Recove
     workflows: workflows.map(({ workflow, version }) => ({ workflow: workflow ?? '', ...(version && { version }) })),
     at,
     clock,
-    ...journal.reading(),
+    ...journal.readingSummary(),
     counts: counts.result(),
     sagas: shown.sort(byUrgency),
   };

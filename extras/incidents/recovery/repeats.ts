@@ -3,18 +3,18 @@
  * the caller to wait. `step-effect.ts` asks here whether a past retry may have acted twice, and `commands.ts` whether a further retry is
  * safe.
  */
-import { type Call, isOpen } from './calls.ts';
+import { type KeyedCall, isOpen } from './calls.ts';
 import type { StepRecord } from './saga-record.ts';
 import type { WorkflowRules } from './workflow-rules.ts';
 
 /** Returns the time after which a call under the key acts again. */
-function expiryOf(call: Call, step: StepRecord, workflow: WorkflowRules): number {
+function expiryOf(call: KeyedCall, step: StepRecord, workflow: WorkflowRules): number {
   const lifetime = step.keyLifetimeMs ?? workflow.steps.get(step.step)?.keyLifetimeMs ?? Number.POSITIVE_INFINITY;
   return call.isForgotten === true ? Number.NEGATIVE_INFINITY : call.firstAt + lifetime;
 }
 
 /** Returns whether a call that may have acted was made again after its key was forgotten, with no status query in between. */
-export function isRepeatedTooLate(calls: readonly Call[], step: StepRecord, workflow: WorkflowRules): boolean {
+export function isRepeatedTooLate(calls: readonly KeyedCall[], step: StepRecord, workflow: WorkflowRules): boolean {
   return calls.some((call) => {
     const { repeat } = call;
     if (repeat === undefined) return false;
@@ -24,8 +24,8 @@ export function isRepeatedTooLate(calls: readonly Call[], step: StepRecord, work
 }
 
 /** Returns why the open calls may not be retried under their keys now, or undefined if nothing speaks against that. */
-export function againstRepeat(
-  calls: readonly Call[],
+export function whyRetryIsUnsafe(
+  calls: readonly KeyedCall[],
   step: StepRecord,
   workflow: WorkflowRules,
   now: number,

@@ -7,11 +7,11 @@ import { childOf, type ObservationOf } from '../../../model/observation.ts';
 import { type Closure, isBounce, outcomeOf, type SagaEnd } from '../../../model/saga/observations.ts';
 import type { WorkflowDocument } from '../../../model/saga/workflow-document.ts';
 import type { SagaObservation } from '../../sagas/model/journal-details.ts';
-import { answered, type Call, called, heard, isOpen, timedOut } from './calls.ts';
-import type { Entry } from './entry.ts';
+import { withCallStatus, type KeyedCall, withTry, withResponse, isOpen, withTimeout } from './calls.ts';
+import type { JournalEntry } from './entry.ts';
 
 /** This is the result of one status query. */
-export interface Check {
+export interface StatusQueryResult {
   readonly at: number;
   readonly status: 'committed' | 'absent' | 'unknown';
 }
@@ -38,9 +38,9 @@ export interface StepRecord {
   readonly keyLifetimeMs?: number;
   readonly amount?: string;
   readonly owner?: string;
-  readonly calls: readonly Call[];
-  readonly inverses: readonly Call[];
-  readonly checks: readonly Check[];
+  readonly calls: readonly KeyedCall[];
+  readonly inverses: readonly KeyedCall[];
+  readonly checks: readonly StatusQueryResult[];
   /** This is the time at which the effect was last known to exist. */
   readonly committedAt: number | null;
   /** This is the id that the provider has given to the effect. */
@@ -66,7 +66,7 @@ export interface SagaRecord {
   readonly isStarted: boolean;
   readonly startedAt: number;
   readonly lastAt: number;
-  readonly details: Entry['details'];
+  readonly details: JournalEntry['details'];
   readonly document?: WorkflowDocument;
   readonly steps: ReadonlyMap<string, StepRecord>;
   readonly reconciled: { readonly at: number; readonly holds: boolean } | null;
@@ -109,7 +109,7 @@ function stepIn({ steps }: MutableSaga, name: string): MutableStep {
 }
 
 /** The entries must be in order. `knownAt` stands for the saga's times if none of its entries can be read. */
-export function sagaRecord(saga: string, entries: readonly Entry[], knownAt = 0): SagaRecord {
+export function sagaRecord(saga: string, entries: readonly JournalEntry[], knownAt = 0): SagaRecord {
   const first = entries[0]?.observation.at ?? knownAt;
   const record: MutableSaga = {
     saga,
@@ -130,7 +130,7 @@ export function sagaRecord(saga: string, entries: readonly Entry[], knownAt = 0)
 }
 
 /** Marks the failure of a confirmed inverse as a bounce, if every call has had its response. `properties/saga/` follows the same rule. */
-function withBounce({ steps, closed, reconciled }: SagaRecord, entry: Entry): Entry {
+function withBounce({ steps, closed, reconciled }: SagaRecord, entry: JournalEntry): JournalEntry {
   const { observation } = entry;
   if (observation.type !== 'inverse.answered' || observation.bounced !== undefined) return entry;
   const step = steps.get(observation.child ?? observation.party);
@@ -140,7 +140,7 @@ function withBounce({ steps, closed, reconciled }: SagaRecord, entry: Entry): En
   return isConfirmed ? { ...entry, observation: { ...observation, bounced: true } } : entry;
 }
 
-function addToSaga(saga: MutableSaga, entry: Entry): void {
+function addToSaga(saga: MutableSaga, entry: JournalEntry): void {
   const { observation, details } = entry;
   const { at, type } = observation;
   const isAfterEnd =
@@ -181,7 +181,7 @@ function addToSaga(saga: MutableSaga, entry: Entry): void {
 function applyStart(
   saga: MutableSaga,
   { at, steps }: ObservationOf<'saga.started'>,
-  { details, document, stepDetails }: Entry,
+  { details, document, stepDetails }: JournalEntry,
 ): void {
   /** If a step is listed twice, the last item counts. */
   for (const [name, item] of new Map(steps.map((each) => [each.step, each]))) {
@@ -205,7 +205,7 @@ const INVALIDATE_RECONCILIATION: readonly SagaObservation['type'][] = [
   'inverse.committed',
 ];
 
-function addToStep(step: MutableStep, entry: Entry): void {
+function addToStep(step: MutableStep, entry: JournalEntry): void {
   const { observation, details } = entry;
   const { at } = observation;
   if (details.amount) step.amount = details.amount;
@@ -215,23 +215,23 @@ function addToStep(step: MutableStep, entry: Entry): void {
       addJournaled(step, observation.entry, entry);
       return;
     case 'step.called':
-      step.calls = called(step.calls, observation.key, at);
+      step.calls = withTry(step.calls, observation.key, at);
       if (details.deadline !== undefined) step.deadline = details.deadline;
       return;
     case 'step.answered':
-      step.calls = heard(step.calls, observation, entry);
+      step.calls = withResponse(step.calls, observation, entry);
       if (observation.outcome !== 'ok' && observation.outcome !== 'in part') return;
       step.isPart = observation.outcome === 'in part';
       noteCommitted(step, entry);
       return;
     case 'key.forgotten': {
-      const forget = (call: Call): Call => (call.key === observation.key ? { ...call, isForgotten: true } : call);
+      const forget = (call: KeyedCall): KeyedCall => (call.key === observation.key ? { ...call, isForgotten: true } : call);
       step.calls = step.calls.map(forget);
       step.inverses = step.inverses.map(forget);
       return;
     }
     case 'step.timed.out':
-      step.calls = timedOut(step.calls, at);
+      step.calls = withTimeout(step.calls, at);
       return;
     case 'step.resolved':
       addStatus(step, observation.status, entry);
@@ -242,14 +242,14 @@ function addToStep(step: MutableStep, entry: Entry): void {
       noteCommitted(step, entry);
       return;
     case 'inverse.called':
-      step.inverses = called(step.inverses, observation.key, at);
+      step.inverses = withTry(step.inverses, observation.key, at);
       step.unansweredInverses += 1;
       if (details.deadline !== undefined) step.inverseDeadline = details.deadline;
       return;
     case 'inverse.answered':
       if (isBounce(observation)) addBounce(step, entry);
       else {
-        step.inverses = heard(step.inverses, observation, entry);
+        step.inverses = withResponse(step.inverses, observation, entry);
         step.unansweredInverses = Math.max(0, step.unansweredInverses - 1);
       }
       return;
@@ -266,12 +266,12 @@ function addToStep(step: MutableStep, entry: Entry): void {
   }
 }
 
-function noteCommitted(step: MutableStep, { observation, details }: Entry): void {
+function noteCommitted(step: MutableStep, { observation, details }: JournalEntry): void {
   step.committedAt = observation.at;
   if (details.remoteId !== undefined) step.remoteId = details.remoteId;
 }
 
-function addBounce(step: MutableStep, { details: { reason = 'it bounced' } }: Entry): void {
+function addBounce(step: MutableStep, { details: { reason = 'it bounced' } }: JournalEntry): void {
   step.inverses = step.inverses.map((call) => ({ ...call, is: 'not done', reason }));
   step.unansweredInverses = 0;
   step.bouncedKeys = step.inverses.map(({ key }) => key);
@@ -281,7 +281,7 @@ function addBounce(step: MutableStep, { details: { reason = 'it bounced' } }: En
 }
 
 /** Applies an entry that the orchestrator has written itself. A failure that it records for an unanswered call proves nothing (SAGA-52). */
-function addJournaled(step: MutableStep, what: string, entry: Entry): void {
+function addJournaled(step: MutableStep, what: string, entry: JournalEntry): void {
   const { at } = entry.observation;
   const isInverse = entry.details.inverse ?? (isKnownDone(step) || step.inverses.length > 0);
   const listName = isInverse ? 'inverses' : 'calls';
@@ -291,35 +291,35 @@ function addJournaled(step: MutableStep, what: string, entry: Entry): void {
       const { key } = entry.details;
       /** The intent belongs to a call that is already open, unless the intent has another key. */
       const isRepeated = calls.some((call) => isOpen(call) && (key === undefined || call.key === key));
-      if (!isRepeated) step[listName] = called(calls, key ?? null, at, 0);
+      if (!isRepeated) step[listName] = withTry(calls, key ?? null, at, 0);
       return;
     }
     case 'committed':
-      step.calls = answered(step.calls, 'done', entry);
+      step.calls = withCallStatus(step.calls, 'done', entry);
       noteCommitted(step, entry);
       return;
     case 'failed':
-      if (!calls.some((call) => isOpen(call) && call.times > 0)) step[listName] = answered(calls, 'not done', entry);
+      if (!calls.some((call) => isOpen(call) && call.times > 0)) step[listName] = withCallStatus(calls, 'not done', entry);
       return;
     case 'compensated':
-      step.inverses = answered(step.inverses, 'done', entry);
+      step.inverses = withCallStatus(step.inverses, 'done', entry);
       step.isReversalShown = true;
       return;
     default:
-      if (calls.length === 0) step[listName] = called(calls, null, at, 0);
+      if (calls.length === 0) step[listName] = withTry(calls, null, at, 0);
   }
 }
 
 /** The answer to a status query is about the step, whatever keys it was called under. */
-function addStatus(step: MutableStep, status: Check['status'], entry: Entry): void {
+function addStatus(step: MutableStep, status: StatusQueryResult['status'], entry: JournalEntry): void {
   step.checks = [...step.checks, { at: entry.observation.at, status }];
   if (status === 'unknown') return;
   const isInverted = step.inverses.length > 0;
   if (status === 'committed') {
     /** A real effect in the trace has not closed the call, so this status does. */
-    if (!isInverted && !step.calls.some(({ is }) => is === 'done')) step.calls = answered(step.calls, 'done', entry);
+    if (!isInverted && !step.calls.some(({ is }) => is === 'done')) step.calls = withCallStatus(step.calls, 'done', entry);
     /** An inverse that holds a stored error is over, so the status shows that it has not acted. */
-    step.inverses = step.inverses.map((call): Call => (call.isSpent === true ? { ...call, is: 'not done' } : call));
+    step.inverses = step.inverses.map((call): KeyedCall => (call.isSpent === true ? { ...call, is: 'not done' } : call));
     step.isReversalShown = false;
     noteCommitted(step, entry);
   } else if (isInverted && isKnownDone(step)) {
@@ -331,6 +331,6 @@ function addStatus(step: MutableStep, status: Check['status'], entry: Entry): vo
 export const isKnownDone = ({ calls, effects }: StepRecord): boolean =>
   effects > 0 || calls.some(({ is }) => is === 'done');
 
-function acceptanceIn({ observation: { at, party: by }, details: { authority, evidence } }: Entry): Acceptance {
+function acceptanceIn({ observation: { at, party: by }, details: { authority, evidence } }: JournalEntry): Acceptance {
   return { at, by, ...(authority && { authority }), ...(evidence && { evidence }) };
 }

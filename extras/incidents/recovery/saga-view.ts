@@ -4,13 +4,13 @@
  * `--json`, so its keys are a released format.
  */
 import type { RecoverySaga, RecoveryStep } from '../../../properties/results/recovery.ts';
-import type { Call } from './calls.ts';
+import type { KeyedCall } from './calls.ts';
 import { commandsOf } from './commands.ts';
 import { deadlinesOf } from './deadlines.ts';
 import { needsOf } from './needs.ts';
 import { proofOf } from './proof.ts';
 import type { SagaRecord } from './saga-record.ts';
-import { isLeft, outcomesOf, type StepOutcome } from './step-effect.ts';
+import { mayHaveEffectLeft, outcomesOf, type StepOutcome } from './step-effect.ts';
 import { NO_WORKFLOW, type WorkflowRules } from './workflow-rules.ts';
 
 /** The view depends on these values, besides the entries of the saga. */
@@ -20,16 +20,16 @@ export interface Viewpoint {
   readonly patienceMs: number;
   readonly workflow: WorkflowRules;
   /** No entry that may be about the saga is missing. */
-  readonly isWhole: boolean;
+  readonly hasAllEntries: boolean;
 }
 
-export function sagaView(saga: SagaRecord, { now, patienceMs, workflow, isWhole }: Viewpoint): RecoverySaga {
+export function sagaView(saga: SagaRecord, { now, patienceMs, workflow, hasAllEntries: isWhole }: Viewpoint): RecoverySaga {
   const steps = outcomesOf(saga, workflow);
   const proof = proofOf(saga, steps, isWhole);
   const owner = saga.escalated?.to ?? saga.details.owner ?? workflow.owner;
   const deadlines = proof.isSettled ? [] : deadlinesOf(saga, steps, workflow, now);
   const isAtWork = !saga.isQuiet && now - saga.lastAt <= patienceMs;
-  const needs = proof.isSettled ? [] : needsOf({ saga, steps, proof, deadlines, owner, isWhole, isAtWork });
+  const needs = proof.isSettled ? [] : needsOf({ saga, steps, proof, deadlines, owner, hasAllEntries: isWhole, isOrchestratorActive: isAtWork });
   const { businessKey, initiator, riskTier } = saga.details;
   const named = saga.details.workflow ?? workflow.workflow;
   const version = saga.details.workflowVersion ?? workflow.version;
@@ -78,12 +78,12 @@ function stepView(outcome: StepOutcome, saga: SagaRecord, workflow: WorkflowRule
     ...(outcome.closures.length > 0 && {
       closures: outcome.closures.map((closure) => ({ closure, at: record.proved.get(closure) ?? null })),
     }),
-    remains: isLeft(outcome) || effect === 'reversed' ? (rules?.remains ?? []) : [],
+    remains: mayHaveEffectLeft(outcome) || effect === 'reversed' ? (rules?.remains ?? []) : [],
     ...(acceptance && { acceptance }),
   };
 }
 
-const callView = ({ is, hasFailed: _, refusals: __, ...call }: Call): RecoveryStep['forward'][number] => ({
+const callView = ({ is, hasFailed: _, refusals: __, ...call }: KeyedCall): RecoveryStep['forward'][number] => ({
   ...call,
   outcome: is === 'done' || is === 'not done' ? is : 'no answer',
 });

@@ -15,11 +15,11 @@ export class Sequence {
   private readonly holes: Hole[] = [];
 
   /** This is the number that the next line should have. */
-  get due(): number {
+  get nextNumber(): number {
     return this.next;
   }
 
-  get isWhole(): boolean {
+  get hasNoHoles(): boolean {
     return this.holes.length === 0;
   }
 

@@ -4,7 +4,7 @@
  * once a status query, the orchestrator's own entry or a reconciliation confirms it. `saga-view.ts` calls `outcomesOf` for each saga.
  */
 import type { Closure } from '../../../model/saga/observations.ts';
-import type { Effect } from '../../../properties/results/recovery.ts';
+import type { RecoveryEffect } from '../../../properties/results/recovery.ts';
 import { isUnresolved } from './calls.ts';
 import { isRepeatedTooLate } from './repeats.ts';
 import { isKnownDone, type SagaRecord, type StepRecord } from './saga-record.ts';
@@ -13,7 +13,7 @@ import type { WorkflowRules } from './workflow-rules.ts';
 /** This is a step of a saga, with what has become of it. */
 export interface StepOutcome {
   readonly record: StepRecord;
-  readonly effect: Effect;
+  readonly effect: RecoveryEffect;
   /** These say whether the outcome of the step itself, or of its inverse, is unknown. */
   readonly isUnknown: boolean;
   readonly isInverseUnknown: boolean;
@@ -25,7 +25,7 @@ export interface StepOutcome {
   readonly mayBeUndoneTooOften: boolean;
   /** Other parties must give these proofs of the reversal, whatever a status query says (AMB-X02). The next field has those that are missing. */
   readonly closures: readonly Closure[];
-  readonly open: readonly Closure[];
+  readonly missingProofs: readonly Closure[];
 }
 
 export const outcomesOf = (saga: SagaRecord, workflow: WorkflowRules): readonly StepOutcome[] => {
@@ -60,7 +60,7 @@ function outcomeOf(saga: SagaRecord, step: StepRecord, showsRealEffects: boolean
     mayBeDouble,
     mayBeUndoneTooOften,
     closures,
-    open: isUndone && !isAccepted ? closures.filter((each) => !step.proved.has(each)) : [],
+    missingProofs: isUndone && !isAccepted ? closures.filter((each) => !step.proved.has(each)) : [],
   };
 }
 
@@ -75,7 +75,7 @@ function effectOf(
   isUnknown: boolean,
   isInverseUnknown: boolean,
   showsRealEffects: boolean,
-): Effect {
+): RecoveryEffect {
   const isAccepted = (step.acceptance ?? saga.acceptance) !== undefined;
   if (showsRealEffects ? step.effects === 0 : !isKnownDone(step)) {
     if (!isUnknown) return 'none';
@@ -108,8 +108,8 @@ export const hasActed = ({ reconciled }: SagaRecord, steps: readonly StepOutcome
 
 /** Returns whether the step's inverse has failed and not succeeded since, even if it is being tried again. */
 export const hasFailedInverse = (step: StepOutcome): boolean =>
-  isLeft(step) && step.record.inverses.some(({ hasFailed }) => hasFailed === true);
+  mayHaveEffectLeft(step) && step.record.inverses.some(({ hasFailed }) => hasFailed === true);
 
 /** Returns whether some effect of the step remains, or may remain, that no owner has accepted. */
-export const isLeft = ({ effect }: StepOutcome): boolean =>
+export const mayHaveEffectLeft = ({ effect }: StepOutcome): boolean =>
   effect !== 'none' && effect !== 'reversed' && effect !== 'accepted';

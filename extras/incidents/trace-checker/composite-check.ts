@@ -8,10 +8,10 @@
 
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { childOf, type Observation, type ObservationOf } from '../../../model/observation.ts';
-import { binds } from '../../../properties/composite/binds.ts';
+import { responsiblePartyOf } from '../../../properties/composite/responsible-party.ts';
 import { CompositeJudge } from '../../../properties/judge.ts';
-import { otherHalfOf } from '../../../properties/other-half.ts';
-import type { AssumptionId, Judgement, Property, PropertyId } from '../../../properties/property.ts';
+import { counterpartOf } from '../../../properties/counterpart.ts';
+import type { AssumptionId, MonitorSettings, Property, PropertyId } from '../../../properties/property.ts';
 import type { TraceProperty, TraceResult, TraceViolation } from '../../../properties/results/trace-result.ts';
 import { propertyVerdict } from '../../../properties/results/verdict.ts';
 import { sentence } from '../../../properties/sentences.ts';
@@ -19,11 +19,11 @@ import { LineNames } from './line-names.ts';
 import type { SagaHistory } from './saga-histories.ts';
 import type { TraceTimelines } from './trace-timelines.ts';
 import type { UnknownNames } from './unknown-names.ts';
-import { WitnessesKept } from './witnesses-kept.ts';
+import { CounterpartCandidates } from './counterpart-candidates.ts';
 
-export interface Demands {
+export interface CheckDemands {
   /** These settings tell the monitors who has written the trace, and which reading of the protocol applies. */
-  readonly judgement: Judgement;
+  readonly judgement: MonitorSettings;
   /** If the coordinator is not trusted, properties that need an honest one are judged but not required. */
   readonly rogueCoordinator: boolean;
   /** Returns the assumptions of a property under a draft that lists its claims. */
@@ -41,7 +41,7 @@ const MAX_HISTORY = 256;
 
 export class CompositeCheck {
   private readonly composite: string;
-  private readonly demands: Demands;
+  private readonly demands: CheckDemands;
   private readonly properties: readonly Property[];
   private readonly timelines: TraceTimelines;
   readonly names: LineNames;
@@ -52,7 +52,7 @@ export class CompositeCheck {
   /** These are the idempotency keys of a saga, in the order of their first use. */
   private readonly keys: string[] = [];
   /** This has all lines of a saga, as long as they are few and violate nothing. After that it has only the possible counterparts of a violation. */
-  private kept: Observation[] | WitnessesKept;
+  private kept: Observation[] | CounterpartCandidates;
   private readonly children = new Set<string>();
   private readonly violations: TraceViolation[] = [];
   /** These are the assumptions that the end of the run states. */
@@ -63,7 +63,7 @@ export class CompositeCheck {
   /** The caller must add each line to `timelines` before it calls `observe`. For a saga, `knownHistory` is the root of the histories under these demands. */
   constructor(
     composite: string,
-    demands: Demands,
+    demands: CheckDemands,
     properties: readonly Property[],
     timelines: TraceTimelines,
     known?: SagaHistory,
@@ -74,7 +74,7 @@ export class CompositeCheck {
     this.timelines = timelines;
     this.names = new LineNames(demands.unknown);
     this.knownHistory = known;
-    this.kept = known === undefined ? new WitnessesKept() : [];
+    this.kept = known === undefined ? new CounterpartCandidates() : [];
   }
 
   observe(observation: Observation): Parsed<null> {
@@ -124,9 +124,9 @@ export class CompositeCheck {
     return this.judge;
   }
 
-  private counterpartCandidates(): WitnessesKept {
+  private counterpartCandidates(): CounterpartCandidates {
     if (!Array.isArray(this.kept)) return this.kept;
-    const candidates = new WitnessesKept();
+    const candidates = new CounterpartCandidates();
     for (const each of this.kept) candidates.add(each);
     this.kept = candidates;
     return candidates;
@@ -134,7 +134,7 @@ export class CompositeCheck {
 
   private noteViolations(broken: readonly PropertyId[], observation: Observation): void {
     const before = this.counterpartCandidates().inOrder();
-    const counterparts = broken.map((id) => otherHalfOf(this.propertyOf(id), observation, before));
+    const counterparts = broken.map((id) => counterpartOf(this.propertyOf(id), observation, before));
     const witnesses = counterparts.map((counterpart) => (counterpart === undefined ? [observation] : [counterpart, observation]));
     const { composite, lines, properties, demands } = this;
     const recorded = { composite, lines, properties, judgement: demands.judgement };
@@ -143,7 +143,7 @@ export class CompositeCheck {
       const [counterpart, timeline] = [counterparts[index], timelines[index]];
       const seen = [...(counterpart === undefined ? [] : [violationLine('first', counterpart)]), violationLine('then', observation)];
       const { rule, clauses } = this.propertyOf(id);
-      const about = { property: id, rule, binds: binds(this.propertyOf(id)), clauses, seq: observation.seq, seen };
+      const about = { property: id, rule, binds: responsiblePartyOf(this.propertyOf(id)), clauses, seq: observation.seq, seen };
       this.violations.push({ ...about, ...(timeline === undefined ? {} : { timeline }) });
     }
   }

@@ -7,7 +7,7 @@ import * as z from 'zod';
 import type { JsonObject } from '../../../model/json/canonical-json.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
 import { JOURNAL_DETAILS } from '../../sagas/model/journal-details.ts';
-import type { Note } from './unknown-names.ts';
+import type { NoteUnknownName } from './unknown-names.ts';
 
 export interface Known<T> {
   readonly value: T;
@@ -45,7 +45,7 @@ function cachedFieldTreeOf(schema: z.ZodType): FieldTree {
 
 const isList = (tree: FieldTree): tree is readonly [FieldTree] => Array.isArray(tree);
 
-function reportUnknownIn(tree: FieldTree, value: unknown, note: Note): number {
+function reportUnknownIn(tree: FieldTree, value: unknown, note: NoteUnknownName): number {
   if (tree === null || typeof value !== 'object' || value === null) return 0;
   let count = 0;
   if (isList(tree)) for (const item of Array.isArray(value) ? value : []) count += reportUnknownIn(tree[0], item, note);
@@ -64,7 +64,7 @@ function reportUnknownIn(tree: FieldTree, value: unknown, note: Note): number {
  * Reports an unknown field. It may change the verdict if its name resembles a field that the line lacks, and its value would fit there. If
  * only the value fits, and that value is unusual, the report is provisional (`isInDoubt`).
  */
-function noteField(name: string, line: JsonObject, { shape, alike }: ObjectFields, note: Note): void {
+function noteField(name: string, line: JsonObject, { shape, alike }: ObjectFields, note: NoteUnknownName): void {
   const known = Object.keys(shape);
   const resembled = alike.get(name) ?? known.filter((each) => resembles(name, each));
   if (alike.size < MOST_REMEMBERED) alike.set(name, resembled);
@@ -103,11 +103,11 @@ function withKnownFieldsOnly(tree: FieldTree, value: unknown): unknown {
 }
 
 /** Reports the fields that the schema does not name to `note`, and returns their number. */
-export const unknownFields = (schema: z.ZodType, value: JsonObject, note: Note): number =>
+export const unknownFields = (schema: z.ZodType, value: JsonObject, note: NoteUnknownName): number =>
   reportUnknownIn(cachedFieldTreeOf(schema), value, note);
 
 /** Removes the fields that the schema does not name from a `value` that the schema has accepted as a `T`. */
-export function knownFields<T>(schema: z.ZodType<T>, value: JsonObject, note: Note): Known<T> {
+export function knownFields<T>(schema: z.ZodType<T>, value: JsonObject, note: NoteUnknownName): Known<T> {
   const ignored = unknownFields(schema, value, note);
   return { value: (ignored === 0 ? value : withKnownFieldsOnly(cachedFieldTreeOf(schema), value)) as T, ignored };
 }

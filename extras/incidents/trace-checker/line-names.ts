@@ -16,7 +16,7 @@ import {
 import { SAGA_OBSERVATIONS } from '../../../model/saga/observations.ts';
 import type { Property } from '../../../properties/property.ts';
 import { DELEGATION_PROPERTIES, PROPERTIES, TESTED_PROPERTIES } from '../../../properties/registry.ts';
-import type { Note, Stranger, UnknownNames } from './unknown-names.ts';
+import type { NoteUnknownName, UnknownNameReport, UnknownNames } from './unknown-names.ts';
 
 type TransactionKind = 'composite' | 'saga' | 'task';
 
@@ -42,7 +42,7 @@ const OF_A_CHILD =
 const NEEDS_CHILD = new Set([...CHECKED_TYPES].filter((type) => OF_A_CHILD.test(type)));
 export const needsChild = (type: ObservationType): boolean => NEEDS_CHILD.has(type);
 
-export function withoutChild(type: ObservationType, field: string): Stranger {
+export function withoutChild(type: ObservationType, field: string): UnknownNameReport {
   const why = `names no ${field}, so it is about nothing`;
   return { kind: 'line of the type', name: type, known: [], mayChangeVerdict: true, why };
 }
@@ -62,7 +62,7 @@ export function unlistedStep(
   known: readonly string[],
   type: ObservationType,
   wasCalled: boolean,
-): Stranger {
+): UnknownNameReport {
   const mayRead =
     /^(journal\.appended|step\.(called|answered|timed\.out))$/.test(type) && !known.some((each) => isMisspellingOf(name, each));
   const isRead = mayRead && wasCalled && type === 'step.answered';
@@ -78,7 +78,7 @@ const MOST_PARTIES = 32;
 /** The first line decides whether the others are about a composite, a saga or a task, as it also decides which properties check them. */
 export class LineNames {
   private readonly unknown: UnknownNames;
-  private readonly note: Note;
+  private readonly note: NoteUnknownName;
   private family: TransactionKind | undefined;
   private listed: readonly string[] | undefined;
   /** This has one bit for each listed child that has neither posted nor dropped its promise. */
@@ -179,7 +179,7 @@ export class LineNames {
 }
 
 /** Checks the fields that take any string, of which the properties know only some values. */
-function checkKnownValues(observation: Observation, note: Note): void {
+function checkKnownValues(observation: Observation, note: NoteUnknownName): void {
   const check = (kind: string, name: string, known: readonly string[]): void => {
     if (!known.includes(name)) note({ kind, name, known, mayChangeVerdict: true });
   };

@@ -8,7 +8,7 @@
 
 import { placeOfKey } from '../../../model/machine/statechart.ts';
 import { childOf, type Observation } from '../../../model/observation.ts';
-import type { Claim, Condition, PartyView, World } from '../../../model/system/model.ts';
+import type { ModelProperty, StateCondition, PartyView, GlobalStateView } from '../../../model/system/model.ts';
 import { evidenceOf } from '../../../properties/composite/evidence.ts';
 import { defineProperty, type Property } from '../../../properties/property.ts';
 import { anyOf } from '../../own-models/system/state-view.ts';
@@ -115,8 +115,8 @@ function viewOf(id: string, name: string, isUp: boolean, states: typeof CHILD_ST
  * Returns the condition's result, or a string that names what it needs and the trace does not show. A log that was not shown counts as
  * empty, but a false result that has read such a log is not trusted.
  */
-function evaluate(condition: Condition, { children, log }: ShownStates): boolean | string {
-  const shown: World = {
+function evaluate(condition: StateCondition, { children, log }: ShownStates): boolean | string {
+  const shown: GlobalStateView = {
     child: (children ?? []).map(({ state, isUp }, place) => viewOf(`child ${place + 1}`, state, isUp, CHILD_STATES)),
     log: [viewOf('log', log ?? 'EMPTY', true, LOG_STATES)],
   };
@@ -136,7 +136,7 @@ function evaluate(condition: Condition, { children, log }: ShownStates): boolean
   }
 }
 
-export function ownProperty(claim: Claim): Property {
+export function ownProperty(claim: ModelProperty): Property {
   const { id, rule, kind } = claim;
   return defineProperty<ShownStates, null>({
     id,

@@ -10,14 +10,14 @@ import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import type { TimeUnit } from '../../../model/files/times.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
 import type { Observation, ObservationType } from '../../../model/observation.ts';
-import { claimsOf } from '../../../model/system/claims.ts';
+import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import { assumptionsUnder } from '../../../properties/claims.ts';
-import { type Judgement, judgementFor, type Property, type PropertyId } from '../../../properties/property.ts';
+import { type MonitorSettings, monitorSettingsFor, type Property, type PropertyId } from '../../../properties/property.ts';
 import { DELEGATION_PROPERTIES, PROPERTIES, SAGA_PROPERTIES, TESTED_PROPERTIES } from '../../../properties/registry.ts';
 import type { TraceResult } from '../../../properties/results/trace-result.ts';
 import { SAGA_FAMILY } from '../../sagas/model/draft.ts';
 import { CompositeCheck } from './composite-check.ts';
-import { CompositesJudged } from './composites-judged.ts';
+import { CompositeChecks } from './composite-checks.ts';
 import { ownProperty } from './own-properties.ts';
 import { SagaHistory } from './saga-histories.ts';
 import { TraceReader } from './trace-reader.ts';
@@ -48,20 +48,20 @@ const PROPERTIES_BY_FIRST_LINE: Readonly<Partial<Record<ObservationType, readonl
 
 export class TraceCheck {
   private readonly options: TraceCheckOptions;
-  private readonly composites: CompositesJudged;
+  private readonly composites: CompositeChecks;
   private readonly timelines = new TraceTimelines();
   private readonly histories = new SagaHistory();
   private readonly reader: TraceReader;
   private readonly unopened: Unopened;
   /** These are the properties of a composite, with those that the user's draft adds. */
   private readonly properties: readonly Property[];
-  private judgement: Judgement = judgementFor(REFERENCE.switches, 'recorder');
+  private judgement: MonitorSettings = monitorSettingsFor(REFERENCE.switches, 'recorder');
 
   constructor(options: TraceCheckOptions = {}) {
     this.options = options;
-    const userDefined = claimsOf(options.draft?.open?.properties ?? {}).map(ownProperty);
+    const userDefined = modelPropertiesOf(options.draft?.open?.properties ?? {}).map(ownProperty);
     this.properties = userDefined.length === 0 ? PROPERTIES : [...PROPERTIES, ...userDefined];
-    this.composites = new CompositesJudged((first) => this.checkOf(first), options.mostOpen);
+    this.composites = new CompositeChecks((first) => this.checkOf(first), options.mostOpen);
     this.reader = new TraceReader({
       header: ({ draft, complete }) => this.applyHeader(draft, complete === true),
       observation: (observation, line) => {
@@ -107,7 +107,7 @@ export class TraceCheck {
     const asked = this.options.draft;
     const draft: Parsed<Draft> | undefined =
       asked !== undefined ? parsed(asked) : name === undefined ? undefined : parseDraft(name);
-    if (draft?.ok) this.judgement = { ...judgementFor(draft.value.switches, witness), isComplete };
+    if (draft?.ok) this.judgement = { ...monitorSettingsFor(draft.value.switches, witness), isComplete };
     /** A complete trace without a draft is of a real system: it shows all real effects, but the parties' reports may be false. */
     if (name === undefined && isComplete) this.judgement = { ...this.judgement, witness: 'harness', isComplete };
     if (trust !== undefined)

@@ -5,7 +5,7 @@
  */
 
 import { excerpt } from '../../../model/excerpt.ts';
-import { withoutSchemaMember } from '../../../model/files/document.ts';
+import { withoutSchemaField } from '../../../model/files/document.ts';
 import { type JsonLine, JsonLines } from '../../../model/files/json-lines.ts';
 import { LineClock } from '../../../model/files/times.ts';
 import { type InputProblem, type Parsed, parsed, refused } from '../../../model/input.ts';
@@ -32,7 +32,7 @@ export interface TraceSize {
 }
 
 /** The consumer may refuse an observation too. The problem's pointer is then relative to the line. */
-export interface TraceTaker {
+export interface TraceConsumer {
   header(header: TraceHeader): Parsed<null>;
   /** `line` is the observation with its unknown fields, if it has any. */
   observation(observation: Observation, line?: JsonObject): Parsed<null>;
@@ -50,7 +50,7 @@ export const OBSERVATION_TYPES = [...SCHEMA_BY_TYPE.keys()] as readonly Observat
 const HEADER = JSON.stringify({ format: TRACE_FORMAT, version: TRACE_VERSION });
 
 export class TraceReader {
-  private readonly consumer: TraceTaker;
+  private readonly consumer: TraceConsumer;
   /** The line clock guesses the unit of the trace's times, and converts them to ms. */
   readonly clock = new LineClock();
   readonly unknown = new UnknownNames();
@@ -60,7 +60,7 @@ export class TraceReader {
   private next = 0;
   private ignored = 0;
 
-  constructor(consumer: TraceTaker) {
+  constructor(consumer: TraceConsumer) {
     this.consumer = consumer;
   }
 
@@ -106,7 +106,7 @@ export class TraceReader {
     }
     const header = traceHeaderSchema.safeParse(value);
     if (!header.success) return { ok: false, problems: problemsOf(header.error.issues, value) };
-    const known = knownFields(traceHeaderSchema, withoutSchemaMember(value), this.unknown.note);
+    const known = knownFields(traceHeaderSchema, withoutSchemaField(value), this.unknown.note);
     this.hasHeader = true;
     this.ignored += known.ignored;
     return this.consumer.header(known.value);

@@ -6,7 +6,7 @@
 import type { Observation } from '../../../model/observation.ts';
 import { withCauses } from '../../../properties/derived-causes.ts';
 import { lastEvents } from '../../../properties/last-events.ts';
-import type { Judgement, Property } from '../../../properties/property.ts';
+import type { MonitorSettings, Property } from '../../../properties/property.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { timelineOf } from '../../../properties/timeline.ts';
 import { LATEST, LatestLines } from './latest-lines.ts';
@@ -21,7 +21,7 @@ export interface Recorded {
   /** The composite has had so many lines so far. */
   readonly lines: number;
   readonly properties: readonly Property[];
-  readonly judgement: Judgement;
+  readonly judgement: MonitorSettings;
 }
 
 export class TraceTimelines {

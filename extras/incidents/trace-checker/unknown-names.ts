@@ -10,7 +10,7 @@ import type { UnknownName } from '../../../properties/results/unknown-name.ts';
 /** At most so many serious names are kept, and as many harmless ones, so that harmless names never crowd a serious one out. */
 const MOST_KEPT = 100;
 
-export interface Stranger extends Pick<UnknownName, 'kind' | 'name' | 'mayChangeVerdict'> {
+export interface UnknownNameReport extends Pick<UnknownName, 'kind' | 'name' | 'mayChangeVerdict'> {
   /** These names could have stood there. */
   readonly known: Iterable<string>;
   /** This says what is wrong with the name, if there is more to say than that it is unknown. */
@@ -21,7 +21,7 @@ export interface Stranger extends Pick<UnknownName, 'kind' | 'name' | 'mayChange
   readonly line?: number;
 }
 
-export type Note = (report: Stranger) => unknown;
+export type NoteUnknownName = (report: UnknownNameReport) => unknown;
 
 export class UnknownNames {
   /** The reader sets this to the number of the line that is being read. */
@@ -30,7 +30,7 @@ export class UnknownNames {
   private readonly harmless = new Map<string, UnknownName>();
   private readonly inDoubt = new Set<string>();
 
-  readonly note: Note = ({ kind, name, mayChangeVerdict, isInDoubt, known, why = 'is unknown', line = this.line }) => {
+  readonly note: NoteUnknownName = ({ kind, name, mayChangeVerdict, isInDoubt, known, why = 'is unknown', line = this.line }) => {
     const kept = mayChangeVerdict ? this.serious : this.harmless;
     const key = `${kind} ${name}`;
     if (isInDoubt === true && this.harmless.has(key)) return;

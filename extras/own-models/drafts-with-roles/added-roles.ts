@@ -3,31 +3,31 @@
  * parties. `model.ts` makes one instance for each model. The role `logClient` is special: every party that uses the log gets its own client, which
  * takes READ or CAS, and sends ANSWER to its caller.
  */
-import { CALLER, type CompositeFacts, LOG_CLIENT, type OpenPart } from '../../../model/composite/open-part.ts';
+import { CALLER, type CompositeFacts, LOG_CLIENT, type GenericPart } from '../../../model/composite/generic-part.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import {
   type Behaviour,
-  type Fault,
+  type ModelFault,
   idsOf,
-  type Party,
+  type ModelledParty,
   type PartyEvent,
   type PartyOutput,
-  type Reaction,
+  type BehaviourReaction,
   SystemRefused,
 } from '../../../model/system/model.ts';
 import { type Cast, castOf } from '../system/roles.ts';
 import { ABANDONED, ANSWER, call } from './party-wiring.ts';
 
 export class AddedRoles {
-  private readonly genericPart: OpenPart | undefined;
+  private readonly genericPart: GenericPart | undefined;
   /** The ids of the parties of each role, built-in ones included. */
   private readonly ids: Readonly<Record<string, readonly string[]>>;
   private readonly builtIn: Readonly<Record<string, readonly string[]>>;
   /** The parties that access the log. The log client with the same index belongs to each. */
   private readonly callers: readonly string[];
-  private readonly roles: OpenPart['roles'];
+  private readonly roles: GenericPart['roles'];
 
-  constructor(genericPart: OpenPart | undefined, builtIn: AddedRoles['ids'], callers: readonly string[]) {
+  constructor(genericPart: GenericPart | undefined, builtIn: AddedRoles['ids'], callers: readonly string[]) {
     const { [LOG_CLIENT]: client, ...others } = genericPart?.roles ?? {};
     this.genericPart = genericPart;
     this.builtIn = builtIn;
@@ -55,7 +55,7 @@ export class AddedRoles {
   }
 
   /** Makes the parties, internal events and faults of the added roles. `faults` are those of the composite, which keep their indexes. */
-  cast(faults: readonly Fault[], mayCrash: boolean, keepsOrder: boolean, composite: CompositeFacts): Cast {
+  cast(faults: readonly ModelFault[], mayCrash: boolean, keepsOrder: boolean, composite: CompositeFacts): Cast {
     const roles = { ...this.roles };
     for (const [role, own] of Object.entries(this.roles)) {
       if (role !== LOG_CLIENT && !this.genericPart?.network?.calls?.length) continue;
@@ -68,7 +68,7 @@ export class AddedRoles {
     }
     const others = { ...this.builtIn, ...(LOG_CLIENT in this.roles && { [CALLER]: [CALLER] }) };
     const cast = castOf(roles, { crashes: mayCrash ? this.genericPart?.faults : {}, others, faults, keepsOrder, composite });
-    const parties = cast.parties.map((party): Party => {
+    const parties = cast.parties.map((party): ModelledParty => {
       const caller =
         party.role === LOG_CLIENT ? this.callers[this.ids[LOG_CLIENT]?.indexOf(party.id) ?? -1] : undefined;
       return { ...party, behaviour: this.routedBehaviour(party, caller), ...(caller !== undefined && { host: caller }) };
@@ -89,7 +89,7 @@ export class AddedRoles {
    * Wraps a party's behaviour so that its messages are routed. `caller` is set only for a log client. A client restarts when its caller stops
    * waiting, and answers "unknown" to an access that it ignores.
    */
-  private routedBehaviour({ id, behaviour: inner }: Party, caller: string | undefined): Behaviour {
+  private routedBehaviour({ id, behaviour: inner }: ModelledParty, caller: string | undefined): Behaviour {
     const outputOf = (output: PartyOutput): PartyOutput => {
       if (output.type !== 'send' || output.to !== CALLER) return this.routed(output);
       if (caller === undefined || output.event.type !== 'ANSWER')
@@ -98,10 +98,10 @@ export class AddedRoles {
         );
       return call(caller, { type: ANSWER, value: String(output.event.value) });
     };
-    const wired = (reaction: Reaction<unknown> | undefined) =>
+    const wired = (reaction: BehaviourReaction<unknown> | undefined) =>
       reaction && { ...reaction, outputs: reaction.outputs.map(outputOf) };
-    const restart = (state: unknown): Reaction<unknown> => wired(inner.restart?.(state)) ?? { state, outputs: [] };
-    const react = (state: unknown, event: PartyEvent): Reaction<unknown> | undefined => {
+    const restart = (state: unknown): BehaviourReaction<unknown> => wired(inner.restart?.(state)) ?? { state, outputs: [] };
+    const react = (state: unknown, event: PartyEvent): BehaviourReaction<unknown> | undefined => {
       if (caller === undefined || event.from !== undefined) return wired(inner.react(state, event));
       if (event.type === ABANDONED) return restart(inner.crash?.(state).state ?? state);
       const isAccess = event.type === 'READ' || event.type === 'CAS';
@@ -109,7 +109,7 @@ export class AddedRoles {
       return wired(inner.react(state, event)) ?? (isAccess ? answerUnknown : undefined);
     };
     return {
-      start: () => wired(inner.start()) as Reaction<unknown>,
+      start: () => wired(inner.start()) as BehaviourReaction<unknown>,
       react,
       restart,
       crash: (state) => inner.crash?.(state) ?? { state, outputs: [] },

@@ -5,30 +5,30 @@
  */
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
-import type { Message } from '../../../model/outputs.ts';
+import type { CompositeMessage } from '../../../model/outputs.ts';
 
 /** Returns a text for all that an event can still cause from this state on. Equal texts mean equal effects, and the empty text means none. */
 export type Futures = (state: ChartState, event: EventObject) => string;
 
 export class Inbox {
   /** One message of each kind that the sender's chart has. A message's number is its index here. */
-  readonly messages: readonly Message[];
+  readonly messages: readonly CompositeMessage[];
   /** Returns the events as which a message may arrive, such as a prepare that is accepted or refused. The first is the usual one. */
-  readonly hearings: (message: Message, isRevoked: boolean) => readonly EventObject[];
+  readonly arrivalEventsOf: (message: CompositeMessage, isRevoked: boolean) => readonly EventObject[];
   private readonly kinds: readonly string[];
-  private readonly kindOf: (message: Message) => string;
+  private readonly kindOf: (message: CompositeMessage) => string;
   private readonly known = new Map<Futures, Map<string, readonly number[]>>();
 
-  constructor(sent: readonly Message[], kindOf: Inbox['kindOf'], hearings: Inbox['hearings']) {
+  constructor(sent: readonly CompositeMessage[], kindOf: Inbox['kindOf'], hearings: Inbox['arrivalEventsOf']) {
     const byKind = new Map(sent.map((message) => [kindOf(message), message]));
     this.kinds = [...byKind.keys()];
     this.messages = [...byKind.values()];
     this.kindOf = kindOf;
-    this.hearings = hearings;
+    this.arrivalEventsOf = hearings;
   }
 
   /** Returns -1 for a message that an action computes. The engine's own network carries such a message. */
-  numberOf(message: Message): number {
+  numberOf(message: CompositeMessage): number {
     return this.kinds.indexOf(this.kindOf(message));
   }
 
@@ -45,7 +45,7 @@ export class Inbox {
     const caused = new Set(['']);
     const isAlive = (number: number): boolean => {
       const { size } = caused;
-      for (const event of this.allArrivalEvents(this.messages[number] as Message)) {
+      for (const event of this.allArrivalEvents(this.messages[number] as CompositeMessage)) {
         const future = futures(state, event);
         /** The monitors see the verdict on a prepare and the value of a decision, even if the chart ignores them, so those tell messages apart too. */
         const { verification, presented, value } = event as Readonly<Record<string, unknown>>;
@@ -58,7 +58,7 @@ export class Inbox {
     return alive;
   }
 
-  private allArrivalEvents(message: Message): readonly EventObject[] {
-    return [...this.hearings(message, false), ...this.hearings(message, true)];
+  private allArrivalEvents(message: CompositeMessage): readonly EventObject[] {
+    return [...this.arrivalEventsOf(message, false), ...this.arrivalEventsOf(message, true)];
   }
 }

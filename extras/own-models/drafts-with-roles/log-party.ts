@@ -12,16 +12,16 @@ import {
   type Behaviour,
   type PartyEvent,
   type PartyOutput,
-  type Reaction,
+  type BehaviourReaction,
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
-import type { Assembly, Caller, Outcome, Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import type { Assembly, Caller, AccessOutcome, Spontaneous } from '../../../sims/model-checker/assembly.ts';
 import { ANSWER, call, unknownOf } from './party-wiring.ts';
-import type { Steps } from './steps.ts';
+import type { ChartStepper } from './steps.ts';
 
 /** A CAS whose caller has stopped waiting, but which may still take effect. At the stage `request` it has not reached the log; at `write` it is half done. */
-export interface Stray {
+export interface AbandonedWrite {
   readonly access: LogAccess;
   readonly stage: 'request' | 'write';
   readonly kind: Caller;
@@ -40,7 +40,7 @@ interface LogState {
 
 interface LogCall {
   readonly access: LogAccess;
-  readonly outcome: Outcome;
+  readonly outcome: AccessOutcome;
   readonly caller: string;
   readonly kind: Caller;
   readonly client?: string;
@@ -51,11 +51,11 @@ type LogInput =
   | ({ readonly type: '$access'; readonly way: number } & LogCall)
   | ({ readonly type: '$write' } & LogCall)
   | ({ readonly type: typeof ANSWER; readonly value: string } & LogCall)
-  | { readonly type: '$stray'; readonly stray: Stray }
-  | { readonly type: '$alone'; readonly stray: Stray; readonly way: number }
+  | { readonly type: '$stray'; readonly stray: AbandonedWrite }
+  | { readonly type: '$alone'; readonly stray: AbandonedWrite; readonly way: number }
   | { readonly type: '$happen'; readonly what: Pick<Spontaneous, 'event' | 'effect'> };
 
-type Applied = Reaction<LogState> & { readonly reply: LogReply | 'later' | undefined };
+type Applied = BehaviourReaction<LogState> & { readonly reply: LogReply | 'later' | undefined };
 
 const RESULTS = ['EMPTY', 'COMMIT', 'ABORT', 'unknown'];
 const observation = (role: 'log' | 'engine', body: ObservationBody): PartyOutput => ({ type: 'observe', role, body });
@@ -63,7 +63,7 @@ const observation = (role: 'log' | 'engine', body: ObservationBody): PartyOutput
 const secondHalf = (access: LogAccess): EventObject => ({
   type: `WRITE.${access.operation === 'cas' ? access.value : 'COMMIT'}`,
 });
-const textOf = ({ access, stage, kind }: Stray): string => JSON.stringify([access, stage, kind]);
+const textOf = ({ access, stage, kind }: AbandonedWrite): string => JSON.stringify([access, stage, kind]);
 
 export type LogFacts = Pick<LogState, 'wasDecided'>;
 
@@ -71,17 +71,17 @@ const isDecision = (output: Output): boolean =>
   output.type === 'observe' && output.observation.type === 'log.effective' && output.observation.value !== 'EMPTY';
 
 export class LogParty implements Behaviour<LogState> {
-  private readonly steps: Steps;
+  private readonly steps: ChartStepper;
   private readonly eventsAtLog: Assembly['eventsAtLog'];
   private readonly heads: readonly string[];
 
-  constructor(steps: Steps, asked: Assembly['eventsAtLog'], heads: readonly string[]) {
+  constructor(steps: ChartStepper, asked: Assembly['eventsAtLog'], heads: readonly string[]) {
     this.steps = steps;
     this.eventsAtLog = asked;
     this.heads = heads;
   }
 
-  start(): Reaction<LogState> {
+  start(): BehaviourReaction<LogState> {
     return {
       state: { chart: this.steps.initial, isDown: false, wasDecided: false, isRevoked: false, strays: [] },
       outputs: [],
@@ -96,7 +96,7 @@ export class LogParty implements Behaviour<LogState> {
     return { ...this.steps.view(chart, isDown), wasDecided };
   }
 
-  react(state: LogState, event: PartyEvent): Reaction<LogState> | undefined {
+  react(state: LogState, event: PartyEvent): BehaviourReaction<LogState> | undefined {
     const stimulus = event as unknown as LogInput;
     switch (stimulus.type) {
       case '$access':
@@ -119,7 +119,7 @@ export class LogParty implements Behaviour<LogState> {
     return (ways[way] ?? (ways[0] as (typeof ways)[number])).event;
   }
 
-  private takeAccess(state: LogState, asked: LogCall & { readonly way: number }): Reaction<LogState> {
+  private takeAccess(state: LogState, asked: LogCall & { readonly way: number }): BehaviourReaction<LogState> {
     const { access, client } = asked;
     if (state.isDown) return this.answerCaller({ state, outputs: [], reply: undefined }, asked);
     const applied = this.applyEvent(state, this.eventOf(state, asked, asked.way));
@@ -158,7 +158,7 @@ export class LogParty implements Behaviour<LogState> {
   }
 
   /** Calls the caller back. The access's `outcome` may lose the reply, or the value in it. */
-  private answerCaller({ state, outputs, reply }: Applied, { access, outcome, caller }: LogCall): Reaction<LogState> {
+  private answerCaller({ state, outputs, reply }: Applied, { access, outcome, caller }: LogCall): BehaviourReaction<LogState> {
     const isLost = reply === undefined || outcome === 'reply lost';
     const isWithheld =
       outcome === 'refused without value' && reply !== undefined && reply !== 'later' && canLoseItsValue(reply);
@@ -167,11 +167,11 @@ export class LogParty implements Behaviour<LogState> {
     return { state, outputs: [...outputs, call(caller, answer)] };
   }
 
-  private withAbandonedWrite(state: LogState, stray: Stray): LogState {
+  private withAbandonedWrite(state: LogState, stray: AbandonedWrite): LogState {
     return { ...state, strays: [...state.strays, textOf(stray)].sort() };
   }
 
-  private applyAbandonedWrite(state: LogState, stray: Stray, way: number): Reaction<LogState> | undefined {
+  private applyAbandonedWrite(state: LogState, stray: AbandonedWrite, way: number): BehaviourReaction<LogState> | undefined {
     const place = state.strays.indexOf(textOf(stray));
     if (place < 0) return undefined;
     const rest = { ...state, strays: state.strays.toSpliced(place, 1) };
@@ -184,7 +184,7 @@ export class LogParty implements Behaviour<LogState> {
     return { state: after, outputs: applied.outputs };
   }
 
-  private takeInternalEvent(state: LogState, { event, effect }: Pick<Spontaneous, 'event' | 'effect'>): Reaction<LogState> | undefined {
+  private takeInternalEvent(state: LogState, { event, effect }: Pick<Spontaneous, 'event' | 'effect'>): BehaviourReaction<LogState> | undefined {
     if (effect === 'revoke composite') {
       const notices = this.heads.map((head) => call(head, { type: '$mark', mark: 'revoked' }));
       return state.isRevoked

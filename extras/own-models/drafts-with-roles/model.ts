@@ -6,29 +6,29 @@
 
 import { foldsIn } from '../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../model/composite/draft.ts';
-import { leastOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
+import { minPostsOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
 import { builtInMachine, type ChartName, kindOfChart, startOfChild } from '../../../model/composite/machines.ts';
-import { chartOf, isAddressed, outputsIn } from '../../../model/composite/open-part.ts';
+import { chartOf, isAddressed, outputsIn } from '../../../model/composite/generic-part.ts';
 import { PROMISED } from '../../../model/composite/promise-status.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
-import { type Group, LOG_REPLIES, type LogAccess, type Message } from '../../../model/outputs.ts';
-import { claimsOf } from '../../../model/system/claims.ts';
+import { type Group, LOG_REPLIES, type LogAccess, type CompositeMessage } from '../../../model/outputs.ts';
+import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import {
-  type Claim,
-  type Condition,
+  type ModelProperty,
+  type StateCondition,
   type Model,
-  type Party,
+  type ModelledParty,
   type PartyView,
   repeatsOf,
-  type Said,
+  type PartyObservation,
   usualCapacity,
-  type World,
+  type GlobalStateView,
 } from '../../../model/system/model.ts';
-import { judgementFor, type Property } from '../../../properties/property.ts';
+import { monitorSettingsFor, type Property } from '../../../properties/property.ts';
 import { type Act, groupOf } from '../../../sims/composite/act.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
-import { SECOND } from '../../../sims/composite/engine-letters.ts';
-import type { Scenario } from '../../../sims/composite/scenario.ts';
+import { SECOND } from '../../../sims/composite/engine-observation-ids.ts';
+import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
 import { type Caller, type ChildKind, isEdited } from '../../../sims/model-checker/assembly.ts';
 import { compositeRules, tellsRetriesApart } from '../../../sims/systems/composite/model-checked/assembly.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
@@ -38,14 +38,14 @@ import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
 import type { Judging } from '../engine/judging.ts';
 import { caveatsOf } from '../system/sightings.ts';
 import { AddedRoles } from './added-roles.ts';
-import { Happenings } from './happenings.ts';
+import { CompositeEvents } from './internal-events.ts';
 import { type Futures, Inbox } from './inbox.ts';
 import { type LogFacts, LogParty } from './log-party.ts';
 import { CompositeParty, type PartyFacts } from './party.ts';
 import { LOG, legText, type PartyWiring } from './party-wiring.ts';
-import { Steps } from './steps.ts';
+import { ChartStepper } from './steps.ts';
 
-export interface Setting {
+export interface CompositeModelSetting {
   readonly act: Act;
   readonly bounds: CompositeBounds;
   /** `search` is a search for safety, `ends` one for liveness, and `run` a seeded run with a clock. In the last two, a crashed coordinator may stay away. */
@@ -65,22 +65,22 @@ function hasVoted(child: PartyView): boolean {
   return promise === 'ended' ? tags.has(PROMISED) : promise !== 'none';
 }
 
-const isDecided: Condition = ({ log = [] }) => log.some((each) => (each as PartyView & LogFacts).wasDecided);
+const isDecided: StateCondition = ({ log = [] }) => log.some((each) => (each as PartyView & LogFacts).wasDecided);
 
 /** Says whether a child has promised or the log holds a decision. Before that, a crashed coordinator must come back (assumption A7). */
-const isStarted: Condition = (world) =>
+const isStarted: StateCondition = (world) =>
   (world.child ?? []).some((each) => ['kept', 'ended'].includes(factsOfParty(each).promise)) || isDecided(world);
 
 /** Like the built-in closure property, a `leadsTo` of the draft assumes that no child has a legal stop, and that the coordinator comes back. */
-function excused(claim: Claim): Claim {
-  const isExcused: Condition = ({ child = [], head = [] }) =>
+function excused(claim: ModelProperty): ModelProperty {
+  const isExcused: StateCondition = ({ child = [], head = [] }) =>
     child.some((each) => hasMark(each, 'stopped')) || head.some((each) => hasMark(each, 'gone'));
   return claim.kind === 'leadsTo' ? { ...claim, holds: (world) => claim.holds(world) || isExcused(world) } : claim;
 }
 
 class Composition {
   private readonly draft: Draft;
-  private readonly setting: Setting;
+  private readonly setting: CompositeModelSetting;
   private readonly assembly: ReturnType<typeof compositeRules>;
   private readonly heads: readonly string[];
   private readonly children: readonly {
@@ -90,14 +90,14 @@ class Composition {
     readonly group: Group;
   }[];
   private readonly added: AddedRoles;
-  private readonly happenings: Happenings;
+  private readonly happenings: CompositeEvents;
   private readonly durations: readonly number[];
   private readonly sweepsAfter: number;
-  private readonly steps = new Map<ChartName, Steps>();
+  private readonly steps = new Map<ChartName, ChartStepper>();
   private readonly inboxes = new Map<string, Inbox>();
   private readonly futures = new Map<string, Futures>();
 
-  constructor(draft: Draft, setting: Setting) {
+  constructor(draft: Draft, setting: CompositeModelSetting) {
     const { act, bounds } = setting;
     this.draft = draft;
     this.setting = setting;
@@ -118,18 +118,18 @@ class Composition {
     const operators = hasOperator(draft, bounds) ? ['operator'] : [];
     const callers = [...this.heads, ...children, ...operators];
     this.added = new AddedRoles(draft.open, { head: this.heads, child: children }, callers);
-    const timing = timingOf(act, MAIN_SCENARIOS[0] as Scenario, draft.written?.timers);
+    const timing = timingOf(act, MAIN_SCENARIOS[0] as CompositeScenario, draft.written?.timers);
     this.durations = timing.durations.flat();
     this.sweepsAfter = timing.faultsEndAt + timing.longestTtl;
-    const least = leastOf(parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }, preparing);
-    const isEnough: Condition = ({ child = [] }) => child.slice(0, preparing).filter(hasVoted).length >= least;
-    this.happenings = new Happenings(this.assembly, { soon: timing.latency, outage: 3 * timing.retry }, isEnough);
+    const least = minPostsOf(parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }, preparing);
+    const isEnough: StateCondition = ({ child = [] }) => child.slice(0, preparing).filter(hasVoted).length >= least;
+    this.happenings = new CompositeEvents(this.assembly, { soon: timing.latency, outage: 3 * timing.retry }, isEnough);
   }
 
   model(keepsOrder = this.draft.open?.ordered === true): Model {
     const { draft, assembly, happenings, heads, children, setting } = this;
     const { open } = draft;
-    const parties: readonly Party[] = [
+    const parties: readonly ModelledParty[] = [
       ...heads.map((id, head) => this.party('head', id, { head })),
       ...heads.flatMap((_, head) =>
         children.map((_child, place) => this.party('leg', this.legOf(head, place), { head, place })),
@@ -138,7 +138,7 @@ class Composition {
       ...(hasOperator(draft, setting.bounds) || open !== undefined ? [this.party('operator', 'operator', {})] : []),
       { id: LOG, role: 'log', behaviour: new LogParty(this.stepsOf('log'), assembly.eventsAtLog, heads), speaks: true },
     ];
-    for (const kind of ['head', 'child'] as const) happenings.strays(kind, this.accessesOf(kind));
+    for (const kind of ['head', 'child'] as const) happenings.abandonedWrites(kind, this.accessesOf(kind));
     for (const each of assembly.spontaneous) {
       const chosen = [...heads.keys()].filter((head) => each.head === undefined || each.head === head);
       const legs = chosen.flatMap((head) =>
@@ -174,8 +174,8 @@ class Composition {
       happenings: [...happenings.all, ...cast.happenings],
       faults: cast.faults,
       network: { ...links, timely: false, capacity, partitions: 0 },
-      ...(open?.within !== undefined && { within: open.within as unknown as Condition }),
-      claims: claimsOf(open?.properties ?? {}).map(excused),
+      ...(open?.within !== undefined && { within: open.within as unknown as StateCondition }),
+      claims: modelPropertiesOf(open?.properties ?? {}).map(excused),
       symmetric: [...(open === undefined ? this.alikeChildren() : []), ...cast.symmetric],
       warnings,
       /** The argument says that a search has only some of the faults. */
@@ -216,9 +216,9 @@ class Composition {
     return `leg ${head * this.children.length + place + 1}`;
   }
 
-  private stepsOf(name: ChartName): Steps {
+  private stepsOf(name: ChartName): ChartStepper {
     const kind = kindOfChart(name);
-    const steps = this.steps.get(name) ?? new Steps(kind, chartOf(this.draft, name), builtInMachine(this.draft, kind));
+    const steps = this.steps.get(name) ?? new ChartStepper(kind, chartOf(this.draft, name), builtInMachine(this.draft, kind));
     this.steps.set(name, steps);
     return steps;
   }
@@ -228,7 +228,7 @@ class Composition {
     return names.flatMap((name) => outputsIn(chartOf(this.draft, name).machine));
   }
 
-  private messagesOf(kind: ChartName): readonly Message[] {
+  private messagesOf(kind: ChartName): readonly CompositeMessage[] {
     return this.outputsOf(kind).flatMap((output) =>
       output.type === 'send' && output.to === undefined ? [output.message] : [],
     );
@@ -284,7 +284,7 @@ class Composition {
     return this.futures.get(key);
   }
 
-  private party(name: ChartName, id: string, { head = 0, place }: { head?: number; place?: number }): Party {
+  private party(name: ChartName, id: string, { head = 0, place }: { head?: number; place?: number }): ModelledParty {
     const { draft, assembly, children, heads, added } = this;
     const { act, bounds, mode } = this.setting;
     const kind = kindOfChart(name) as PartyWiring['kind'];
@@ -324,7 +324,7 @@ class Composition {
             }))
           : [],
       folds: foldsIn(draft, parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }),
-      toldTo: assembly.recipientsOf,
+      recipientsOf: assembly.recipientsOf,
       timers: new Map(
         timers.map((timer, index) => [timer, mode === 'run' ? (this.durations[first + index] as number) : 1]),
       ),
@@ -351,22 +351,22 @@ class Composition {
 }
 
 /** Throws `MachineRefused` if a chart of the draft cannot be run. */
-export const compositeModel = (draft: Draft, setting: Setting): Model => new Composition(draft, setting).model();
+export const compositeModel = (draft: Draft, setting: CompositeModelSetting): Model => new Composition(draft, setting).model();
 
 /** Returns the monitors' set-up. The last observation of a run says which assumptions have held, so there is one ending for each combination. */
-export function compositeJudging(draft: Draft, { act, mode }: Setting, properties: readonly Property[]): Judging {
+export function compositeJudging(draft: Draft, { act, mode }: CompositeModelSetting, properties: readonly Property[]): Judging {
   const children = act.children.map((child) => ({
     child: child.child,
     required: child.required,
     ...(groupOf(child) === 'unprepared' && { unprepared: true }),
   }));
-  const ended = (A4: boolean, A7: boolean, coordinator: 'up' | 'gone'): Said => ({
+  const ended = (A4: boolean, A7: boolean, coordinator: 'up' | 'gone'): PartyObservation => ({
     role: 'engine',
     body: { type: 'run.ended', quiet: true, assumptions: { A4, A5: true, A6: true, A7 }, coordinator },
   });
   /** In a seeded run, as in the specialised simulator, a coordinator that may wait for ever has not failed to decide. */
   const mayWait = mode === 'run' && draft.rules.restartPolicy === 'wait';
-  const factsOf = (world: World): string =>
+  const factsOf = (world: GlobalStateView): string =>
     [
       !world.child?.some((each) => hasMark(each, 'stopped')),
       !mayWait || isStarted(world),
@@ -375,14 +375,14 @@ export function compositeJudging(draft: Draft, { act, mode }: Setting, propertie
   const endings = [true, false].flatMap((A4) =>
     [true, false].flatMap((A7) =>
       (['up', 'gone'] as const).map((coordinator) => ({
-        when: (world: World) => factsOf(world) === [A4, A7, coordinator].join(),
+        when: (world: GlobalStateView) => factsOf(world) === [A4, A7, coordinator].join(),
         said: ended(A4, A7, coordinator),
       })),
     ),
   );
   return {
     properties,
-    judgement: judgementFor(draft.switches),
+    judgement: monitorSettingsFor(draft.switches),
     children: act.children.map(
       (child) =>
         ({

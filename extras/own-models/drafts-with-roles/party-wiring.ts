@@ -7,28 +7,28 @@ import type { MachineKind } from '../../../model/composite/machines.ts';
 import type { PromiseStatus } from '../../../model/composite/promise-status.ts';
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
-import type { Group, LogAccess, LogReply, Message } from '../../../model/outputs.ts';
+import type { Group, LogAccess, LogReply, CompositeMessage } from '../../../model/outputs.ts';
 import type { PartyEvent, PartyOutput } from '../../../model/system/model.ts';
-import type { Assembly, Outcome, Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import type { Assembly, AccessOutcome, Spontaneous } from '../../../sims/model-checker/assembly.ts';
 import type { Futures, Inbox } from './inbox.ts';
-import type { Steps } from './steps.ts';
+import type { ChartStepper } from './steps.ts';
 
 /**
  * An access to the log that is under way. At `request` it has not reached the log, and at `sent` the log or its client has yet to answer. At `write`
  * the second half of a CAS is due, and at `reply` the answer is on its way back.
  */
-export interface Pending {
+export interface PendingLogAccess {
   readonly access: LogAccess;
   readonly stage: 'request' | 'sent' | 'write' | 'reply';
   readonly reply?: LogReply;
-  readonly outcome?: Outcome;
+  readonly outcome?: AccessOutcome;
 }
 
-export interface State {
+export interface BuiltInPartyState {
   readonly chart: ChartState;
   /** The numbers of the messages that wait in the party's inbox. */
   readonly waiting: readonly number[];
-  readonly pending: Pending | null;
+  readonly pending: PendingLogAccess | null;
   readonly isDown: boolean;
   /** For a child, how far its promise has got. */
   readonly promise: PromiseStatus;
@@ -47,7 +47,7 @@ export interface State {
  * a head that a leg has changed, and `$settle` lets the head check its folds. `$access`, `$go on` and `$answer` take an access to the log through its
  * stages.
  */
-export type Stimulus =
+export type BuiltInPartyInput =
   | { readonly type: '$take'; readonly event: EventObject; readonly isOrder?: true }
   | {
       readonly type: '$happen';
@@ -56,14 +56,14 @@ export type Stimulus =
     }
   | { readonly type: '$mark'; readonly mark: 'gone' | 'revoked' }
   /** Wraps a message between a leg and its child that has a field `from`, which would look like the name of a sender. */
-  | { readonly type: '$arrive'; readonly message: Message }
+  | { readonly type: '$arrive'; readonly message: CompositeMessage }
   /** Tells a leg that its coordinator has crashed, or restarts. */
   | { readonly type: '$host'; readonly isDown: boolean }
   | { readonly type: '$timer'; readonly timer: string }
   /** `hearing` is an index among the events as which the message may arrive. `way`, below, is the same for an access at the log. */
   | { readonly type: '$deliver'; readonly message: number; readonly hearing: number }
   | { readonly type: '$lose'; readonly message: number }
-  | { readonly type: '$access'; readonly access: LogAccess; readonly outcome: Outcome; readonly way: number }
+  | { readonly type: '$access'; readonly access: LogAccess; readonly outcome: AccessOutcome; readonly way: number }
   | { readonly type: '$go on' }
   | { readonly type: '$answer'; readonly reply: LogReply | 'later'; readonly isAtOnce?: true }
   | { readonly type: typeof ANSWER; readonly value: string }
@@ -73,9 +73,9 @@ export type Stimulus =
 export interface PartyWiring {
   readonly kind: Exclude<MachineKind, 'log'>;
   readonly id: string;
-  readonly steps: Steps;
+  readonly steps: ChartStepper;
   /** The charts of all parties of its role, whose state names and tags a property may use too. */
-  readonly siblings: readonly Steps[];
+  readonly siblings: readonly ChartStepper[];
   /** The party's name in observations. Only the parts of a second coordinator have one. */
   readonly party: string | undefined;
   readonly group: Group;
@@ -91,7 +91,7 @@ export interface PartyWiring {
   /** The conditions on all legs that a head can wait for, such as "every child has voted yes". */
   readonly folds: readonly Fold[];
   /** Returns the groups of children whose legs get an order of the head. */
-  readonly toldTo: (order: string) => readonly Group[];
+  readonly recipientsOf: (order: string) => readonly Group[];
   readonly timers: ReadonlyMap<string, number>;
   /** Returns the outputs for a message that names its receiver. */
   readonly addressed: (to: string, event: PartyEvent) => readonly PartyOutput[];

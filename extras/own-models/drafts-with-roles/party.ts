@@ -8,26 +8,26 @@
 import { withAddedMessages } from '../../../model/composite/added-messages.ts';
 import { foldHolds } from '../../../model/composite/coordinator.ts';
 import { effectiveOutputs } from '../../../model/composite/crash.ts';
-import { ROLE_OF } from '../../../model/composite/own-outputs.ts';
+import { ROLE_OF } from '../../../model/composite/output-checks.ts';
 import { promiseStatusAfter } from '../../../model/composite/promise-status.ts';
 import { areAlike, retryOf } from '../../../model/composite/retries.ts';
-import { abandoned, openedOn, replyAsHeard } from '../../../model/composite/rogue-writes.ts';
+import { abandoned, accessStartedOn, replyEventFor } from '../../../model/composite/rogue-writes.ts';
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { GROUPS, type LogReply, type Message, type Output, SENDER } from '../../../model/outputs.ts';
+import { GROUPS, type LogReply, type CompositeMessage, type Output, SENDER } from '../../../model/outputs.ts';
 import {
   type Behaviour,
   type PartyEvent,
   type PartyOutput,
-  type Reaction,
+  type BehaviourReaction,
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
 import { receivedBody } from '../../../sims/composite/compiled-draft.ts';
 import { accessIndex, answerBody, invokedBody } from '../../../sims/composite/log-accesses.ts';
-import { crashesAnywhere, type Outcome } from '../../../sims/model-checker/assembly.ts';
+import { crashesAnywhere, type AccessOutcome } from '../../../sims/model-checker/assembly.ts';
 
 import {
   ABANDONED,
@@ -36,28 +36,28 @@ import {
   LOG,
   legText,
   type PartyWiring,
-  type Pending,
-  type State,
-  type Stimulus,
+  type PendingLogAccess,
+  type BuiltInPartyState,
+  type BuiltInPartyInput,
   unknownOf,
 } from './party-wiring.ts';
 
 /** A head that takes more folds than this in one step is taken to loop. A fold is a condition on all legs, such as "every child has voted yes". */
 const MOST_FOLDS = 64;
 
-type Result = Reaction<State> | undefined;
+type Result = BehaviourReaction<BuiltInPartyState> | undefined;
 
 /** What the engine's own conditions read of a party. */
-export type PartyFacts = Pick<State, 'marks' | 'promise'> & Pick<ChartState, 'tags'>;
+export type PartyFacts = Pick<BuiltInPartyState, 'marks' | 'promise'> & Pick<ChartState, 'tags'>;
 
-export class CompositeParty implements Behaviour<State> {
+export class CompositeParty implements Behaviour<BuiltInPartyState> {
   private readonly wiring: PartyWiring;
 
   constructor(wiring: PartyWiring) {
     this.wiring = wiring;
   }
 
-  start(): Reaction<State> {
+  start(): BehaviourReaction<BuiltInPartyState> {
     const { steps, legs } = this.wiring;
     const tags = legs.map(({ text }) => text).sort();
     const idle = { waiting: [], pending: null, isDown: false, marks: [], crashes: 0, about: null };
@@ -68,26 +68,26 @@ export class CompositeParty implements Behaviour<State> {
     return this.wiring.steps.computed();
   }
 
-  key({ chart, waiting, pending, isDown, promise, marks, legs, crashes, about }: State): string {
+  key({ chart, waiting, pending, isDown, promise, marks, legs, crashes, about }: BuiltInPartyState): string {
     return JSON.stringify([chart.key, waiting, pending, isDown, promise, marks, legs, crashes, about]);
   }
 
-  view({ chart, isDown, marks, promise }: State): PartyFacts & StateView {
+  view({ chart, isDown, marks, promise }: BuiltInPartyState): PartyFacts & StateView {
     return { ...this.wiring.steps.view(chart, isDown, this.wiring.siblings), marks, promise, tags: chart.tags };
   }
 
-  renamed(state: State, names: ReadonlyMap<string, string>): State {
+  renamed(state: BuiltInPartyState, names: ReadonlyMap<string, string>): BuiltInPartyState {
     return state.about === null ? state : { ...state, about: names.get(state.about) ?? state.about };
   }
 
-  react(state: State, event: PartyEvent): Result {
-    if (event.type.startsWith('$') || event.type === ANSWER) return this.takeEngineEvent(state, event as Stimulus);
-    if (event.from === undefined) return this.enqueue(state, event as Message);
+  react(state: BuiltInPartyState, event: PartyEvent): Result {
+    if (event.type.startsWith('$') || event.type === ANSWER) return this.takeEngineEvent(state, event as BuiltInPartyInput);
+    if (event.from === undefined) return this.enqueue(state, event as CompositeMessage);
     return state.isDown ? undefined : this.takeAddressed(state, event);
   }
 
   /** Takes a message that names its receiver. Such a message has no observation of its own, so this method adds one. */
-  private takeAddressed(state: State, event: PartyEvent): Result {
+  private takeAddressed(state: BuiltInPartyState, event: PartyEvent): Result {
     const taken = this.takeEvent(state, event);
     if (taken === undefined) return undefined;
     const { name } = this.view(taken.state);
@@ -95,7 +95,7 @@ export class CompositeParty implements Behaviour<State> {
     return { state: taken.state, outputs: [observed, ...taken.outputs] };
   }
 
-  private takeEngineEvent(state: State, stimulus: Stimulus): Result {
+  private takeEngineEvent(state: BuiltInPartyState, stimulus: BuiltInPartyInput): Result {
     const { pending, waiting } = state;
     switch (stimulus.type) {
       case '$take':
@@ -147,7 +147,7 @@ export class CompositeParty implements Behaviour<State> {
 
   /** Gives an event to the chart. `first` is put before the chart's outputs. An access to the log comes last, since its answer may come at once. */
   private takeEvent(
-    state: State,
+    state: BuiltInPartyState,
     event: EventObject,
     first: readonly PartyOutput[] = [],
     { isOrder = false, depth = 0 }: { readonly isOrder?: boolean; readonly depth?: number } = {},
@@ -168,7 +168,7 @@ export class CompositeParty implements Behaviour<State> {
       throw new SystemRefused(`${id}: two accesses to the log in one reaction to ${event.type}`);
     if (access !== undefined) {
       outputs.push(...this.abandonAccess(after));
-      after = { ...after, pending: { access: openedOn(event, access), stage: 'request' } };
+      after = { ...after, pending: { access: accessStartedOn(event, access), stage: 'request' } };
       const isAtOnce = this.wiring.isAtOnce(access) && !/^(READ|CAS)\./.test(event.type);
       const asked = isAtOnce ? this.beginAccess(after, 'answered', 0) : undefined;
       after = asked?.state ?? after;
@@ -189,8 +189,8 @@ export class CompositeParty implements Behaviour<State> {
     );
   }
 
-  private outputsOf(output: Output, { about }: State, event: EventObject): readonly PartyOutput[] {
-    const { id, legs, toldTo, link, mode, timers, addressed } = this.wiring;
+  private outputsOf(output: Output, { about }: BuiltInPartyState, event: EventObject): readonly PartyOutput[] {
+    const { id, legs, recipientsOf: toldTo, link, mode, timers, addressed } = this.wiring;
     switch (output.type) {
       case 'observe':
         return [this.observe(output.observation, undefined, about ?? id)];
@@ -238,7 +238,7 @@ export class CompositeParty implements Behaviour<State> {
   }
 
   /** Takes the first fold that holds and that the head handles. */
-  private takeFold(state: State, depth: number): Result {
+  private takeFold(state: BuiltInPartyState, depth: number): Result {
     const { folds, steps, id } = this.wiring;
     if (state.isDown) return undefined;
     if (depth > MOST_FOLDS)
@@ -255,7 +255,7 @@ export class CompositeParty implements Behaviour<State> {
 
   // ---- messages --------------------------------------------------------------------------------------------------------
 
-  private withoutDeadMessages(state: State): State {
+  private withoutDeadMessages(state: BuiltInPartyState): BuiltInPartyState {
     const { inbox, futures, mode } = this.wiring;
     const future = mode === 'run' ? undefined : futures(state.crashes);
     return inbox === undefined || future === undefined
@@ -264,10 +264,10 @@ export class CompositeParty implements Behaviour<State> {
   }
 
   /** Puts a message into the inbox. In a seeded run it is taken at once, unless the sink has a choice of responses. */
-  private enqueue(state: State, message: Message): Result {
+  private enqueue(state: BuiltInPartyState, message: CompositeMessage): Result {
     const { inbox, mode } = this.wiring;
     const number = inbox?.numberOf(message) ?? -1;
-    const [usual, ...others] = inbox?.hearings(message, state.marks.includes('revoked')) ?? [];
+    const [usual, ...others] = inbox?.arrivalEventsOf(message, state.marks.includes('revoked')) ?? [];
     if (usual === undefined || (state.isDown && (mode === 'run' || number < 0))) return undefined;
     if (number < 0 || (mode === 'run' && others.length === 0)) return this.receive(state, usual);
     if (state.waiting.includes(number)) return undefined;
@@ -277,16 +277,16 @@ export class CompositeParty implements Behaviour<State> {
     return { state: after, outputs: isNeverTaken ? this.receiptOutputs(usual) : [] };
   }
 
-  private deliver(state: State, { message, hearing }: Extract<Stimulus, { type: '$deliver' }>): Result {
+  private deliver(state: BuiltInPartyState, { message, hearing }: Extract<BuiltInPartyInput, { type: '$deliver' }>): Result {
     const { inbox, mode } = this.wiring;
-    const event = inbox?.hearings(inbox.messages[message] as Message, state.marks.includes('revoked'))[hearing];
+    const event = inbox?.arrivalEventsOf(inbox.messages[message] as CompositeMessage, state.marks.includes('revoked'))[hearing];
     if (event === undefined) return undefined;
     if (mode !== 'run') return this.takeEvent(state, event, this.receiptOutputs(event));
     return this.receive({ ...state, waiting: state.waiting.filter((each) => each !== message) }, event);
   }
 
   /** Takes a message. Its arrival is observed even if the chart ignores it. */
-  private receive(state: State, event: EventObject): Reaction<State> {
+  private receive(state: BuiltInPartyState, event: EventObject): BehaviourReaction<BuiltInPartyState> {
     return this.takeEvent(state, event, this.receiptOutputs(event)) ?? { state, outputs: this.receiptOutputs(event) };
   }
 
@@ -297,36 +297,36 @@ export class CompositeParty implements Behaviour<State> {
 
   // ---- the log ---------------------------------------------------------------------------------------------------------
 
-  private beginAccess(state: State, outcome: Outcome, way: number): Result {
-    const { access } = state.pending as Pending;
+  private beginAccess(state: BuiltInPartyState, outcome: AccessOutcome, way: number): Result {
+    const { access } = state.pending as PendingLogAccess;
     return outcome === 'unreachable'
       ? this.takeReply(state, unknownOf(access))
       : this.toLog(state, { type: '$access', way }, outcome);
   }
 
-  private toLog(state: State, event: object, outcome: Outcome): Reaction<State> {
-    const { access } = state.pending as Pending;
+  private toLog(state: BuiltInPartyState, event: object, outcome: AccessOutcome): BehaviourReaction<BuiltInPartyState> {
+    const { access } = state.pending as PendingLogAccess;
     const { id, kind, client } = this.wiring;
     const asked = { ...event, access, outcome, caller: id, kind, ...(client !== undefined && { client }) };
     return { state: { ...state, pending: { access, stage: 'sent', outcome } }, outputs: [call(LOG, asked)] };
   }
 
   private takeAnswer(
-    state: State,
-    { access }: Pending,
-    { reply, isAtOnce }: Extract<Stimulus, { type: '$answer' }>,
+    state: BuiltInPartyState,
+    { access }: PendingLogAccess,
+    { reply, isAtOnce }: Extract<BuiltInPartyInput, { type: '$answer' }>,
   ): Result {
     if (reply === 'later') return { state: { ...state, pending: { access, stage: 'write' } }, outputs: [] };
     if (isAtOnce === true || !this.wiring.isSplit) return this.takeReply(state, reply);
     return { state: { ...state, pending: { access, stage: 'reply', reply } }, outputs: [] };
   }
 
-  private takeReply(state: State, reply: LogReply): Reaction<State> {
-    const { access } = state.pending as Pending;
+  private takeReply(state: BuiltInPartyState, reply: LogReply): BehaviourReaction<BuiltInPartyState> {
+    const { access } = state.pending as PendingLogAccess;
     const observed = this.observe(answerBody(reply, accessIndex(access)));
     const idle = { ...state, pending: null };
     return (
-      this.takeEvent(idle, { type: replyAsHeard(access, reply) }, [observed]) ?? {
+      this.takeEvent(idle, { type: replyEventFor(access, reply) }, [observed]) ?? {
         state: { ...idle, about: null },
         outputs: [observed],
       }
@@ -334,7 +334,7 @@ export class CompositeParty implements Behaviour<State> {
   }
 
   /** Gives up the pending access. A CAS may still take effect after its caller has stopped waiting, so the log is told of it. */
-  private abandonAccess({ pending }: State): readonly PartyOutput[] {
+  private abandonAccess({ pending }: BuiltInPartyState): readonly PartyOutput[] {
     const { client, isSplit, kind } = this.wiring;
     if (pending === null) return [];
     const { access, stage } = pending;
@@ -345,7 +345,7 @@ export class CompositeParty implements Behaviour<State> {
 
   // ---- faults ----------------------------------------------------------------------------------------------------------
 
-  private marked(state: State, mark: string): Result {
+  private marked(state: BuiltInPartyState, mark: string): Result {
     if (state.marks.includes(mark) || (mark === 'gone' && !state.isDown)) return undefined;
     const after = { ...state, marks: [...state.marks, mark].sort() };
     return (
@@ -362,15 +362,15 @@ export class CompositeParty implements Behaviour<State> {
   }
 
   private takeInternalEvent(
-    state: State,
-    { event, eventOnceRevoked, effect }: Extract<Stimulus, { type: '$happen' }>['what'],
+    state: BuiltInPartyState,
+    { event, eventOnceRevoked, effect }: Extract<BuiltInPartyInput, { type: '$happen' }>['what'],
   ): Result {
     const { kind, steps, timers, mode } = this.wiring;
     const isRevoked = state.marks.includes('revoked');
     const taken = ((isRevoked ? eventOnceRevoked : undefined) ?? event) as EventObject;
-    const marked = (mark: string): State => ({ ...state, marks: [...new Set([...state.marks, mark])].sort() });
+    const marked = (mark: string): BuiltInPartyState => ({ ...state, marks: [...new Set([...state.marks, mark])].sort() });
     const needsNoHandler = kind === 'child' || effect === 'restart' || crashesAnywhere(this.wiring);
-    const reactTo = (after: State, first: readonly PartyOutput[]): Result =>
+    const reactTo = (after: BuiltInPartyState, first: readonly PartyOutput[]): Result =>
       this.takeEvent(after, taken, first) ?? (needsNoHandler ? { state: after, outputs: first } : undefined);
     if (effect === 'revoke handle') {
       const observed = [this.observe({ type: 'revoked' }, 'engine')];

@@ -5,7 +5,7 @@
 
 import { ProofRefused } from '../../../model/composite/called-roles.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
-import type { OpenPart } from '../../../model/composite/open-part.ts';
+import type { GenericPart } from '../../../model/composite/generic-part.ts';
 import { tablesForProof } from '../../../model/composite/tables-for-proof.ts';
 import { MachineRefused } from '../../../model/machine/machine-refused.ts';
 import type { Property } from '../../../properties/property.ts';
@@ -20,15 +20,15 @@ import { plainAct } from '../../../sims/systems/composite/model-checked/searchab
 import { everyKindOf } from '../../../sims/systems/composite/proved/problems.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { type CompositeSearch, searchesFor } from '../../../sims/systems/composite/proved/searches.ts';
-import { OPEN_SCENARIOS } from '../engine/scenario.ts';
-import { verifyingOpen } from '../engine/verification.ts';
+import { GENERIC_SCENARIOS } from '../engine/scenario.ts';
+import { verifyingGeneric } from '../engine/verification.ts';
 import { RoleTable } from './role-table.ts';
 import { systemOfSearch, withoutOwnProperties } from './searches.ts';
-import { actUnder, OpenCompositeSystem, scenariosFor } from './system.ts';
+import { actUnder, GenericCompositeSystem, scenariosFor } from './system.ts';
 
 const CHILDREN_IN_RUNS = 3;
 
-function roleTableOf(genericPart: OpenPart): RoleTable | MachineRefused {
+function roleTableOf(genericPart: GenericPart): RoleTable | MachineRefused {
   try {
     return new RoleTable(genericPart);
   } catch (error) {
@@ -39,7 +39,7 @@ function roleTableOf(genericPart: OpenPart): RoleTable | MachineRefused {
 
 /** Returns the draft as tables, or the reason why the prover does not take it. */
 export function draftForProof(draft: Draft): (Draft & { readonly calledRoles: RoleTable }) | MachineRefused {
-  const genericPart = draft.open as OpenPart;
+  const genericPart = draft.open as GenericPart;
   const calledRoles = roleTableOf(genericPart);
   if (calledRoles instanceof MachineRefused) return calledRoles;
   const tables = tablesForProof(draft);
@@ -47,7 +47,7 @@ export function draftForProof(draft: Draft): (Draft & { readonly calledRoles: Ro
 }
 
 /** Limits the proof if closure (T2) cannot be proved: that proof assumes that every party comes back, and that no sender ever waits for room. */
-function refusalOfClosure({ network }: OpenPart, { mayStop }: RoleTable): Provable['beyond'] {
+function refusalOfClosure({ network }: GenericPart, { mayStop }: RoleTable): Provable['beyond'] {
   if (network?.capacity === undefined && !mayStop) return undefined;
   const { message } = new ProofRefused(`closure under ${mayStop ? 'faults.stop' : 'network.capacity'}`);
   return { why: message, view: null, only: ['T2'] };
@@ -69,7 +69,7 @@ function* refuting(
         const liveness = kind === 'liveness';
         const system = systemOfSearch(draft, { act, bounds, mode: liveness ? 'ends' : 'search', onlyOwn: false }, remaining);
         const limits = { mostStates: REFUTATION_STATES[kind], mostBytes: Infinity, symmetry: true, ample: 0, liveness };
-        const { result, traces, files, interrupted } = yield* verifyingOpen(system, limits);
+        const { result, traces, files, interrupted } = yield* verifyingGeneric(system, limits);
         for (const [index, summary] of result.failures.entries())
           found.set(summary.property, { summary, trace: traces[index], file: files[index] } as ReportedFailure);
         if (interrupted) return found;
@@ -89,14 +89,14 @@ export function provableWithRoles(
   const provable = provableComposite(isRefused ? draft : tabled, like, faults, focus);
   const beyond = isRefused
     ? { why: tabled.message, view: null }
-    : (provable.beyond ?? refusalOfClosure(draft.open as OpenPart, tabled.calledRoles));
+    : (provable.beyond ?? refusalOfClosure(draft.open as GenericPart, tabled.calledRoles));
   const searched = withoutOwnProperties(draft);
   const searches = searchesFor(draft, everyKindOf(like), faults, focus)
     .flat()
     .filter(({ bounds }) => bounds.composites === 1);
   const plans = faults.map((bounds) => {
     const act = actUnder({ ...plainAct(CHILDREN_IN_RUNS), joinRule: like.joinRule }, bounds);
-    return { act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)) };
+    return { act, scenarios: scenariosFor(draft, act, GENERIC_SCENARIOS.slice(1)) };
   });
   return {
     ...provable,
@@ -104,6 +104,6 @@ export function provableWithRoles(
     own: Object.keys(draft.open?.properties ?? {}),
     searches: [],
     refuting: (properties) => refuting(searched, properties, searches),
-    crossCheck: (runs) => crossCheckOf(new OpenCompositeSystem(searched), plans, draft)(runs),
+    crossCheck: (runs) => crossCheckOf(new GenericCompositeSystem(searched), plans, draft)(runs),
   };
 }

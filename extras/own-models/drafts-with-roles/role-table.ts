@@ -13,15 +13,15 @@ import {
   type RoleEvent,
   type RoleStep,
 } from '../../../model/composite/called-roles.ts';
-import { CALLER, LOG_CLIENT, type OpenPart } from '../../../model/composite/open-part.ts';
+import { CALLER, LOG_CLIENT, type GenericPart } from '../../../model/composite/generic-part.ts';
 import { isSilent, refuseReadOfSender, roleIn } from '../../../model/composite/tables-for-proof.ts';
 import { hasUnnamedSender, readsSender, UNNAMED } from '../../../model/composite/unnamed-senders.ts';
-import type { LogAccess, Message } from '../../../model/outputs.ts';
+import type { LogAccess, CompositeMessage } from '../../../model/outputs.ts';
 import { Chart } from '../../../model/system/chart.ts';
 import { dataText } from '../../../model/system/data.ts';
-import { type Happening, idsOf, type Party, type PartyEvent, type Reaction } from '../../../model/system/model.ts';
+import { type InternalEvent, idsOf, type ModelledParty, type PartyEvent, type BehaviourReaction } from '../../../model/system/model.ts';
 import { Interner } from '../../../sims/model-checker/state/interner.ts';
-import type { State } from '../system/machine-state.ts';
+import type { MachineState } from '../system/machine-state.ts';
 import { castOf } from '../system/roles.ts';
 
 /** The id of the client whose access is under way. No draft knows this id, so only a reply reaches that client. */
@@ -40,8 +40,8 @@ interface RoleCall {
 /** A step in the middle of its calls. Each call is carried out completely before the next one. */
 interface Chain {
   /** The state of each party, in the order of `parties`. */
-  readonly states: readonly State[];
-  readonly client: State | undefined;
+  readonly states: readonly MachineState[];
+  readonly client: MachineState | undefined;
   readonly waiting: readonly RoleCall[];
   readonly callsSoFar: number;
   readonly answer: ClientStep['answer'];
@@ -55,9 +55,9 @@ const NO_NUMBER_OF_CHILDREN = {
 };
 
 /** Refuses the roles whose definitions already show that a proof would be unsound. */
-function refuseUnfitRoles({ roles, network }: OpenPart, sending: readonly string[]): void {
+function refuseUnfitRoles({ roles, network }: GenericPart, sending: readonly string[]): void {
   for (const role of sending) {
-    const { machine, input, faults = [], spontaneous = [] } = roles[role] as OpenPart['roles'][string];
+    const { machine, input, faults = [], spontaneous = [] } = roles[role] as GenericPart['roles'][string];
     const { sends, nodes } = new Chart(machine);
     const isClient = role === LOG_CLIENT;
     if (!isClient && network?.calls?.includes(role) !== true)
@@ -74,18 +74,18 @@ export class RoleTable implements CalledRoles {
   readonly hasLogClient: boolean;
   /** True if some role may stay down for ever. */
   readonly mayStop: boolean;
-  private readonly genericPart: OpenPart;
+  private readonly genericPart: GenericPart;
   /** The parties of the roles that send, without the log client. */
-  private readonly parties: readonly Party[];
-  private readonly client: Party | undefined;
-  private readonly happenings: readonly Happening[];
-  private readonly states = new Interner<readonly State[]>((states) => JSON.stringify(states.map(({ key }) => key)));
-  private readonly clientStates = new Interner<State>(({ key }) => key);
-  private readonly reactions = new Map<string, Reaction<unknown> | undefined>();
+  private readonly parties: readonly ModelledParty[];
+  private readonly client: ModelledParty | undefined;
+  private readonly happenings: readonly InternalEvent[];
+  private readonly states = new Interner<readonly MachineState[]>((states) => JSON.stringify(states.map(({ key }) => key)));
+  private readonly clientStates = new Interner<MachineState>(({ key }) => key);
+  private readonly reactions = new Map<string, BehaviourReaction<unknown> | undefined>();
   private readonly results = new Map<string, readonly ClientStep[]>();
 
   /** Throws `MachineRefused` if the prover cannot cover the roles. */
-  constructor(genericPart: OpenPart) {
+  constructor(genericPart: GenericPart) {
     const names = Object.keys(genericPart.roles);
     const sending = names.filter((role) => !isSilent(genericPart, role));
     refuseUnfitRoles(genericPart, sending);
@@ -115,7 +115,7 @@ export class RoleTable implements CalledRoles {
     if (this.continueAccess(0, 0).length > 0) throw new ProofRefused(`a ${LOG_CLIENT} that acts between two accesses`);
   }
 
-  send(roles: number, to: string, message: Message): readonly RoleStep[] {
+  send(roles: number, to: string, message: CompositeMessage): readonly RoleStep[] {
     return this.cached(`${roles} ${to} ${dataText(message, true)}`, () => {
       const definition = this.genericPart.roles[to];
       const calls = (definition === undefined ? [to] : idsOf(to, definition)).map((id) => ({ to: id, event: message }));
@@ -128,7 +128,7 @@ export class RoleTable implements CalledRoles {
     const event = access.operation === 'read' ? { type: 'READ' } : { type: 'CAS', value: access.value };
     return this.cached(`${roles} ${dataText(event)}`, () => {
       const chain = this.chainIn(roles, 0);
-      return this.runCalls(this.reacting(chain, this.client as Party, event) ?? { ...chain, answer: 'unknown' });
+      return this.runCalls(this.reacting(chain, this.client as ModelledParty, event) ?? { ...chain, answer: 'unknown' });
     });
   }
 
@@ -137,7 +137,7 @@ export class RoleTable implements CalledRoles {
       this.happenings
         .filter(({ party }) => party === CLIENT)
         .flatMap(
-          ({ what }) => this.reacting(this.chainIn(roles, client), this.client as Party, what as PartyEvent) ?? [],
+          ({ what }) => this.reacting(this.chainIn(roles, client), this.client as ModelledParty, what as PartyEvent) ?? [],
         )
         .flatMap((chain) => this.runCalls(chain)),
     );
@@ -162,7 +162,7 @@ export class RoleTable implements CalledRoles {
 
   describe(roles: number): readonly string[] {
     return this.states.get(roles).map((state, index) => {
-      const { id, behaviour } = this.parties[index] as Party;
+      const { id, behaviour } = this.parties[index] as ModelledParty;
       return [id, behaviour.view(state).name, dataText(state.fields)].filter(Boolean).join(' ');
     });
   }
@@ -185,12 +185,12 @@ export class RoleTable implements CalledRoles {
     };
   }
 
-  private stateOf({ states, client }: Chain, party: Party): State {
-    return (party === this.client ? client : states[this.parties.indexOf(party)]) as State;
+  private stateOf({ states, client }: Chain, party: ModelledParty): MachineState {
+    return (party === this.client ? client : states[this.parties.indexOf(party)]) as MachineState;
   }
 
   /** Returns undefined if the party ignores the event. */
-  private reacting(chain: Chain, party: Party, event: PartyEvent): Chain | undefined {
+  private reacting(chain: Chain, party: ModelledParty, event: PartyEvent): Chain | undefined {
     const state = this.stateOf(chain, party);
     const reaction = this.reactions.getOrInsertComputed(`${party.id} ${state.key} ${dataText(event, true)}`, () => {
       const computed = party.behaviour.react(state, event);
@@ -201,8 +201,8 @@ export class RoleTable implements CalledRoles {
     return reaction && this.withReaction(chain, party, reaction);
   }
 
-  private withReaction(chain: Chain, party: Party, reaction: Reaction<unknown>): Chain {
-    const state = reaction.state as State;
+  private withReaction(chain: Chain, party: ModelledParty, reaction: BehaviourReaction<unknown>): Chain {
+    const state = reaction.state as MachineState;
     const calls = reaction.outputs.flatMap((output): readonly RoleCall[] => {
       if (output.type === 'arm') throw new ProofRefused(`a timer of the role ${nameOf(party)}`);
       return output.type === 'send' && !isSilent(this.genericPart, roleIn(output.to)) ? [output] : [];
@@ -251,22 +251,22 @@ export class RoleTable implements CalledRoles {
    * Refuses a client that does not return to its initial state when an access ends, by an answer or by the caller giving up. The table keeps no state
    * between accesses.
    */
-  private refuseMemory(state: State, hasAnswered: boolean): void {
-    const left = hasAnswered ? { state, outputs: [] } : restarted(this.client as Party, state);
-    if ((left.state as State).key !== this.clientStates.get(0).key || left.outputs.length > 0)
+  private refuseMemory(state: MachineState, hasAnswered: boolean): void {
+    const left = hasAnswered ? { state, outputs: [] } : restarted(this.client as ModelledParty, state);
+    if ((left.state as MachineState).key !== this.clientStates.get(0).key || left.outputs.length > 0)
       throw new ProofRefused(`a ${LOG_CLIENT} that remembers something from one access to the next`);
   }
 }
 
-const nameOf = ({ role }: Party): string => (role === CLIENT ? LOG_CLIENT : role);
+const nameOf = ({ role }: ModelledParty): string => (role === CLIENT ? LOG_CLIENT : role);
 
-function startOf(party: Party): State {
+function startOf(party: ModelledParty): MachineState {
   const { state, outputs } = party.behaviour.start();
   if (outputs.length > 0) throw new ProofRefused(`the role ${nameOf(party)}, which begins with a message or a timer`);
-  return state as State;
+  return state as MachineState;
 }
 
-function restarted({ behaviour }: Party, state: State): Reaction<unknown> {
+function restarted({ behaviour }: ModelledParty, state: MachineState): BehaviourReaction<unknown> {
   const left = behaviour.crash?.(state).state ?? state;
   return behaviour.restart?.(left) ?? { state: left, outputs: [] };
 }

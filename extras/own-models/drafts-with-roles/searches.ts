@@ -10,7 +10,7 @@ import { type Parsed, parsed } from '../../../model/input.ts';
 import { problemsOf } from '../../../model/json/schema-problems.ts';
 import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
-import { type Act, misfitOf } from '../../../sims/composite/act.ts';
+import { type Act, whyNotSimulable } from '../../../sims/composite/act.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { allowedText } from '../../../sims/systems/composite/model-checked/allow-option.ts';
@@ -22,14 +22,14 @@ import {
 } from '../../../sims/systems/composite/model-checked/explorable.ts';
 import { isStepProperty } from '../../../sims/systems/composite/model-checked/observer.ts';
 import { storedDishonesty } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { countKindsOfChildren, smaller } from '../../../sims/systems/composite/model-checked/small-closure.ts';
+import { countKindsOfChildren, smallerAct } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { isLeftOut } from '../../../sims/systems/composite/required.ts';
-import type { OpenSystem } from '../engine/system.ts';
-import { type OpenVerificationOptions, verifyingOpen } from '../engine/verification.ts';
-import type { Setting } from './model.ts';
-import { openComposite } from './system.ts';
+import type { GenericSystem } from '../engine/system.ts';
+import { type GenericVerificationOptions, verifyingGeneric } from '../engine/verification.ts';
+import type { CompositeModelSetting } from './model.ts';
+import { genericComposite } from './system.ts';
 
-export interface OpenSearch extends Setting {
+export interface GenericCompositeSearch extends CompositeModelSetting {
   readonly mode: 'search' | 'ends';
   /** If true, only the draft's own properties are checked. Without the monitors' state there are fewer states. */
   readonly onlyOwn: boolean;
@@ -43,13 +43,13 @@ export const withoutOwnProperties = (draft: Draft): Draft =>
   draft.open === undefined ? draft : { ...draft, open: { ...draft.open, properties: {} } };
 
 /** Returns the small composites in which liveness is checked. Each has few faults, since that search keeps every edge of its graph. */
-export function endScenes(
+export function smallLivenessSettings(
   act: Act,
   drafts: readonly Draft[],
-): readonly (Omit<Setting, 'mode'> & { readonly name: string })[] {
+): readonly (Omit<CompositeModelSetting, 'mode'> & { readonly name: string })[] {
   const smallSetting = (name: string, children: number, bounds: Partial<CompositeBounds>, isOwn = false) => ({
     name,
-    act: smaller(act, children),
+    act: smallerAct(act, children),
     bounds: { ...FAULT_FREE, ...bounds },
     ownFaults: isOwn,
   });
@@ -76,23 +76,23 @@ export function endScenes(
 
 const isCheckedByLivenessSearch = ({ id, kind }: Property): boolean => kind === 'liveness' && id !== 'TB';
 
-export function monitorsOf(draft: Draft, { mode, onlyOwn }: OpenSearch): readonly Property[] {
+export function monitorsOf(draft: Draft, { mode, onlyOwn }: GenericCompositeSearch): readonly Property[] {
   const judged = onlyOwn ? [] : PROPERTIES.filter(mode === 'search' ? isStepProperty : isCheckedByLivenessSearch);
   return judged.filter((each) => !isLeftOut(each, draft));
 }
 
-export function systemOfSearch(draft: Draft, search: OpenSearch, monitors = monitorsOf(draft, search)): OpenSystem {
+export function systemOfSearch(draft: Draft, search: GenericCompositeSearch, monitors = monitorsOf(draft, search)): GenericSystem {
   const { act, bounds, mode, onlyOwn, ownFaults = true } = search;
   const faults = { allow: allowedText(bounds), logAccess: bounds.logAccess, ...storedDishonesty(draft) };
-  return openComposite(draft, search, monitors, { composite: { act, ...faults, mode, onlyOwn, ownFaults } });
+  return genericComposite(draft, search, monitors, { composite: { act, ...faults, mode, onlyOwn, ownFaults } });
 }
 
 /** Runs the search. The result has the properties that this search checks, and no others. */
 export const searching = (
   draft: Draft,
-  search: OpenSearch,
-  options: Omit<OpenVerificationOptions, 'liveness'>,
-): Slices<Verified> => verifyingOpen(systemOfSearch(draft, search), { ...options, liveness: search.mode === 'ends' });
+  search: GenericCompositeSearch,
+  options: Omit<GenericVerificationOptions, 'liveness'>,
+): Slices<Verified> => verifyingGeneric(systemOfSearch(draft, search), { ...options, liveness: search.mode === 'ends' });
 
 const savedSchema = compositeSettingSchema.extend({
   mode: z.enum(['search', 'ends']),
@@ -101,10 +101,10 @@ const savedSchema = compositeSettingSchema.extend({
 });
 
 /** Makes the system of a saved failure again. `saved` is what `systemOfSearch` has put into the file's setting. */
-export function systemOfSaved(draft: Draft, saved: unknown): Parsed<OpenSystem> {
+export function systemOfSaved(draft: Draft, saved: unknown): Parsed<GenericSystem> {
   const read = savedSchema.safeParse(saved);
   if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, saved) };
-  const misfit = misfitOf(read.data.act, draft.switches.profile);
+  const misfit = whyNotSimulable(read.data.act, draft.switches.profile);
   if (misfit !== undefined) return { ok: false, problems: [misfit] };
   const bounds = compositeBounds(read.data);
   if (!bounds.ok) return bounds;

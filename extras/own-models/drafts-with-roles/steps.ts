@@ -4,13 +4,13 @@
  */
 
 import { REFERENCE } from '../../../model/composite/draft.ts';
-import { messageText } from '../../../model/composite/heard-events.ts';
-import { BUILT, type MachineKind } from '../../../model/composite/machines.ts';
+import { messageText } from '../../../model/composite/received-events.ts';
+import { MACHINE_BUILDERS, type MachineKind } from '../../../model/composite/machines.ts';
 import { OBSERVABLE } from '../../../model/composite/observable.ts';
-import { checkOutput } from '../../../model/composite/own-outputs.ts';
-import { causeOf, counts } from '../../../model/machine/attested.ts';
-import { type ChartState, type ChartStates, type Reaction, statesOf } from '../../../model/machine/chart-states.ts';
-import { handles } from '../../../model/machine/dead-handlers.ts';
+import { checkOutput } from '../../../model/composite/output-checks.ts';
+import { causeOf, isOutputAllowed } from '../../../model/machine/attested.ts';
+import { type ChartState, type ChartStates, type ChartReaction, statesOf } from '../../../model/machine/chart-states.ts';
+import { handles } from '../../../model/machine/handlers.ts';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import { type NewState, statesIn } from '../../../model/machine/redraw.ts';
 import type { EventObject, RoleMachine } from '../../../model/machine/setup.ts';
@@ -28,7 +28,7 @@ const taken = new WeakSet<object>();
 /** Says whether a search or a run has taken this XState transition. A draft's charts are made anew whenever its file is read, which resets this. */
 export const wasTaken = (transition: object): boolean => taken.has(transition);
 
-export class Steps {
+export class ChartStepper {
   readonly initial: ChartState;
   private readonly kind: MachineKind;
   private readonly role: RoleMachine & { readonly alphabet: EventObject[] };
@@ -36,7 +36,7 @@ export class Steps {
   private readonly builtInEvents: readonly EventObject[];
   private readonly chart: ChartStates;
   private readonly numbers: Map<string, number>;
-  private readonly checked = new WeakSet<Reaction>();
+  private readonly checked = new WeakSet<ChartReaction>();
   private readonly paths: readonly string[];
   private readonly tags: readonly string[];
 
@@ -44,7 +44,7 @@ export class Steps {
   constructor(kind: MachineKind, role: RoleMachine, given: RoleMachine) {
     this.given = given;
     this.kind = kind;
-    this.builtInEvents = BUILT[kind](REFERENCE.rules).alphabet;
+    this.builtInEvents = MACHINE_BUILDERS[kind](REFERENCE.rules).alphabet;
     this.role = grown.get(role) ?? { ...role, alphabet: [...role.alphabet] };
     grown.set(role, this.role);
     this.chart = statesOf(this.role);
@@ -71,7 +71,7 @@ export class Steps {
   }
 
   /** Returns null if the state ignores the event. */
-  take(state: ChartState, event: EventObject): Reaction | null {
+  take(state: ChartState, event: EventObject): ChartReaction | null {
     const reaction = this.chart.reaction(state, this.numberOf(event));
     if (reaction === null || this.checked.has(reaction)) return reaction;
     this.checked.add(reaction);
@@ -86,7 +86,7 @@ export class Steps {
    */
   attested(outputs: readonly Output[], event: EventObject, isOrder = false): readonly Output[] {
     const cause = causeOf(event, this.builtInEvents, isOrder);
-    return outputs.filter((output) => counts(output, cause, OBSERVABLE[this.kind]));
+    return outputs.filter((output) => isOutputAllowed(output, cause, OBSERVABLE[this.kind]));
   }
 
   /**
@@ -96,9 +96,9 @@ export class Steps {
   futures(possible: readonly EventObject[]): (state: ChartState, event: EventObject) => string {
     const numbers = [...new Set(possible.map((event) => this.numberOf(event)))];
     const closures = new Map<ChartState, readonly ChartState[]>();
-    const effects = new Map<Reaction, number>();
+    const effects = new Map<ChartReaction, number>();
     const texts = new Map<string, number>();
-    const effectOf = (reaction: Reaction | null): number => {
+    const effectOf = (reaction: ChartReaction | null): number => {
       if (reaction === null) return 0;
       if (!effects.has(reaction)) {
         const text = JSON.stringify([reaction.target.key, reaction.outputs]);
@@ -122,7 +122,7 @@ export class Steps {
   }
 
   /** Returns what a property sees of the party. A tag, state or field that no chart of the role has would make a property constant, so reading one throws. */
-  view({ key, snapshot, tags }: ChartState, isDown: boolean, others: readonly Steps[] = []): StateView {
+  view({ key, snapshot, tags }: ChartState, isDown: boolean, others: readonly ChartStepper[] = []): StateView {
     const all = [this, ...others];
     const refuse = (what: string, name: string, known: readonly string[]): never => {
       throw new TypeError(`a ${this.kind} has no ${what} "${name}": ${nearestText(name, known)}`);

@@ -7,12 +7,12 @@ import type * as z from 'zod';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
-import { claimsOf } from '../../../model/system/claims.ts';
-import { type Judgement, judgementFor, type Property } from '../../../properties/property.ts';
+import { modelPropertiesOf } from '../../../model/system/claims.ts';
+import { type MonitorSettings, monitorSettingsFor, type Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
-import { type Act, actSchema, misfitOf, withChildren } from '../../../sims/composite/act.ts';
+import { type Act, actSchema, whyNotSimulable, withChildren } from '../../../sims/composite/act.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
-import type { Scenario } from '../../../sims/composite/scenario.ts';
+import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import { keepInThread } from '../../../sims/run/systems/in-thread.ts';
 import type { SystemKind } from '../../../sims/run/systems/kind.ts';
@@ -25,21 +25,21 @@ import { canComeUp, isLeftOut, isRequired } from '../../../sims/systems/composit
 import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { claimProperty } from '../engine/compiled.ts';
-import { type OpenScenario, openScenarioSchema } from '../engine/scenario.ts';
-import type { OpenSimulator } from '../engine/simulator.ts';
-import { OpenSystem } from '../engine/system.ts';
-import { compositeJudging, compositeModel, type Setting } from './model.ts';
+import { type GenericScenario, genericScenarioSchema } from '../engine/scenario.ts';
+import type { GenericSimulator } from '../engine/simulator.ts';
+import { GenericSystem } from '../engine/system.ts';
+import { compositeJudging, compositeModel, type CompositeModelSetting } from './model.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/open-composite-failure', version: 1 } as const;
 
 /** `monitors` are the built-in properties to check; the draft's own are always checked. `stored` goes into failure files. */
-export function openComposite(
+export function genericComposite(
   draft: Draft,
-  setting: Setting,
+  setting: CompositeModelSetting,
   monitors: readonly Property[],
   stored: object = {},
-): OpenSystem {
-  const system = new OpenSystem({
+): GenericSystem {
+  const system = new GenericSystem({
     name: draft.name,
     digest: draft.written?.digest ?? '',
     model: compositeModel(draft, setting),
@@ -91,8 +91,8 @@ const boundsOf = ({ faults }: SimulatedAct): Parsed<CompositeBounds> =>
   faults === undefined ? parsed(IN_RUNS) : compositeBounds(faults);
 
 /** Adapts the generic engine's scenarios to the time scale of an act, and makes them long enough for its slowest timer. */
-export function scenariosFor(draft: Draft, act: Act, scenarios: readonly OpenScenario[]): readonly OpenScenario[] {
-  const { delays, quietWindow, retry } = timingOf(act, MAIN_SCENARIOS[0] as Scenario, draft.written?.timers);
+export function scenariosFor(draft: Draft, act: Act, scenarios: readonly GenericScenario[]): readonly GenericScenario[] {
+  const { delays, quietWindow, retry } = timingOf(act, MAIN_SCENARIOS[0] as CompositeScenario, draft.written?.timers);
   const rounds = Math.ceil(quietWindow / retry);
   return scenarios.map((each) => ({
     ...each,
@@ -101,7 +101,7 @@ export function scenariosFor(draft: Draft, act: Act, scenarios: readonly OpenSce
   }));
 }
 
-export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implements System<Act, OpenScenario> {
+export class GenericCompositeSystem extends PlainSystem<Act, GenericScenario> implements System<Act, GenericScenario> {
   readonly draft: Draft;
   readonly name: string;
   readonly sent: Pick<Draft, 'name' | 'written'>;
@@ -109,8 +109,8 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
   readonly failureFile = FAILURE_FILE;
   readonly ownsStimuli = true;
   readonly properties: readonly Property[];
-  override readonly judgement: Judgement;
-  private readonly byAct = new Map<string, OpenSystem>();
+  override readonly judgement: MonitorSettings;
+  private readonly byAct = new Map<string, GenericSystem>();
 
   constructor(draft: Draft) {
     super();
@@ -119,8 +119,8 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
     this.name = name;
     this.sent = { name, ...(written && { written }) };
     this.replayedUnder = name;
-    this.properties = [...PROPERTIES, ...claimsOf(draft.open?.properties ?? {}).map(claimProperty)];
-    this.judgement = judgementFor(draft.switches);
+    this.properties = [...PROPERTIES, ...modelPropertiesOf(draft.open?.properties ?? {}).map(claimProperty)];
+    this.judgement = monitorSettingsFor(draft.switches);
     keepInThread(this);
   }
 
@@ -140,7 +140,7 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
     return canComeUp(property, act);
   }
 
-  simulation(act: Act, scenario: OpenScenario): OpenSimulator {
+  simulation(act: Act, scenario: GenericScenario): GenericSimulator {
     return this.systemFor(act).simulation(act, scenario);
   }
 
@@ -149,7 +149,7 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
   }
 
   /** Offers a smaller act for shrinking. Saved choices are named by party, so only the last child can go, and none if the draft's properties might name it. */
-  override simpler(act: Act, scenario: OpenScenario): readonly (readonly [Act, OpenScenario])[] {
+  override simpler(act: Act, scenario: GenericScenario): readonly (readonly [Act, GenericScenario])[] {
     const { length } = act.children;
     return length > 2 && this.properties.length === PROPERTIES.length
       ? [[withChildren(act, (index) => index < length - 1), scenario]]
@@ -165,7 +165,7 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
   }
 
   /** Whether a fault of the composite can occur depends on the draft, so a campaign requires only the faults of the added roles. */
-  faults(act: Act, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
+  faults(act: Act, scenarios: readonly GenericScenario[]): readonly CampaignFault[] {
     const roles = Object.keys(this.draft.open?.roles ?? {});
     const isOwn = ({ name }: CampaignFault) => roles.some((role) => name.endsWith(` ${role}`));
     return this.systemFor(act)
@@ -173,30 +173,30 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
       .map((fault) => (fault.use === 'required' && !isOwn(fault) ? { ...fault, use: 'optional' } : fault));
   }
 
-  private systemFor(act: SimulatedAct): OpenSystem {
+  private systemFor(act: SimulatedAct): GenericSystem {
     const key = JSON.stringify(act);
     const system = this.byAct.get(key) ?? this.makeSystem(act);
     this.byAct.set(key, system);
     return system;
   }
 
-  private makeSystem(act: SimulatedAct): OpenSystem {
+  private makeSystem(act: SimulatedAct): GenericSystem {
     const bounds = boundsOf(act);
     if (!bounds.ok) throw new RangeError(`${act.faults?.allow} is no list of faults`);
-    return openComposite(this.draft, { act, bounds: bounds.value, mode: 'run' }, PROPERTIES);
+    return genericComposite(this.draft, { act, bounds: bounds.value, mode: 'run' }, PROPERTIES);
   }
 }
 
-export const OPEN_COMPOSITE: SystemKind<Act, OpenScenario> = {
+export const GENERIC_COMPOSITE: SystemKind<Act, GenericScenario> = {
   name: 'open composite',
   failureFile: FAILURE_FILE,
   act: simulatedActSchema,
-  scenario: openScenarioSchema,
+  scenario: genericScenarioSchema,
   propertyIds: null,
-  named: (name: string): Parsed<System<Act, OpenScenario>> =>
+  named: (name: string): Parsed<System<Act, GenericScenario>> =>
     refused('/draft', `${name} has functions, which only its file says`, `name it: --draft ${name}`),
   misfit(system, act) {
     const bounds = boundsOf(act);
-    return bounds.ok ? misfitOf(act, (system as OpenCompositeSystem).draft.switches.profile) : bounds.problems[0];
+    return bounds.ok ? whyNotSimulable(act, (system as GenericCompositeSystem).draft.switches.profile) : bounds.problems[0];
   },
 };

@@ -24,13 +24,13 @@ import type { VerificationOptions } from '../../../sims/systems/composite/model-
 import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { beyondWithinWarning } from '../engine/beyond-within.ts';
-import { OPEN_SCENARIOS } from '../engine/scenario.ts';
+import { GENERIC_SCENARIOS } from '../engine/scenario.ts';
 import type { Tries } from '../engine/vacuity.ts';
 import { NO_CLOCK } from './model.ts';
-import { endScenes, hasOwnFaults, type OpenSearch, searching } from './searches.ts';
-import { actUnder, OpenCompositeSystem, scenariosFor } from './system.ts';
+import { smallLivenessSettings, hasOwnFaults, type GenericCompositeSearch, searching } from './searches.ts';
+import { actUnder, GenericCompositeSystem, scenariosFor } from './system.ts';
 
-export interface OpenOptions extends VerificationOptions {
+export interface GenericDraftOptions extends VerificationOptions {
   /** If true, each kind of fault gets its own search, since the generic engine has more states for the same schedules. */
   readonly oneKindAtATime: boolean;
   readonly madeUpTries?: Tries;
@@ -41,7 +41,7 @@ const SHARE_OF_RUNS = 4;
 /** Once a property is violated, a search ends at this many states. */
 const AMPLE_STATES = 100_000;
 
-function kindsOfFault(draft: Draft, bounds: CompositeBounds): readonly Pick<OpenSearch, 'bounds' | 'ownFaults'>[] {
+function kindsOfFault(draft: Draft, bounds: CompositeBounds): readonly Pick<GenericCompositeSearch, 'bounds' | 'ownFaults'>[] {
   const { coordinatorCrashes, childCrashes, logOutages, lostReplies, refusedWithoutValue } = FAULT_FREE;
   const others = { ...bounds, coordinatorCrashes, childCrashes, logOutages, lostReplies, refusedWithoutValue };
   const kinds = [
@@ -69,27 +69,27 @@ export const isSought = ({ open }: Draft, { id }: Pick<Property, 'id'>): boolean
   open?.properties[id]?.kind === 'sometimes';
 
 /** `specialised` is what the specialised engines have found, if the draft adds only properties. */
-export function* verifyingOpenDraft(
+export function* verifyingGenericDraft(
   draft: Draft,
   act: Act,
   bounds: CompositeBounds,
-  options: OpenOptions,
+  options: GenericDraftOptions,
   specialised?: Verified,
 ): Slices<Verified> {
   const onlyOwn = draft.open !== undefined && draft.written?.isOpen !== true;
-  const system = new OpenCompositeSystem(draft);
+  const system = new GenericCompositeSystem(draft);
   const judged = system.properties.slice(onlyOwn ? PROPERTIES.length : 0);
   const { closure } = options;
   const livenessCases =
-    closure.kind === 'small' ? endScenes(act, [draft]) : closure.kind === 'left out' ? [] : [{ act, bounds }];
+    closure.kind === 'small' ? smallLivenessSettings(act, [draft]) : closure.kind === 'left out' ? [] : [{ act, bounds }];
   const asks = (kind: Property['kind']) => judged.some((each) => each.kind === kind && system.isRequired(each));
-  const searches: readonly OpenSearch[] = [
+  const searches: readonly GenericCompositeSearch[] = [
     ...(options.oneKindAtATime ? kindsOfFault(draft, bounds) : [{ bounds }]).map(
       (each) => ({ act, ...each, mode: 'search', onlyOwn }) as const,
     ),
     ...(asks('liveness') ? livenessCases : []).map((livenessCase) => ({ ...livenessCase, mode: 'ends', onlyOwn }) as const),
   ];
-  const done = new Map<OpenSearch, Verified>();
+  const done = new Map<GenericCompositeSearch, Verified>();
   let interrupted = specialised?.interrupted === true;
   for (const search of searches) {
     const isAlreadyViolated = [...done].some(
@@ -109,7 +109,7 @@ export function* verifyingOpenDraft(
   }
   const plan = {
     act: actUnder(act, ruledOut(bounds)),
-    scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)),
+    scenarios: scenariosFor(draft, act, GENERIC_SCENARIOS.slice(1)),
     seed: '1',
   };
   const runs = interrupted ? 0 : Math.ceil(options.runs / SHARE_OF_RUNS);
@@ -193,7 +193,7 @@ function caveatsOf(
   return { ...engineRemarks(remarks), ...(beyondWithin.length > 0 && { beyondWithin }) };
 }
 
-const counts = (system: OpenCompositeSystem, id: string): boolean =>
+const counts = (system: GenericCompositeSystem, id: string): boolean =>
   system.properties.some((each) => each.id === id && system.isRequired(each));
 
 /** Faults that a search allows by default, but that the user has excluded, are excluded from the runs too. */

@@ -8,20 +8,20 @@ import { type Remark, remark } from '../../../properties/results/remarks/index.t
 import type { VerificationResult } from '../../../properties/results/result.ts';
 import { scheduleOf } from '../../../properties/sentences.ts';
 import type { CachedClaim } from './conditions.ts';
-import type { Search } from './search.ts';
-import type { Step } from './steps.ts';
+import type { GenericSearch } from './search.ts';
+import type { GenericStep } from './steps.ts';
 import { Walk } from './walk.ts';
 
 type Beyond = NonNullable<VerificationResult['beyondWithin']>[number];
 
 /** Returns the schedule to `state` and one step on, to a state outside `within` that violates the claim. The list is empty if there is no such step. */
-function runTo(search: Search, claim: CachedClaim, state: number): readonly Beyond[] {
+function runTo(search: GenericSearch, claim: CachedClaim, state: number): readonly Beyond[] {
   const { space } = search;
   const walk = new Walk(space);
   walk.follow(search, search.chain(state));
   space.count = 0;
   space.expand(walk.state);
-  const violates = (_: Step, successor: number): boolean => space.violatedOutside(successor).includes(claim);
+  const violates = (_: GenericStep, successor: number): boolean => space.violatedOutside(successor).includes(claim);
   const step = space.steps.slice(0, space.count).find(violates);
   /** Symmetry is not tested outside the bounds, so the real state may lack the violating step that its sorted form has. */
   if (step === undefined) return [];
@@ -35,9 +35,9 @@ function runTo(search: Search, claim: CachedClaim, state: number): readonly Beyo
 }
 
 /** Returns a shortest schedule for each property that is violated only outside `within`. */
-export const runsBeyondWithin = (search: Search): readonly Beyond[] =>
+export const runsBeyondWithin = (search: GenericSearch): readonly Beyond[] =>
   [...search.foundOutside].flatMap(([claim, state]) =>
-    search.found.has(claim.place) ? [] : runTo(search, claim, state),
+    search.found.has(claim.propertyIndex) ? [] : runTo(search, claim, state),
   );
 
 export const beyondWithinWarning = ({ property }: Beyond): Remark =>

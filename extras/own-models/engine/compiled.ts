@@ -2,30 +2,30 @@
  * Bundles a model with what the simulator and the search both need to run it: its tables, its conditions, its monitors and the wording of its trace.
  * A `GenericSystem` makes one, and all its runs and searches share it.
  */
-import type { Model, Said } from '../../../model/system/model.ts';
+import type { Model, PartyObservation } from '../../../model/system/model.ts';
 import { defineProperty, type Property } from '../../../properties/property.ts';
-import { CachedCondition, Conditions, type Standings } from './conditions.ts';
+import { CachedCondition, Conditions, type PartyStates } from './conditions.ts';
 import type { Judging } from './judging.ts';
 import { Monitors } from './monitors.ts';
 import { Narration } from './narration.ts';
-import { Tables } from './tables.ts';
+import { ModelTables } from './tables.ts';
 
 export class CompiledModel {
   readonly model: Model;
   readonly judging: Judging;
-  readonly tables: Tables;
+  readonly tables: ModelTables;
   readonly narration: Narration;
   /** The conditions and monitors that the simulator uses. A search makes its own, since it tests symmetry and needs every monitor state to stay valid. */
   readonly conditions: Conditions;
   readonly monitors: Monitors;
   /** The properties of the monitors, followed by the model's claims. Verdicts refer to a property by its index in this list. */
   readonly properties: readonly Property[];
-  private readonly endings: readonly { readonly when: CachedCondition; readonly said: Said }[];
+  private readonly endings: readonly { readonly when: CachedCondition; readonly said: PartyObservation }[];
 
   constructor(model: Model, judging: Judging) {
     this.model = model;
     this.judging = judging;
-    this.tables = new Tables(model);
+    this.tables = new ModelTables(model);
     this.narration = new Narration(this.tables, judging.children);
     this.conditions = new Conditions(this.tables, judging.properties.length);
     const { endings = [] } = judging;
@@ -38,9 +38,9 @@ export class CompiledModel {
   }
 
   /** Returns the trace line that tells the monitors that a run has ended in these party states, or undefined if they need none. */
-  ending(partyStates: Standings): number | undefined {
+  ending(partyStates: PartyStates): number | undefined {
     const said = this.endings.find(({ when }) => when.holds(partyStates))?.said ?? this.judging.ending;
-    return said && this.tables.saying(said);
+    return said && this.tables.lineNumberOf(said);
   }
 
   /** Lists the network partitions. Each is a bit mask of the parties that are cut off from party 0. A party with a `host` stays on that host's side. */

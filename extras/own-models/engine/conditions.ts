@@ -11,11 +11,11 @@ import {
   type PartyView,
   type Self,
   SystemRefused,
-  type World,
+  type GlobalStateView,
 } from '../../../model/system/model.ts';
 import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
 import { BY_IDENTITY } from '../system/object-identity.ts';
-import type { Tables } from './tables.ts';
+import type { ModelTables } from './tables.ts';
 
 /** A condition empties its cache when it holds this many answers. */
 const MAX_ANSWERS = 1 << 21;
@@ -33,7 +33,7 @@ const NO_PARTY = new Proxy({} as Self, {
 });
 
 /** One integer for each party: twice the number of its machine's state, plus 1 if the party is down. */
-export type Standings = Int32Array;
+export type PartyStates = Int32Array;
 
 export class CachedCondition {
   /** Names the condition in error messages, as in `the property agree`. */
@@ -42,23 +42,23 @@ export class CachedCondition {
   read: readonly number[] = [];
   /** The party that the condition gets as `self`, if any. */
   readonly party: number | undefined;
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly condition: PartyCondition;
   /** The parties by role. */
   private readonly roles = new Map<string, number[]>();
-  private readonly world: World;
+  private readonly world: GlobalStateView;
   /** Is called with each newly computed answer. A search uses it to test symmetry. */
-  private readonly onAnswer: ((condition: CachedCondition, partyStates: Standings, answer: boolean) => void) | undefined;
+  private readonly onAnswer: ((condition: CachedCondition, partyStates: PartyStates, answer: boolean) => void) | undefined;
   private lists = new IntLists();
   private answers = new IntMap();
   private cachedCount = 0;
   private orderTests = 0;
   /** During a purity test, these views replace the real views of the same parties. */
   private standIns: readonly PartyView[] = [];
-  private partyStates: Standings = new Int32Array(0);
+  private partyStates: PartyStates = new Int32Array(0);
 
   constructor(
-    tables: Tables,
+    tables: ModelTables,
     name: string,
     condition: PartyCondition,
     onAnswer?: CachedCondition['onAnswer'],
@@ -82,12 +82,12 @@ export class CachedCondition {
     });
   }
 
-  holds(partyStates: Standings): boolean {
+  holds(partyStates: PartyStates): boolean {
     const known = this.accessCache(partyStates);
     return known === ABSENT ? this.computeAndCache(partyStates) : known === 1;
   }
 
-  private computeAndCache(partyStates: Standings): boolean {
+  private computeAndCache(partyStates: PartyStates): boolean {
     const { read } = this;
     const isTested = isSampled(this.cachedCount);
     const answer = isTested ? this.computeAndTestPurity(partyStates) : this.compute(partyStates);
@@ -100,7 +100,7 @@ export class CachedCondition {
     return answer;
   }
 
-  private computeAndTestPurity(partyStates: Standings): boolean {
+  private computeAndTestPurity(partyStates: PartyStates): boolean {
     const { value: answer, read } = watchingAmbient(() => this.compute(partyStates));
     const problem = ambientProblem(read, () => this.compute(partyStates) === answer, this.cachedCount >= THOROUGH_TESTS);
     if (problem !== undefined) throw new SystemRefused(`${this.name}: ${problem}`);
@@ -108,7 +108,7 @@ export class CachedCondition {
   }
 
   /** Throws if the answer depends on the order of Sets or keys. Parties are reordered singly, since reordering all alike may hide that, and then together. */
-  private testOrders(partyStates: Standings, answer: boolean): void {
+  private testOrders(partyStates: PartyStates, answer: boolean): void {
     const views = this.read.map((party) => this.viewOf(party, partyStates));
     const ordered = views.filter(({ reordered }) => reordered !== undefined);
     if (ordered.length === 0 || !isSampled(this.orderTests++)) return;
@@ -119,7 +119,7 @@ export class CachedCondition {
   }
 
   /** Throws if the answer differs on the objects that the machine has made (`originals`), of which a stored state holds copies. */
-  private testIdentity(partyStates: Standings, answer: boolean): void {
+  private testIdentity(partyStates: PartyStates, answer: boolean): void {
     const views = this.read.map((party) => this.viewOf(party, partyStates));
     const standIns = views.flatMap((view) => (view.originals ? { ...view, context: view.originals() } : []));
     if (standIns.length === 0 || this.computeWith(standIns, partyStates) === answer) return;
@@ -128,7 +128,7 @@ export class CachedCondition {
     throw new SystemRefused(`${this.name}: ${BY_IDENTITY}`);
   }
 
-  private computeWith(standIns: readonly PartyView[], partyStates: Standings): boolean {
+  private computeWith(standIns: readonly PartyView[], partyStates: PartyStates): boolean {
     this.standIns = standIns;
     const answer = this.compute(partyStates);
     this.standIns = [];
@@ -136,7 +136,7 @@ export class CachedCondition {
   }
 
   /** Calls the user's function without the cache. Throws `SystemRefused` unless the function returns a boolean. */
-  compute(partyStates: Standings, party = this.party): boolean {
+  compute(partyStates: PartyStates, party = this.party): boolean {
     this.partyStates = partyStates;
     let problem: string;
     try {
@@ -150,7 +150,7 @@ export class CachedCondition {
   }
 
   /** Describes the states of the parties that the condition has read so far, or of all parties if it has read none. */
-  stateText(partyStates: Standings): string {
+  stateText(partyStates: PartyStates): string {
     const { tables } = this;
     const parties = this.read.length > 0 ? this.read : [...tables.parties.keys()];
     const textOf = (party: number): string => {
@@ -169,7 +169,7 @@ export class CachedCondition {
    * Reads the cached answer, or writes `answer` if one is given. The key is three integers. Up to nine party states below 1,024 are packed into them,
    * 10 bits each. Any other list of states is interned, and its number is the key.
    */
-  private accessCache(partyStates: Standings, answer = ABSENT): number {
+  private accessCache(partyStates: PartyStates, answer = ABSENT): number {
     const { read, answers } = this;
     let a = 0;
     let b = 0;
@@ -190,7 +190,7 @@ export class CachedCondition {
     return answer === ABSENT ? answers.get(a, b, c) : answers.set(a, b, c, answer);
   }
 
-  private viewOf(party: number, partyStates: Standings): PartyView {
+  private viewOf(party: number, partyStates: PartyStates): PartyView {
     const view = this.tables.view(party, partyStates[party] as number);
     return view.isUp && view.started !== undefined ? { ...view.started(), id: view.id, isUp: true } : view;
   }
@@ -214,7 +214,7 @@ export interface CachedClaim {
   readonly id: string;
   readonly kind: 'always' | 'sometimes' | 'leadsTo';
   /** The claim's index in `CompiledModel.properties`, where the monitors come first. */
-  readonly place: number;
+  readonly propertyIndex: number;
   readonly holds: CachedCondition;
   readonly from: CachedCondition | undefined;
   /** The deadline of a `leadsTo`, in ms. */
@@ -232,7 +232,7 @@ export class Conditions {
   /** For each invariant, a separate copy of its condition for states outside `within`, where symmetry is not tested. */
   private outside: readonly (CachedCondition | undefined)[] | undefined;
 
-  constructor(tables: Tables, monitors: number, onAnswer?: ConstructorParameters<typeof CachedCondition>[3]) {
+  constructor(tables: ModelTables, monitors: number, onAnswer?: ConstructorParameters<typeof CachedCondition>[3]) {
     const { within, claims, happenings } = tables.model;
     const known = new Map<PartyCondition, CachedCondition>();
     const cached = (name: string, condition: PartyCondition): CachedCondition => {
@@ -258,7 +258,7 @@ export class Conditions {
   }
 
   /** Returns the invariants that are false in a state outside `within`. An invariant that throws there is ignored, since it need not work there. */
-  violatedOutside(partyStates: Standings): readonly CachedClaim[] {
+  violatedOutside(partyStates: PartyStates): readonly CachedClaim[] {
     this.outside ??= this.claims.map(({ kind, holds }) => (kind === 'always' ? holds.fresh() : undefined));
     return this.claims.filter((_, index) => {
       try {

@@ -12,14 +12,14 @@ import { violationTimeline } from '../../../properties/timeline.ts';
 import { describePath, type FoundTrace } from '../../../sims/model-checker/counterexamples/failure.ts';
 import { traceToViolation } from '../../../sims/model-checker/counterexamples/path.ts';
 import { failureId, SAVED_PATH_FORMAT, type SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
-import { finished } from '../../../sims/model-checker/slices.ts';
-import { type Lasso, type Obligation, owedIn } from './liveness.ts';
-import type { Breach, Search } from './search.ts';
+import { runToCompletion } from '../../../sims/model-checker/slices.ts';
+import { type Lasso, type Obligation, analyseObligation } from './liveness.ts';
+import type { ViolationInSearch, GenericSearch } from './search.ts';
 import type { Space } from './space.ts';
-import type { OpenSystem } from './system.ts';
+import type { GenericSystem } from './system.ts';
 import type { Walk } from './walk.ts';
 
-export interface Counterexample {
+export interface GenericCounterexample {
   readonly summary: FailureSummary;
   readonly trace: FoundTrace;
   readonly saved: SavedPath;
@@ -30,32 +30,32 @@ export interface Counterexample {
  * the run's end.
  */
 export function obligationOf(space: Space, propertyIndex: number): Obligation {
-  const claim = space.conditions.claims.find((each) => each.place === propertyIndex);
+  const claim = space.conditions.claims.find((each) => each.propertyIndex === propertyIndex);
   if (claim !== undefined)
     return {
-      arises: (state) => claim.from?.holds(space.standingsOf(state)) === true,
-      isMet: (state) => claim.holds.holds(space.standingsOf(state)),
+      arises: (state) => claim.from?.holds(space.partyStatesOf(state)) === true,
+      isMet: (state) => claim.holds.holds(space.partyStatesOf(state)),
     };
   return { arises: () => true, isMet: (state) => !hasProperty(space.ending(state)?.sets.violated ?? 0n, propertyIndex) };
 }
 
 /** Takes the walk along the search's path to a violation of safety, and returns the same walk. */
-export function walkToBreach(walk: Walk, search: Search, { state, step }: Breach): Walk {
+export function walkToViolation(walk: Walk, search: GenericSearch, { state, step }: ViolationInSearch): Walk {
   const real = walk.follow(search, search.chain(state));
   if (step !== undefined) walk.take(real(step));
   return walk;
 }
 
 /** Takes the walk along a lasso's stem and once round its cycle, and ends the trace with the violation of the liveness property. */
-export function walkAlongLasso(walk: Walk, search: Search, { stem, cycle }: Lasso, propertyIndex: number): Walk {
-  const claim = search.space.conditions.claims.find((each) => each.place === propertyIndex);
+export function walkAlongLasso(walk: Walk, search: GenericSearch, { stem, cycle }: Lasso, propertyIndex: number): Walk {
+  const claim = search.space.conditions.claims.find((each) => each.propertyIndex === propertyIndex);
   walk.follow(search, stem);
   walk.loseAllBut(cycle);
   if (cycle.length > 0) walk.note('The following steps repeat FOR EVER');
   for (const step of cycle) walk.take(step);
   if (claim === undefined) walk.end();
   else
-    walk.breach(
+    walk.endWithViolation(
       claim,
       `${cycle.length > 0 ? 'This never ends' : 'Nothing more happens'}, and ${claim.id} is still owed`,
     );
@@ -63,7 +63,7 @@ export function walkAlongLasso(walk: Walk, search: Search, { stem, cycle }: Lass
 }
 
 /** Returns the timeline up to the violation of `property`, or of the whole walk if no property is given. */
-export function timelineOfWalk({ properties, judgement }: OpenSystem, walk: Walk, property?: Property): Timeline {
+export function timelineOfWalk({ properties, judgement }: GenericSystem, walk: Walk, property?: Property): Timeline {
   const at = walk.violations.find((each) => each.property === property?.id)?.at ?? walk.trace.length - 1;
   const cut = walk.traceTo(at);
   const timeline = violationTimeline(cut, {
@@ -77,7 +77,7 @@ export function timelineOfWalk({ properties, judgement }: OpenSystem, walk: Walk
 }
 
 /** Describes a walk that violates the property. The keys and values of `saved` are a stored format, including `engine: 'open'`. */
-export function counterexampleOf(system: OpenSystem, walk: Walk, property: Property): Counterexample {
+export function counterexampleOf(system: GenericSystem, walk: Walk, property: Property): GenericCounterexample {
   const at = walk.violations.find((each) => each.property === property.id)?.at;
   if (at === undefined) throw new RangeError(`the schedule that was found does not violate ${property.id}`);
   const length = registrySteps(walk.trace.slice(0, at + 1)).length;
@@ -110,17 +110,17 @@ export function counterexampleOf(system: OpenSystem, walk: Walk, property: Prope
 }
 
 /** Finds a path on which a liveness property stays due for ever. `search` must have begun at the walk's current state. */
-export function lassoAfter({ space, owed, state }: Walk, search: Search, propertyIndex: number): Lasso | undefined {
+export function lassoAfter({ space, dueClaims: owed, state }: Walk, search: GenericSearch, propertyIndex: number): Lasso | undefined {
   const { arises, isMet } = obligationOf(space, propertyIndex);
-  const here = [...owed].some((claim) => claim.place === propertyIndex) ? state.join() : undefined;
-  return finished(owedIn(search, { arises: (each) => arises(each) || each.join() === here, isMet })).lasso;
+  const here = [...owed].some((claim) => claim.propertyIndex === propertyIndex) ? state.join() : undefined;
+  return runToCompletion(analyseObligation(search, { arises: (each) => arises(each) || each.join() === here, isMet })).lasso;
 }
 
 /** Returns the violated properties that count against the system, in the order in which the walk has violated them. */
-export const violatedBy = (system: OpenSystem, { violations }: Walk): readonly Property[] =>
+export const violatedBy = (system: GenericSystem, { violations }: Walk): readonly Property[] =>
   violations.flatMap(({ property }) => system.properties.filter((each) => each.id === property && system.counts(each)));
 
 /** Says whether an entry of `search.found` for this property is a violation that counts. For a `sometimes`, the entry is its goal instead. */
-export const isBreach = (system: OpenSystem, { conditions }: Space, propertyIndex: number): boolean =>
+export const countsAsViolation = (system: GenericSystem, { conditions }: Space, propertyIndex: number): boolean =>
   system.counts(system.properties[propertyIndex] as Property) &&
-  !conditions.claims.some((claim) => claim.place === propertyIndex && claim.kind === 'sometimes');
+  !conditions.claims.some((claim) => claim.propertyIndex === propertyIndex && claim.kind === 'sometimes');

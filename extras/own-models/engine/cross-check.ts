@@ -11,21 +11,21 @@ import { counting, type Slices } from '../../../sims/model-checker/slices.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { sampling } from '../../../sims/run/campaign/sample.ts';
 import { replayableFailure } from '../../../sims/run/failures/replayable-failure.ts';
-import { OPEN_SCENARIOS, type OpenScenario } from './scenario.ts';
-import type { OpenSystem } from './system.ts';
+import { GENERIC_SCENARIOS, type GenericScenario } from './scenario.ts';
+import type { GenericSystem } from './system.ts';
 
 /** The runs are short, since the search has covered the long schedules, and a mistake in the meaning of a step shows early. */
 const MAXIMUM_EVENTS = 400;
 
 /** If the user has chosen a network capacity that has cut the search, the verdict holds only up to that capacity, so the runs keep to it too. */
-function scenariosOf({ compiled }: OpenSystem, { result }: Verified): readonly OpenScenario[] {
+function scenariosOf({ compiled }: GenericSystem, { result }: Verified): readonly GenericScenario[] {
   const { capacity, isCapacityAssumed } = compiled.model.network;
   const isBound = isCapacityAssumed !== true && result.cutBy?.includes('capacity') === true;
-  return OPEN_SCENARIOS.map((each) => ({ ...each, maximumEvents: MAXIMUM_EVENTS, ...(isBound && { capacity }) }));
+  return GENERIC_SCENARIOS.map((each) => ({ ...each, maximumEvents: MAXIMUM_EVENTS, ...(isBound && { capacity }) }));
 }
 
 /** Returns the search's result, with the violations added that only the runs find. */
-export function* crossChecking(system: OpenSystem, searched: Verified, runs: number): Slices<Verified> {
+export function* crossChecking(system: GenericSystem, searched: Verified, runs: number): Slices<Verified> {
   const { result } = searched;
   const known = result.properties.flatMap(({ property, verdict }) => (verdict === 'violated' ? [property] : []));
   const plan = { act: {}, scenarios: scenariosOf(system, searched), seed: '1' };

@@ -13,11 +13,11 @@ import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
 import { boundedBecause } from '../../../sims/model-checker/verification-result.ts';
 import { counterexampleOf } from './counterexamples.ts';
 import { deadlocksIn, EndStates } from './deadlocks.ts';
-import type { Judged } from './liveness-verdicts.ts';
+import type { PropertyVerdictOfSearch } from './liveness-verdicts.ts';
 import { NO_DEADLOCK } from './no-deadlock.ts';
-import { type Limits, Search } from './search.ts';
+import { type Limits, GenericSearch } from './search.ts';
 import { Space } from './space.ts';
-import type { OpenSystem } from './system.ts';
+import type { GenericSystem } from './system.ts';
 import { Walk } from './walk.ts';
 
 export interface DeadlockCheck {
@@ -28,14 +28,14 @@ export interface DeadlockCheck {
 }
 
 /** Takes the walk to the deadlock with this state number, and adds a last line that says who waits. */
-export function walkToDeadlock(walk: Walk, search: Search, state: number): Walk {
+export function walkToDeadlock(walk: Walk, search: GenericSearch, state: number): Walk {
   walk.follow(search, search.chain(state));
   walk.loseAllBut([]);
   const { space } = walk;
   const { tables } = space.compiled;
   const ends = new EndStates(space);
   const textOf = (party: number): string => {
-    const { id, name } = tables.view(party, space.standingsOf(walk.state)[party] as number);
+    const { id, name } = tables.view(party, space.partyStatesOf(walk.state)[party] as number);
     const unread = ends.unreadBy(party, walk.state).map((message) => {
       const { from, event } = tables.messages.at(message);
       return `${eventText(tables.events.at(event))} from ${tables.idOf(from)}`;
@@ -46,7 +46,7 @@ export function walkToDeadlock(walk: Walk, search: Search, state: number): Walk 
   return walk;
 }
 
-function* checkingStatesOf(search: Search, limits: Limits): Slices<DeadlockCheck> {
+function* checkingStatesOf(search: GenericSearch, limits: Limits): Slices<DeadlockCheck> {
   const states = search.visited.size;
   const progress = { phase: 'deadlocks', states, waiting: 0, depth: 0, bytes: 0 };
   const { result, isInterrupted } = yield* unlessDropped(deadlocksIn(search), progress, search.ended === 'interrupted');
@@ -65,22 +65,22 @@ function* checkingStatesOf(search: Search, limits: Limits): Slices<DeadlockCheck
  * ever, so it misses a deadlock from which only a duplicate leads out. A verdict therefore needs a second, exact search there. A warning does without
  * one.
  */
-export function* checkingDeadlocks(search: Search, isRequired: boolean, limits: Limits): Slices<DeadlockCheck> {
+export function* checkingDeadlocks(search: GenericSearch, isRequired: boolean, limits: Limits): Slices<DeadlockCheck> {
   const { compiled, isExact, capacity, symmetry } = search.space;
   const { order, repeats, loses } = compiled.model.network;
   const first = yield* checkingStatesOf(search, limits);
   const keepsMessages = order === 'none' && repeats && !loses && !isExact;
   if (!isRequired || !keepsMessages || first.found !== undefined || first.incomplete !== null) return first;
   const exact = new Space(compiled, { isExact: true, symmetry: symmetry !== undefined, capacity });
-  const second = yield* reporting(new Search(exact, limits).run(), (progress) => ({ ...progress, phase: 'deadlocks' }));
+  const second = yield* reporting(new GenericSearch(exact, limits).run(), (progress) => ({ ...progress, phase: 'deadlocks' }));
   return yield* checkingStatesOf(second, limits);
 }
 
-const rolesWithoutEnds = ({ compiled }: OpenSystem): readonly string[] => [
+const rolesWithoutEnds = ({ compiled }: GenericSystem): readonly string[] => [
   ...new Set(compiled.tables.actors.flatMap(({ role, ends }) => (ends?.isKnown === true ? [] : role))),
 ];
 
-export function deadlockVerdict(system: OpenSystem, { found, incomplete }: DeadlockCheck): Judged {
+export function deadlockVerdict(system: GenericSystem, { found, incomplete }: DeadlockCheck): PropertyVerdictOfSearch {
   if (found !== undefined)
     return { verdict: 'violated', excuse: null, counterexample: counterexampleOf(system, found.walk, NO_DEADLOCK) };
   if (incomplete !== null) return { verdict: 'not judged', excuse: `not violated so far, and ${incomplete}` };
@@ -89,7 +89,7 @@ export function deadlockVerdict(system: OpenSystem, { found, incomplete }: Deadl
   return { verdict: 'not exercised', excuse: 'no machine has a state in which it waits: give the roles their `ends`' };
 }
 
-export function deadlockWarnings(system: OpenSystem, { found }: DeadlockCheck, isRequired: boolean): readonly Remark[] {
+export function deadlockWarnings(system: GenericSystem, { found }: DeadlockCheck, isRequired: boolean): readonly Remark[] {
   if (isRequired)
     return rolesWithoutEnds(system).map((role) =>
       remark(

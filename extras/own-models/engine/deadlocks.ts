@@ -3,14 +3,14 @@
  * waits there, such as a client whose request was lost. The pass reuses the search's cached moves, so it computes no new reaction.
  */
 
-import type { Rest } from '../../../model/system/model.ts';
+import type { RestingStatus } from '../../../model/system/model.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
 import { Pace, type Pausing } from '../../../sims/model-checker/pace.ts';
-import { CachedCondition, type Standings } from './conditions.ts';
+import { CachedCondition, type PartyStates } from './conditions.ts';
 import { KEEPS } from './inboxes.ts';
 import type { Move } from './moves.ts';
 import { STOPPED, UP } from './nodes.ts';
-import type { Search } from './search.ts';
+import type { GenericSearch } from './search.ts';
 import type { Space } from './space.ts';
 import { SEND } from './tables.ts';
 
@@ -22,7 +22,7 @@ export interface Deadlocks {
 }
 
 /** How a party rests: it is `finished`, `waiting`, `idle` between tasks, or `unknown`. It is `gone` if it is not up, or has ended with an error. */
-type RestOrGone = Rest | 'gone';
+type RestOrGone = RestingStatus | 'gone';
 
 /** What a party's own node and inbox show: it surely takes a step, it surely takes none, or that depends on the other parties. */
 const [MOVES_ON, STAYS, DEPENDS] = [0, 1, 2];
@@ -33,7 +33,7 @@ const changesItsParty = ({ outcome, change }: Move, node: number): boolean =>
 
 export class EndStates {
   private readonly space: Space;
-  private readonly partyStates: Standings;
+  private readonly partyStates: PartyStates;
   /** For each party, the condition that its role gives as `ends`. */
   private readonly conditions: readonly (CachedCondition | undefined)[];
   /** Caches `restOf`, by party and node. */
@@ -114,7 +114,7 @@ export class EndStates {
   /** Says whether a move is enabled and has an effect. */
   private makesProgress(move: Move, state: Int32Array): boolean {
     const { step, when, outcome } = move;
-    if (when !== undefined && !when.holds(this.space.standingsOf(state, 0, this.partyStates))) return false;
+    if (when !== undefined && !when.holds(this.space.partyStatesOf(state, 0, this.partyStates))) return false;
     if (changesItsParty(move, state[step.party] as number)) return true;
     const isDelivery = step.kind === 'deliver';
     const ops = outcome?.ops.filter((op) => !this.space.compiled.tables.tellsObserver(op)) ?? [];
@@ -138,7 +138,7 @@ export class EndStates {
 
   private newRestOf(party: number, state: Int32Array): RestOrGone {
     const { tables } = this.space.compiled;
-    const partyStates = this.space.standingsOf(state, 0, this.partyStates);
+    const partyStates = this.space.partyStatesOf(state, 0, this.partyStates);
     const view = tables.view(party, partyStates[party] as number);
     if (this.space.nodes.at(party, state[party] as number).status !== UP || view.hasFailed === true) return 'gone';
     if (this.conditions[party]?.holds(partyStates) === true) return 'finished';
@@ -147,7 +147,7 @@ export class EndStates {
 }
 
 /** Returns undefined if there is no deadlock among the states that the search has expanded. */
-export function* deadlocksIn({ space, visited, expanded }: Search): Pausing<Deadlocks | undefined> {
+export function* deadlocksIn({ space, visited, expanded }: GenericSearch): Pausing<Deadlocks | undefined> {
   const { tables } = space.compiled;
   const ends = new EndStates(space);
   const pace = new Pace();
@@ -159,7 +159,7 @@ export function* deadlocksIn({ space, visited, expanded }: Search): Pausing<Dead
     visited.state(number, state);
     if (!ends.isEnd(state)) continue;
     for (const party of ends.waitersIn(state)) {
-      const { name } = tables.view(party, space.standingsOf(state)[party] as number);
+      const { name } = tables.view(party, space.partyStatesOf(state)[party] as number);
       waiting.add(`${tables.parties[party]?.role} in ${name}`);
       nearest ??= number;
     }

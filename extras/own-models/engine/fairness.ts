@@ -11,7 +11,7 @@
  */
 import type { Pausing } from '../../../sims/model-checker/pace.ts';
 import { type EdgeTest, Graph } from './graph.ts';
-import type { Step } from './steps.ts';
+import type { GenericStep } from './steps.ts';
 
 /**
  * A set of states that contains a fair cycle. The edges that `stays` accepts connect it strongly, and `isOwed` accepts the steps that fairness
@@ -20,15 +20,15 @@ import type { Step } from './steps.ts';
 export interface FairPart {
   readonly region: number;
   readonly stays: EdgeTest;
-  readonly isOwed: (step: Step) => boolean;
+  readonly isOwed: (step: GenericStep) => boolean;
 }
 
 /** Ordinary weak fairness applies to a plain step. Timers and promises have their own rules, and a missed deadline (`late`) never has to happen. */
-const isPlain = ({ isFault, kind, ends }: Step): boolean =>
+const isPlain = ({ isFault, kind, ends }: GenericStep): boolean =>
   !isFault && kind !== 'timer' && kind !== 'late' && ends === undefined;
 
 /** The different outcomes of one promise count as the same step. */
-const isAlike = (a: Step, b: Step): boolean =>
+const isAlike = (a: GenericStep, b: GenericStep): boolean =>
   a === b || (a.ends !== undefined && a.ends === b.ends && a.party === b.party);
 
 export class FairGraph extends Graph {
@@ -59,7 +59,7 @@ export class FairGraph extends Graph {
   }
 
   /** Builds a fair cycle from `entry` back to it. Each owed step that is possible at the entry is taken on the way, or becomes impossible. */
-  *fairCycle(entry: number, { stays, isOwed }: FairPart): Pausing<readonly Step[]> {
+  *fairCycle(entry: number, { stays, isOwed }: FairPart): Pausing<readonly GenericStep[]> {
     const cycle: number[] = [];
     const stateAfter = (steps: number): number => (steps === 0 ? entry : this.target(cycle[steps - 1] as number));
     const here = (): number => stateAfter(cycle.length);
@@ -82,15 +82,15 @@ export class FairGraph extends Graph {
   }
 
   private readonly mayTake: EdgeTest = (edge) =>
-    this.isCalm(edge) && (((this.ruledOut[edge >>> 3] as number) >> (edge & 7)) & 1) === 0;
+    this.isFaultFree(edge) && (((this.ruledOut[edge >>> 3] as number) >> (edge & 7)) & 1) === 0;
 
-  private readonly isLossy = (step: Step): boolean => this.search.space.impliesLoss && step.kind === 'deliver';
+  private readonly isLossy = (step: GenericStep): boolean => this.search.space.impliesLoss && step.kind === 'deliver';
 
   /** Appends the edges of a shortest path to a goal, if there is one. */
   private *extend(path: number[], from: number, mayTake: EdgeTest, isGoal: (state: number) => boolean): Pausing<void> {
     const reached = yield* this.reached(Int32Array.of(from), mayTake);
     const goal = yield* this.pace.find(reached.states, isGoal);
-    for (const edge of reached.wayTo(goal ?? from).edges) path.push(edge);
+    for (const edge of reached.pathTo(goal ?? from).edges) path.push(edge);
   }
 
   private *fairPartsAmong(states: Int32Array): Pausing<readonly FairPart[]> {
@@ -102,13 +102,13 @@ export class FairGraph extends Graph {
     return parts;
   }
 
-  private isPossible(state: number, step: Step): boolean {
+  private isPossible(state: number, step: GenericStep): boolean {
     return this.hasEdge(state, (edge) => this.step(edge) === step);
   }
 
   /** Returns the plain steps that are possible in all these states, and always lead out of them. */
-  private *neglectedIn(states: Int32Array, stays: EdgeTest): Pausing<readonly Step[]> {
-    const leavingFrom = (state: number): Step[] =>
+  private *neglectedIn(states: Int32Array, stays: EdgeTest): Pausing<readonly GenericStep[]> {
+    const leavingFrom = (state: number): GenericStep[] =>
       this.edges(state)
         .filter((edge) => !stays(edge))
         .map((edge) => this.step(edge));
@@ -125,7 +125,7 @@ export class FairGraph extends Graph {
   private *ruleOutByMessages(
     states: Int32Array,
     stays: EdgeTest,
-    neglected: readonly Step[],
+    neglected: readonly GenericStep[],
   ): Pausing<Pick<FairPart, 'isOwed'> & { readonly hasRuledOut: boolean }> {
     const { space, visited } = this.search;
     const sentHere = new Set<number>();
@@ -141,7 +141,7 @@ export class FairGraph extends Graph {
         if (neglected.some(({ what }) => sent.includes(what))) ruleOut(edge);
       }
     });
-    const isOwed = (step: Step): boolean => !step.isFault && (!this.isLossy(step) || sentHere.has(step.what));
+    const isOwed = (step: GenericStep): boolean => !step.isFault && (!this.isLossy(step) || sentHere.has(step.what));
     yield* this.pace.each(states, (state) => {
       for (const edge of this.edges(state).filter(stays)) if (!isOwed(this.step(edge))) ruleOut(edge);
     });
@@ -155,7 +155,7 @@ export class FairGraph extends Graph {
   }
 
   /** Returns the timers that run in all these states, and the ends of promises that are possible in some. */
-  private *timersAndPromisesIn(states: Int32Array): Pausing<ReadonlySet<Step>> {
+  private *timersAndPromisesIn(states: Int32Array): Pausing<ReadonlySet<GenericStep>> {
     let timers = this.timers(states[0] as number);
     for (let index = 1; index < states.length && timers.length > 0; index++) {
       const running = this.timers(states[index] as number);
@@ -173,10 +173,10 @@ export class FairGraph extends Graph {
   }
 
   /** Returns an edge from this state that satisfies an owed step: the edge takes the step, restarts its timer, or abandons its promise. */
-  private satisfyingEdge(state: number, owed: Step, mayTake: EdgeTest): number | undefined {
+  private satisfyingEdge(state: number, owed: GenericStep, mayTake: EdgeTest): number | undefined {
     const { space, visited } = this.search;
     const edges = this.edges(state).filter(mayTake);
-    const renews = (step: Step): boolean =>
+    const renews = (step: GenericStep): boolean =>
       space
         .effectsOf(visited.state(state), step)
         .rows.some(({ party, restarts, abandons }) =>

@@ -6,15 +6,15 @@
 import type { Model } from '../../../model/system/model.ts';
 import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
 import { type CampaignFault, faultUse } from '../../../sims/system.ts';
-import type { OpenFaults, OpenScenario } from './scenario.ts';
+import type { GenericFaults, GenericScenario } from './scenario.ts';
 
 /** A run's counters have these faults first, then the model's faults, then its counted timers, and last partitions. `campaignFaults` has the same order. */
 export const NETWORK_FAULTS = ['delay', 'loss', 'duplication'] as const;
 
 /** Lists the faults that a campaign counts. A fault that the model declares is `required` to occur if some scenario switches it on. */
-export function campaignFaults(model: Model, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
+export function campaignFaults(model: Model, scenarios: readonly GenericScenario[]): readonly CampaignFault[] {
   const { network, faults, countedTimers = [] } = model;
-  const isOn = (fault: keyof OpenFaults): boolean => faultUse(scenarios, (each) => each.faults[fault]) !== 'off';
+  const isOn = (fault: keyof GenericFaults): boolean => faultUse(scenarios, (each) => each.faults[fault]) !== 'off';
   const declared = (name: string, isUsed: boolean): CampaignFault => ({ name, use: isUsed ? 'required' : 'off' });
   return [
     { name: 'delay', use: isOn('delay') ? 'optional' : 'off' },
@@ -60,7 +60,7 @@ export class FaultCountdowns {
   }
 
   /** Counts one moment at which a planned fault is possible, and says whether to inject it now. An injected fault may be planned again. */
-  strikes(slot: number): boolean {
+  shouldInject(slot: number): boolean {
     const left = this.left[slot] as number;
     if (left === 0) this.draw(slot);
     else this.left[slot] = left - 1;

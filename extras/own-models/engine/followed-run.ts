@@ -7,8 +7,8 @@
 import type { Observation } from '../../../model/observation.ts';
 import { sentence } from '../../../properties/sentences.ts';
 import { unstamped } from './narration.ts';
-import type { OpenPlaces } from './places.ts';
-import type { Step } from './steps.ts';
+import type { GenericExplorer } from './explorer.ts';
+import type { GenericStep } from './steps.ts';
 import { possibleAt, Walk } from './walk.ts';
 
 /** Recognizes a line about a lost or repeated message. A run writes it at the send, whereas a walk has that fault when the message is next on its link. */
@@ -19,7 +19,7 @@ const isViolation = (line: Observation): boolean => line.violates !== undefined;
 
 /** Returns the walk as far as it could follow. `stray` is the first line that no possible step produces, if there is one. */
 export function followedRun(
-  places: OpenPlaces,
+  places: GenericExplorer,
   trace: readonly Observation[],
 ): { readonly walk: Walk; readonly stray: Observation | undefined } {
   const walk = new Walk(places.space);
@@ -73,7 +73,7 @@ export function followedRun(
   return { walk, stray: undefined };
 }
 
-function repeatText({ space: { compiled } }: OpenPlaces, { what }: Step): string {
+function repeatText({ space: { compiled } }: GenericExplorer, { what }: GenericStep): string {
   const { narration } = compiled;
   return sentence(narration.observation(narration.networkFault(what, 'repeated'), 0, 0, -1));
 }

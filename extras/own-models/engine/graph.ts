@@ -10,8 +10,8 @@ import {
   NO_NODE,
 } from '../../../sims/model-checker/liveness/components.ts';
 import { Pace, type Pausing } from '../../../sims/model-checker/pace.ts';
-import type { Search } from './search.ts';
-import type { Step } from './steps.ts';
+import type { GenericSearch } from './search.ts';
+import type { GenericStep } from './steps.ts';
 
 export type EdgeTest = (edge: number) => boolean;
 
@@ -20,14 +20,14 @@ export interface Reached {
   /** The states in the order in which they were reached. */
   readonly states: Int32Array;
   /** Returns the edges of a shortest path to a reached state, and the start state of that path. */
-  wayTo(state: number): { readonly from: number; readonly edges: readonly number[] };
+  pathTo(state: number): { readonly from: number; readonly edges: readonly number[] };
 }
 
 /** How a state was reached: not at all, as a start state, or by an edge, which is stored as `BY_EDGE` plus the edge's number. */
 const [NOT_REACHED, AS_FIRST, BY_EDGE] = [0, 1, 2];
 
 export class Graph {
-  readonly search: Search;
+  readonly search: GenericSearch;
   readonly pace = new Pace();
   /** For each state, the last region that `enclose` has put it into, or 0. A region is a set of states with a fast test of membership. */
   private readonly regions: Int32Array;
@@ -35,7 +35,7 @@ export class Graph {
   /** Scratch space of `components`: each state's index among the given states, counted from 1. It is all 0 between calls. */
   private readonly places: Int32Array;
 
-  constructor(search: Search) {
+  constructor(search: GenericSearch) {
     this.search = search;
     this.regions = new Int32Array(search.visited.size);
     this.places = new Int32Array(search.visited.size);
@@ -46,7 +46,7 @@ export class Graph {
     return this.search.targets[edge] as number;
   }
 
-  step(edge: number): Step {
+  step(edge: number): GenericStep {
     return this.search.space.moves.steps.at(this.search.labels[edge] as number);
   }
 
@@ -64,7 +64,7 @@ export class Graph {
     return false;
   }
 
-  readonly isCalm: EdgeTest = (edge) => !this.step(edge).isFault;
+  readonly isFaultFree: EdgeTest = (edge) => !this.step(edge).isFault;
 
   /** Puts these states into a new region, and returns its number. A state is in one region at most. */
   enclose(states: Int32Array): number {
@@ -124,7 +124,7 @@ export class Graph {
       }
       if (this.pace.isPauseDue()) yield;
     }
-    const wayTo: Reached['wayTo'] = (goal) => {
+    const wayTo: Reached['pathTo'] = (goal) => {
       const edges: number[] = [];
       let state = goal;
       while ((arrivals[state] as number) >= BY_EDGE) {
@@ -134,11 +134,11 @@ export class Graph {
       }
       return { from: state, edges: edges.reverse() };
     };
-    return { states: queue.subarray(0, count), wayTo };
+    return { states: queue.subarray(0, count), pathTo: wayTo };
   }
 
   /** Returns the step that fires each timer which runs in a state, whether or not that step is possible there. */
-  timers(state: number): readonly Step[] {
+  timers(state: number): readonly GenericStep[] {
     const { nodes, moves } = this.search.space;
     const vector = this.search.visited.state(state);
     return nodes.all.flatMap((_, party) =>
@@ -150,7 +150,7 @@ export class Graph {
   *isDeadEnd(component: Int32Array): Pausing<boolean> {
     const region = this.enclose(component);
     const leaves: EdgeTest = (edge) =>
-      this.target(edge) >= 0 && this.regionOf(this.target(edge)) !== region && this.isCalm(edge);
+      this.target(edge) >= 0 && this.regionOf(this.target(edge)) !== region && this.isFaultFree(edge);
     if (this.pace.isPauseDue()) yield;
     return yield* this.pace.every(component, (state) => !this.hasEdge(state, leaves));
   }

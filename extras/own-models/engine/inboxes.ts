@@ -3,7 +3,7 @@
  * Each change of an inbox is cached, so a send is one look-up by inbox and message, whatever the receiver's state.
  */
 import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
-import type { Tables } from './tables.ts';
+import type { ModelTables } from './tables.ts';
 
 /** The number of every party's empty inbox. */
 export const EMPTY = 0;
@@ -32,7 +32,7 @@ export class Inboxes {
   readonly hasEchoes: boolean;
   /** The number of inboxes of all parties together. */
   size = 0;
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   /** True if equal messages count as one. That loses no behaviour where a message may be repeated and need not arrive. */
   private readonly isSet: boolean;
   private readonly isFifo: boolean;
@@ -40,7 +40,7 @@ export class Inboxes {
   private readonly lists: readonly IntLists[];
   private readonly known = new IntMap();
 
-  constructor(tables: Tables, isSet: boolean, capacity: number) {
+  constructor(tables: ModelTables, isSet: boolean, capacity: number) {
     const { order, repeats, timely, redelivers = false } = tables.model.network;
     this.tables = tables;
     this.isSet = isSet;

@@ -4,7 +4,7 @@
  * and the counts of steps must equal those of the plain search. This is hot code.
  */
 import { KEEPS } from './inboxes.ts';
-import type { Listing, Move, Outcome } from './moves.ts';
+import type { Listing, Move, MoveOutcome } from './moves.ts';
 import type { Space, StepFilter } from './space.ts';
 import { type Op, SEND } from './tables.ts';
 
@@ -50,9 +50,9 @@ export class KnownSuccessors implements StepFilter {
   }
 
   /** Says whether the search can skip this move. An outcome with `equalTimers` starts a timer beside equal ones, which the capacity may cut. */
-  leavesOut(state: Int32Array, move: Move, outcome: Outcome): boolean {
+  leavesOut(state: Int32Array, move: Move, outcome: MoveOutcome): boolean {
     const { party } = move.step;
-    if (outcome.crowd > 0) return false;
+    if (outcome.equalTimers > 0) return false;
     if (outcome.node === state[party]) {
       const isIdle = move.change === KEEPS && move.fault < 0 && this.sendsNothingNew(state, outcome.ops);
       if (isIdle) this.idle++;

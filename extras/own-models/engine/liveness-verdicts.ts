@@ -7,35 +7,35 @@ import type { ExploredProperty } from '../../../properties/results/result.ts';
 import { type Pausing, unlessDropped } from '../../../sims/model-checker/pace.ts';
 import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
 import { boundedBecause } from '../../../sims/model-checker/verification-result.ts';
-import { type Counterexample, counterexampleOf, obligationOf, walkAlongLasso } from './counterexamples.ts';
-import { hidesDeadline, isCutOff, standstillIn } from './hidden.ts';
-import { type Owed, owedIn } from './liveness.ts';
-import { type Limits, Search } from './search.ts';
+import { type GenericCounterexample, counterexampleOf, obligationOf, walkAlongLasso } from './counterexamples.ts';
+import { hidesDeadline, isCutOff, standstillIn } from './hidden-by-bounds.ts';
+import { type DueAnalysis, analyseObligation } from './liveness.ts';
+import { type Limits, GenericSearch } from './search.ts';
 import { Space, type SpaceOptions } from './space.ts';
-import type { OpenSystem } from './system.ts';
+import type { GenericSystem } from './system.ts';
 import { Walk } from './walk.ts';
 
 /** A verdict on one property. `excuse` is the explanation that the report prints beside it. */
-export interface Judged extends Pick<ExploredProperty, 'verdict' | 'excuse'> {
-  readonly counterexample?: Counterexample;
+export interface PropertyVerdictOfSearch extends Pick<ExploredProperty, 'verdict' | 'excuse'> {
+  readonly counterexample?: GenericCounterexample;
 }
 
-export const NEVER_ARISES: Judged = { verdict: 'not exercised', excuse: 'its first condition never holds' };
+export const NEVER_ARISES: PropertyVerdictOfSearch = { verdict: 'not exercised', excuse: 'its first condition never holds' };
 
 export interface Liveness {
   /** True if the network's capacity has cut a step or dropped a message. */
   readonly isFull: boolean;
   /** Why time cannot pass somewhere, if that is so. */
   readonly standstill: string | undefined;
-  readonly verdicts: ReadonlyMap<Property, Judged>;
+  readonly verdicts: ReadonlyMap<Property, PropertyVerdictOfSearch>;
   /** Says for the report on how many states, and under which assumptions, liveness was checked. */
-  readonly words: string;
+  readonly scopeText: string;
   readonly isInterrupted: boolean;
 }
 
 /** `mayStandStill` asks for the check that time can always pass. `searched` is the space of the safety search, which is reused if it is exact enough. */
 export function* livenessOf(
-  system: OpenSystem,
+  system: GenericSystem,
   livenessProperties: readonly Property[],
   options: Limits & Omit<SpaceOptions, 'isExact'>,
   mayStandStill: boolean,
@@ -49,7 +49,7 @@ export function* livenessOf(
       ? searched
       : new Space(system.compiled, { ...options, isExact });
   const limits = { mostBytes: options.mostBytes, mostStates: options.mostStates };
-  const slices = new Search(space, { ...limits, keepsEdges: true }).run();
+  const slices = new GenericSearch(space, { ...limits, keepsEdges: true }).run();
   const graph = yield* reporting(slices, (progress) => ({ ...progress, phase: 'liveness' }));
   const { size: states } = graph.visited;
   const bounded = boundedBecause({ ended: graph.ended, states }, limits);
@@ -62,12 +62,12 @@ export function* livenessOf(
   const { verdicts, standstill } = result ?? droppedFindings(livenessProperties, mayStandStill);
   const cut = graph.cuts === 0 ? '' : '; schedules that leave the bounds are not followed';
   const words = `on ${states} states, with weak fairness and finitely many faults${cut}`;
-  return { verdicts, words, isInterrupted, isFull: space.isFull, standstill };
+  return { verdicts, scopeText: words, isInterrupted, isFull: space.isFull, standstill };
 }
 
 interface KeptGraph {
-  readonly system: OpenSystem;
-  readonly graph: Search;
+  readonly system: GenericSystem;
+  readonly graph: GenericSearch;
   /** `bounded` says why the graph is incomplete, or is null. `remedy` is appended to that reason in the report. */
   readonly bounded: string | null;
   readonly remedy: string;
@@ -90,21 +90,21 @@ const droppedFindings = (livenessProperties: readonly Property[], mayStandStill:
 
 function* findingsIn(kept: KeptGraph, livenessProperties: readonly Property[], mayStandStill: boolean): Pausing<Findings> {
   const { system, graph, bounded } = kept;
-  const owedBy = new Map<Property, Owed>();
+  const owedBy = new Map<Property, DueAnalysis>();
   for (const property of livenessProperties) {
-    const owed = yield* owedIn(graph, obligationOf(graph.space, system.properties.indexOf(property)));
+    const owed = yield* analyseObligation(graph, obligationOf(graph.space, system.properties.indexOf(property)));
     if (graph.space.symmetry !== undefined && owed.hasCycles)
       return { ...droppedFindings(livenessProperties, mayStandStill), isDoubtful: true };
     owedBy.set(property, owed);
   }
-  const verdicts = new Map<Property, Judged>();
+  const verdicts = new Map<Property, PropertyVerdictOfSearch>();
   for (const [property, owed] of owedBy) verdicts.set(property, yield* verdictOn(kept, property, owed));
   if (!mayStandStill) return { verdicts, standstill: undefined, isDoubtful: false };
   const standstill = bounded === null ? yield* standstillIn(graph) : unknownStandstill(bounded);
   return { verdicts, standstill, isDoubtful: false };
 }
 
-function* verdictOn(kept: KeptGraph, property: Property, { lasso, hasArisen, owers }: Owed): Pausing<Judged> {
+function* verdictOn(kept: KeptGraph, property: Property, { lasso, hasArisen, owers }: DueAnalysis): Pausing<PropertyVerdictOfSearch> {
   const { system, graph, bounded, remedy } = kept;
   const { space } = graph;
   const propertyIndex = system.properties.indexOf(property);
@@ -115,7 +115,7 @@ function* verdictOn(kept: KeptGraph, property: Property, { lasso, hasArisen, owe
   if (bounded !== null)
     return { verdict: 'not judged', excuse: `not violated so far, and its graph is incomplete: ${bounded}${remedy}` };
   const bound = graph.cuts > graph.full ? '`within`' : 'the capacity';
-  const deadline = space.conditions.claims.findIndex((claim) => claim.place === propertyIndex && claim.within !== undefined);
+  const deadline = space.conditions.claims.findIndex((claim) => claim.propertyIndex === propertyIndex && claim.within !== undefined);
   const mayBeCutOff = graph.cuts > 0 && system.compiled.monitors.width === 0;
   if (mayBeCutOff && (yield* isCutOff(graph, owers, obligationOf(space, propertyIndex))))
     return {

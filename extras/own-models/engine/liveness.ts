@@ -7,8 +7,8 @@ import type { Components } from '../../../sims/model-checker/liveness/components
 import type { Pausing } from '../../../sims/model-checker/pace.ts';
 import { FairGraph, type FairPart } from './fairness.ts';
 import type { Reached } from './graph.ts';
-import type { Search } from './search.ts';
-import type { Step } from './steps.ts';
+import type { GenericSearch } from './search.ts';
+import type { GenericStep } from './steps.ts';
 
 /** Two tests of a state vector. For "a request leads to a response", the obligation `arises` with the request, and `isMet` with the response. */
 export interface Obligation {
@@ -20,10 +20,10 @@ export interface Lasso {
   /** The numbers of the states from the initial one to the one at which the cycle begins. */
   readonly stem: readonly number[];
   /** The steps that repeat for ever. The list is empty if nothing more happens. */
-  readonly cycle: readonly Step[];
+  readonly cycle: readonly GenericStep[];
 }
 
-export interface Owed {
+export interface DueAnalysis {
   readonly hasArisen: boolean;
   /** The states in which the obligation is due, in breadth-first order from where it arises. */
   readonly owers: Int32Array;
@@ -32,17 +32,17 @@ export interface Owed {
   readonly hasCycles: boolean;
 }
 
-export function* owedIn(search: Search, obligation: Obligation): Pausing<Owed> {
+export function* analyseObligation(search: GenericSearch, obligation: Obligation): Pausing<DueAnalysis> {
   const graph = new FairGraph(search);
   const { hasArisen, owing } = yield* whereOwed(graph, obligation);
   const owers = owing.states;
-  const components = yield* graph.components(owers, graph.isCalm);
+  const components = yield* graph.components(owers, graph.isFaultFree);
   const hasLoop = (state: number): boolean =>
-    graph.hasEdge(state, (edge) => graph.target(edge) === state && graph.isCalm(edge));
+    graph.hasEdge(state, (edge) => graph.target(edge) === state && graph.isFaultFree(edge));
   const hasCycles = components.count < owers.length || (yield* graph.pace.some(owers, hasLoop));
   const nearest = yield* nearestFairPart(graph, owers, components);
   if (nearest === undefined) return { hasArisen, hasCycles, owers, lasso: undefined };
-  const { from: arisen, edges } = owing.wayTo(nearest.entry);
+  const { from: arisen, edges } = owing.pathTo(nearest.entry);
   const stem = [...search.chain(arisen), ...edges.map((edge) => graph.target(edge))];
   const cycle = yield* graph.fairCycle(nearest.entry, nearest.part);
   return { hasArisen, hasCycles, owers, lasso: { stem, cycle } };

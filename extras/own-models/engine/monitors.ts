@@ -3,12 +3,12 @@
  * caller owns, so a search can keep it inside its state vector. This file also hashes each line, for the hash of a run.
  */
 import { CompiledMonitor } from '../../../properties/compiled/compiled-monitor.ts';
-import type { Effect } from '../../../properties/compiled/effects.ts';
+import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
 import { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
-import type { Letter } from '../../../properties/compiled/letter.ts';
-import { Letters } from '../../../sims/run/observations/letters.ts';
+import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
+import { ObservationIds } from '../../../sims/run/observations/observation-ids.ts';
 import type { Judging } from './judging.ts';
-import type { Tables } from './tables.ts';
+import type { ModelTables } from './tables.ts';
 
 interface LineInfo {
   /**
@@ -24,14 +24,14 @@ interface LineInfo {
 export class Monitors {
   /** The number of integers in a memory: one for the global state, then one for each child. It is 0 without monitors. */
   readonly width: number;
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly judging: Judging;
   private readonly judge: JointMonitor;
-  private readonly observationIds = new Letters();
-  private readonly narrationIds = new Letters();
+  private readonly observationIds = new ObservationIds();
+  private readonly narrationIds = new ObservationIds();
   private readonly lines: (LineInfo | undefined)[] = [];
 
-  constructor(tables: Tables, judging: Judging) {
+  constructor(tables: ModelTables, judging: Judging) {
     this.tables = tables;
     this.judging = judging;
     this.width = judging.properties.length === 0 ? 0 : 1 + judging.children.length;
@@ -43,27 +43,27 @@ export class Monitors {
     this.judge.trim();
   }
 
-  heard(line: number): LineInfo {
+  infoOf(line: number): LineInfo {
     while (this.lines.length <= line) this.lines.push(undefined);
     this.lines[line] ??= this.read(line);
     return this.lines[line];
   }
 
   /** Steps the memory that begins at `memory[at]` in place. Returns what the line violates or exercises, or undefined if the monitors do not read it. */
-  step(memory: Int32Array, at: number, line: number): Effect | undefined {
+  step(memory: Int32Array, at: number, line: number): JointVerdict | undefined {
     if (this.width === 0) return undefined;
-    const { letter, child } = this.heard(line);
+    const { letter, child } = this.infoOf(line);
     if (letter < 0) return undefined;
     const { judge } = this;
     const before = child < 0 ? 0 : (memory[at + 1 + child] as number);
-    judge.step(memory[at] as number, before, letter, this.observationIds.all[letter] as Letter);
-    memory[at] = judge.whole;
-    if (child >= 0) memory[at + 1 + child] = judge.child;
-    return judge.effect;
+    judge.step(memory[at] as number, before, letter, this.observationIds.all[letter] as AbstractObservation);
+    memory[at] = judge.nextGlobalState;
+    if (child >= 0) memory[at + 1 + child] = judge.nextLocalState;
+    return judge.verdict;
   }
 
   private read(line: number): LineInfo {
-    const { role, party, child = -1, body } = this.tables.said.at(line);
+    const { role, party, child = -1, body } = this.tables.lines.at(line);
     const about = this.judging.children[child]?.about ?? 'composite';
     const letters = body.type === 'stepped' ? this.narrationIds : this.observationIds;
     const letter = letters.number({ role, body, about, ...(party === undefined ? {} : { party }) });

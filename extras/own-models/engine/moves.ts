@@ -3,28 +3,28 @@
  * cached by the party's node, and those of a message by node and message, so each outcome is computed once. This is the search's inner loop: on a
  * cache hit, allocate nothing.
  */
-import type { Happening } from '../../../model/system/model.ts';
+import type { InternalEvent } from '../../../model/system/model.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import type { CachedCondition, Conditions } from './conditions.ts';
 import { type Inboxes, KEEPS, LOSES, QUEUES_COPY, RECEIVES } from './inboxes.ts';
 import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD } from './narration.ts';
 import { DOWN, type NodeParts, type Nodes, STOPPED, UP } from './nodes.ts';
-import { type Step, Steps } from './steps.ts';
-import { ARM, CALL, CRASH, DISARM, type Op, RESTART, type Row, type Tables } from './tables.ts';
+import { type GenericStep, StepCatalog } from './steps.ts';
+import { ARM, CALL, CRASH, DISARM, type Op, RESTART, type ReactionRow, type ModelTables } from './tables.ts';
 
 /** A party's reaction in a node: its node afterwards, and the outputs (`ops`) that are still to be carried out. */
-export interface Outcome {
-  readonly row: Row | undefined;
+export interface MoveOutcome {
+  readonly row: ReactionRow | undefined;
   readonly node: number;
   readonly ops: readonly Op[];
   /** If the reaction starts a timer while equal ones run, their number; else 0. The network's capacity bounds that number too. */
-  readonly crowd: number;
+  readonly equalTimers: number;
   /** If the party can crash inside the step: its node before the reaction, without what the step has used up, such as the fired timer. */
   readonly before: NodeParts | undefined;
 }
 
 export interface Move {
-  readonly step: Step;
+  readonly step: GenericStep;
   /** The message that the move delivers, repeats or loses, or -1. */
   readonly message: number;
   /** What the move does with that message in the inbox, such as `RECEIVES`. */
@@ -37,8 +37,8 @@ export interface Move {
   /** The cause for the trace's wording: a timer's number, or a constant such as `BY_MESSAGE`. */
   readonly by: number;
   /** Is computed when the move is first possible. It is null if the party ignores the event. */
-  outcome: Outcome | null | undefined;
-  readonly compute: () => Outcome | null;
+  outcome: MoveOutcome | null | undefined;
+  readonly compute: () => MoveOutcome | null;
   /** Caches `tornOf`. */
   torn: readonly Move[] | undefined;
 }
@@ -63,7 +63,7 @@ interface NodeMoves {
 }
 
 /** An internal event of a party. `what` is an event, or the string `crash` or `stop`. `event` caches its number. */
-interface OwnEvent extends Pick<Happening, 'what'> {
+interface OwnEvent extends Pick<InternalEvent, 'what'> {
   readonly index: number;
   readonly fault: number;
   event: number | undefined;
@@ -83,9 +83,9 @@ const afterCrash = (parts: NodeParts, isPermanent: boolean): NodeParts => ({
   status: isPermanent ? STOPPED : DOWN,
 });
 
-const withoutReaction = (node: number): Outcome => ({ row: undefined, node, ops: [], crowd: 0, before: undefined });
+const withoutReaction = (node: number): MoveOutcome => ({ row: undefined, node, ops: [], equalTimers: 0, before: undefined });
 
-const moveOf = (step: Step, by: number, compute: Move['compute'], more: Partial<Move> = {}): Move => ({
+const moveOf = (step: GenericStep, by: number, compute: Move['compute'], more: Partial<Move> = {}): Move => ({
   step,
   message: more.message ?? -1,
   change: more.change ?? KEEPS,
@@ -105,12 +105,12 @@ function added(listed: Move[], count: number, moves: readonly Move[]): number {
 }
 
 export class Moves {
-  readonly steps: Steps;
+  readonly steps: StepCatalog;
   /** True once some reaction has called another party, which then takes part in the same step. */
   hasCalls = false;
   /** The number of cached moves, for the estimate of memory. */
   size = 0;
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly nodes: Nodes;
   private readonly inboxes: Inboxes;
   private readonly conditions: Conditions;
@@ -120,16 +120,16 @@ export class Moves {
   private readonly listings: (Listing | undefined)[];
   /** The internal events of each party. */
   private readonly internalEvents: readonly (readonly OwnEvent[])[];
-  private readonly calls = new Memo<Outcome>();
+  private readonly calls = new Memo<MoveOutcome>();
   private readonly ofMessages = new Memo<readonly Move[]>();
 
-  constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, conditions: Conditions, isExact: boolean) {
+  constructor(tables: ModelTables, nodes: Nodes, inboxes: Inboxes, conditions: Conditions, isExact: boolean) {
     this.tables = tables;
     this.nodes = nodes;
     this.inboxes = inboxes;
     this.conditions = conditions;
     this.isExact = isExact;
-    this.steps = new Steps(tables);
+    this.steps = new StepCatalog(tables);
     this.internalEvents = tables.parties.map(({ id }) =>
       tables.model.happenings.flatMap(({ party, what, fault = -1 }, index) =>
         party === id ? { index, what, fault, event: undefined } : [],
@@ -167,7 +167,7 @@ export class Moves {
       const { outcome, when, fault } = moves[index] as Move;
       if (when !== undefined || outcome === null) return false;
       if (outcome === undefined) return undefined;
-      if (outcome.node === node || outcome.crowd > 0 || outcome.before !== undefined) return false;
+      if (outcome.node === node || outcome.equalTimers > 0 || outcome.before !== undefined) return false;
       if (fault >= 0 && this.tables.model.faults[fault]?.times !== undefined) return false;
     }
     return true;
@@ -194,12 +194,12 @@ export class Moves {
   }
 
   /** Returns the reaction to a call or a start, which uses up no timer or message. */
-  call(party: number, node: number, event: number): Outcome {
+  call(party: number, node: number, event: number): MoveOutcome {
     return this.calls.of(party, node, event, () => this.outcome(party, this.nodes.at(party, node), event));
   }
 
   /** Returns the variants of a move in which the party crashes or stops inside the step. */
-  tornOf(move: Move, { row, before }: Outcome): readonly Move[] {
+  tornOf(move: Move, { row, before }: MoveOutcome): readonly Move[] {
     const { step: base, by, message, change } = move;
     move.torn ??= (this.internalEvents[base.party] ?? []).flatMap(({ what, fault }) => {
       if (typeof what !== 'string') return [];
@@ -221,7 +221,7 @@ export class Moves {
 
   private ownOf(party: number, node: number, known: NodeMoves): readonly Move[] {
     const parts = this.nodes.at(party, node);
-    const restart = (): Outcome => this.outcome(party, { ...parts, status: UP }, RESTART);
+    const restart = (): MoveOutcome => this.outcome(party, { ...parts, status: UP }, RESTART);
     if (known.own !== undefined) return known.own;
     known.own =
       parts.status === DOWN
@@ -235,7 +235,7 @@ export class Moves {
     return (this.internalEvents[party] ?? []).flatMap((own) => {
       const { index, fault, what } = own;
       const when = this.conditions.when[index];
-      const compute = (): Outcome | null => this.outcomeOfInternalEvent(party, parts, own);
+      const compute = (): MoveOutcome | null => this.outcomeOfInternalEvent(party, parts, own);
       /** Most events are ignored in most states. Computing the outcome now keeps such events out of the cached list. */
       const outcome = when === undefined && typeof what !== 'string' ? compute() : undefined;
       if (outcome === null) return [];
@@ -244,7 +244,7 @@ export class Moves {
     });
   }
 
-  private outcomeOfInternalEvent(party: number, parts: NodeParts, own: OwnEvent): Outcome | null {
+  private outcomeOfInternalEvent(party: number, parts: NodeParts, own: OwnEvent): MoveOutcome | null {
     if (typeof own.what === 'string') return this.outcome(party, afterCrash(parts, own.what === 'stop'), CRASH);
     own.event ??= this.tables.event(own.what);
     const { event } = own;
@@ -259,7 +259,7 @@ export class Moves {
         timers: parts.timers.toSpliced(index, 1),
         order: parts.order.filter(([first]) => first !== timer),
       };
-      const fire = (): Outcome => this.outcome(party, left, this.tables.timers.at(timer).event);
+      const fire = (): MoveOutcome => this.outcome(party, left, this.tables.timers.at(timer).event);
       return moveOf(this.steps.of('timer', timer, party), timer, fire);
     });
   }
@@ -280,7 +280,7 @@ export class Moves {
     const { isExact, tables } = this;
     const { order, loses, repeats, redelivers = false } = tables.model.network;
     const { canArrive, isTaken } = this.receptionOf(party, node, message);
-    const made = (kind: Step['kind'], change: number): readonly Move[] => [this.ofMessage(kind, node, message, change)];
+    const made = (kind: GenericStep['kind'], change: number): readonly Move[] => [this.ofMessage(kind, node, message, change)];
     if (!isExact && repeats && order === 'none') return isTaken ? made('deliver', KEEPS) : NO_MOVES;
     const repeatsOnlyEchoes = redelivers || tables.model.time !== undefined;
     return [
@@ -317,11 +317,11 @@ export class Moves {
     return { canArrive, isTaken: canArrive && !tables.row(party, state, event).isIgnored };
   }
 
-  private ofMessage(kind: Step['kind'], node: number, message: number, change: number): Move {
+  private ofMessage(kind: GenericStep['kind'], node: number, message: number, change: number): Move {
     const { from, to, event } = this.tables.messages.at(message);
     this.size++;
     const arrives = change === KEEPS || change === RECEIVES;
-    const compute = (): Outcome => (arrives ? this.outcome(to, this.nodes.at(to, node), event) : withoutReaction(node));
+    const compute = (): MoveOutcome => (arrives ? this.outcome(to, this.nodes.at(to, node), event) : withoutReaction(node));
     return moveOf(this.steps.of(kind, message, to), BY_MESSAGE, compute, {
       message,
       change,
@@ -333,7 +333,7 @@ export class Moves {
    * Computes a reaction. Timers are started and cancelled at once only up to the first call, since a call may come back to this party and must see
    * them in order.
    */
-  private outcome(party: number, parts: NodeParts, event: number): Outcome {
+  private outcome(party: number, parts: NodeParts, event: number): MoveOutcome {
     const row = this.tables.row(party, parts.state, event);
     let node = this.nodes.number(party, {
       ...(row.fails ? { ...parts, timers: [], order: [] } : parts),
@@ -358,6 +358,6 @@ export class Moves {
     }
     const crowd = row.ops.reduce((most, { kind, what }) => (kind === ARM ? Math.max(most, beside(what)) : most), 0);
     this.hasCalls ||= ops.some(({ kind }) => kind === CALL);
-    return { row, node, ops, crowd, before: row.torn.length > 0 ? parts : undefined };
+    return { row, node, ops, equalTimers: crowd, before: row.torn.length > 0 ? parts : undefined };
   }
 }

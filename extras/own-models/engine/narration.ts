@@ -5,13 +5,13 @@
  */
 import type { Observation, ObservationOf } from '../../../model/observation.ts';
 import { dataText, eventText } from '../../../model/system/data.ts';
-import type { Said, StateView } from '../../../model/system/model.ts';
+import type { PartyObservation, StateView } from '../../../model/system/model.ts';
 import { eventWords, timerWords } from '../../../properties/event-words.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
-import type { CachedClaim, Standings } from './conditions.ts';
+import type { CachedClaim, PartyStates } from './conditions.ts';
 import type { Judging } from './judging.ts';
-import { CALL, CRASH, RESTART, type Row, SEND, START, type Tables } from './tables.ts';
+import { CALL, CRASH, RESTART, type ReactionRow, SEND, START, type ModelTables } from './tables.ts';
 
 type Stepped = ObservationOf<'stepped'>;
 
@@ -19,26 +19,26 @@ type Stepped = ObservationOf<'stepped'>;
 export const [BY_MESSAGE, BY_ITSELF, BY_FAULT, FOR_GOOD] = [-1, -2, -3, -4];
 
 /** Stands for no line, because the party writes its own observations. */
-export const SILENCE = -1;
+export const NO_TRACE_LINE = -1;
 const MAX_TEXT = 2_000;
 const AFTER_LEAD = ': ';
 
 export class Narration {
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly children: Judging['children'];
   /** Caches lines. The last part of the key tells the kinds apart: 0 a step, 1 a network fault, 2 a partition, 3 a step with an observer's change. */
   private readonly lines = new Memo<number>();
   /** For each line that has more than a lead, the length of its lead. */
   private readonly leadLengths = new Map<number, number>();
 
-  constructor(tables: Tables, children: Judging['children']) {
+  constructor(tables: ModelTables, children: Judging['children']) {
     this.tables = tables;
     this.children = children;
   }
 
   /** Returns the line of a party's step. `partyStates` must have the observers as they are before the step. */
-  step(row: Row, by: number, partyStates: Standings): number {
-    if (this.tables.parties[row.party]?.speaks === true) return SILENCE;
+  step(row: ReactionRow, by: number, partyStates: PartyStates): number {
+    if (this.tables.parties[row.party]?.speaks === true) return NO_TRACE_LINE;
     const line = this.lines.of(row.number, by, 0, () => this.stepLine(row, by));
     const { tables } = this;
     if (tables.actors.length === tables.parties.length) return line;
@@ -51,9 +51,9 @@ export class Narration {
   }
 
   /** Returns the line of a party's step, with what the step changes in an observer appended in brackets. */
-  private withObserver(line: number, party: number, observed: Row): number {
+  private withObserver(line: number, party: number, observed: ReactionRow): number {
     return this.lines.of(line, observed.number, 3, () => {
-      const { isDetail: _, text, ...body } = this.tables.said.at(line).body as Stepped;
+      const { isDetail: _, text, ...body } = this.tables.lines.at(line).body as Stepped;
       const leadLength = this.leadLengths.get(line);
       const beside = `[${this.tables.idOf(observed.party)}: ${this.changesOf(observed)}]`;
       const longer = this.line(party, {
@@ -65,7 +65,7 @@ export class Narration {
     });
   }
 
-  private changesOf({ party, state, next }: Row): string {
+  private changesOf({ party, state, next }: ReactionRow): string {
     return changesText(this.tables.view(party, state << 1), this.tables.view(party, next << 1));
   }
 
@@ -75,7 +75,7 @@ export class Narration {
       const { from, to, event } = tables.messages.at(message);
       const name = eventText(tables.events.at(event));
       if (tables.parties[to]?.speaks === true)
-        return tables.saying({ role: 'engine', body: { type: 'fault', fault: `${name} ${fault}` } });
+        return tables.lineNumberOf({ role: 'engine', body: { type: 'fault', fault: `${name} ${fault}` } });
       const what = fault === 'lost' ? 'LOSES' : 'REPEATS';
       return this.line(from, {
         step: 'fault',
@@ -97,7 +97,7 @@ export class Narration {
   }
 
   /** Returns a line that reports a violation, with the states of the parties that the claim reads. A fresh copy of the condition finds out which those are. */
-  violation({ id, holds }: CachedClaim, partyStates: Standings, lead = `${id} is violated`): number {
+  violation({ id, holds }: CachedClaim, partyStates: PartyStates, lead = `${id} is violated`): number {
     const fresh = holds.fresh();
     fresh.compute(partyStates);
     return this.violationOf(id, `${lead}: ${fresh.stateText(partyStates)}`);
@@ -112,7 +112,7 @@ export class Narration {
   }
 
   /** Returns the recorded lines before `end` as observations. */
-  trace({ letters, times, causes }: Recorder, end = letters.length): readonly Observation[] {
+  trace({ observationIds: letters, times, causes }: Recorder, end = letters.length): readonly Observation[] {
     return letters
       .slice(0, end)
       .map((line, seq) => this.observation(line, seq, times[seq] as number, causes[seq] as number))
@@ -120,7 +120,7 @@ export class Narration {
   }
 
   observation(line: number, seq: number, at: number, cause: number): Observation {
-    const { role, party, child: place, body } = this.tables.said.at(line);
+    const { role, party, child: place, body } = this.tables.lines.at(line);
     const child = place === undefined ? undefined : this.children[place]?.name;
     return {
       seq,
@@ -143,7 +143,7 @@ export class Narration {
     return [timerWords(text.slice(0, length)), text.slice(length + AFTER_LEAD.length)];
   }
 
-  private stepLine(row: Row, by: number): number {
+  private stepLine(row: ReactionRow, by: number): number {
     const { tables } = this;
     const event = tables.events.at(row.event);
     const follows = [this.changesOf(row), ...this.sendsOf(row)].filter((each) => each !== '');
@@ -164,7 +164,7 @@ export class Narration {
   }
 
   /** Returns the kind of a step and its lead. */
-  private leadOf({ party, event: number, isIgnored }: Row, by: number): readonly [Stepped['step'], string] {
+  private leadOf({ party, event: number, isIgnored }: ReactionRow, by: number): readonly [Stepped['step'], string] {
     if (number === START) return ['start', 'starts'];
     if (number === CRASH) return ['crash', by === FOR_GOOD ? 'CRASHES for good' : 'CRASHES'];
     if (number === RESTART) return ['restart', 'restarts'];
@@ -182,7 +182,7 @@ export class Narration {
     return ['message', `${isIgnored ? 'ignores' : 'receives'} ${eventText(event)}${from}`];
   }
 
-  private sendsOf({ ops }: Row): readonly string[] {
+  private sendsOf({ ops }: ReactionRow): readonly string[] {
     const { tables } = this;
     const receivers = new Map<number, string[]>();
     for (const { kind, what } of ops.filter((op) => !tables.tellsObserver(op))) {
@@ -196,8 +196,8 @@ export class Narration {
   /** Interns a line. `party` is -1 for a line about the whole run. */
   private line(party: number, { text, ...rest }: Pick<Stepped, 'step' | 'text'> & Partial<Stepped>): number {
     const cut = text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT - 1)}…` : text;
-    const body = { type: 'stepped', ...rest, text: cut } as Said['body'];
-    return this.tables.saying(
+    const body = { type: 'stepped', ...rest, text: cut } as PartyObservation['body'];
+    return this.tables.lineNumberOf(
       party < 0 ? { role: 'engine', body } : { role: 'party', party: this.tables.idOf(party), body },
     );
   }
@@ -217,7 +217,7 @@ export function changesText(before: Shown, after: Shown): string {
 }
 
 /** Describes the two sides of a partition, as in `a, b | c`. */
-export function sidesText({ actors }: Tables, apart: number): string {
+export function sidesText({ actors }: ModelTables, apart: number): string {
   const side = (bit: number): string =>
     actors
       .flatMap(({ id, host }, party) => (host === undefined && (((apart >>> party) ^ apart) & 1) === bit ? id : []))

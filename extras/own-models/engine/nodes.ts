@@ -3,7 +3,7 @@
  * the search begins with one node for each party. Node 0 is a party before its start.
  */
 import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
-import { ARM, type Op, type Pair, type Tables } from './tables.ts';
+import { ARM, type Op, type Pair, type ModelTables } from './tables.ts';
 
 /** A party that is DOWN may restart. A party that is STOPPED never does. */
 export const [UP, DOWN, STOPPED] = [0, 1, 2];
@@ -22,17 +22,17 @@ export class Nodes {
   /** All nodes so far, by party and number. */
   readonly all: readonly NodeParts[][];
   /** For each party and node, what conditions read: twice the machine's state, plus 1 unless the party is up. */
-  readonly standings: readonly number[][];
+  readonly partyStates: readonly number[][];
   /** The number of nodes of all parties together. */
   size = 0;
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly lists: readonly IntLists[];
   private readonly timed = new IntMap();
 
-  constructor(tables: Tables) {
+  constructor(tables: ModelTables) {
     this.tables = tables;
     this.all = tables.parties.map(() => []);
-    this.standings = tables.parties.map(() => []);
+    this.partyStates = tables.parties.map(() => []);
     this.lists = tables.parties.map(() => new IntLists());
     for (const party of tables.parties.keys())
       this.number(party, { state: 0, status: UP, side: 0, timers: [], order: [] });
@@ -79,7 +79,7 @@ export class Nodes {
     if (number === all.length) {
       this.size++;
       all.push({ state, status, side, timers, order });
-      this.standings[party]?.push(state * 2 + Number(status !== UP));
+      this.partyStates[party]?.push(state * 2 + Number(status !== UP));
     }
     return number;
   }

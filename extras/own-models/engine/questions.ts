@@ -5,7 +5,7 @@
  */
 import { ABSENT, IntLists } from '../../../properties/int-tables.ts';
 import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
-import type { Standings } from './conditions.ts';
+import type { PartyStates } from './conditions.ts';
 import type { Swap } from './renaming.ts';
 
 const NO_PARTY = -1;
@@ -18,7 +18,7 @@ export class Questions {
   /** The parties that the conditions read. Questions that differ only in other parties count as one. */
   private readonly read: readonly number[];
   private readonly numbers = new IntLists();
-  private readonly scratch: Standings;
+  private readonly scratch: PartyStates;
   private readonly width: number;
   private rows: Int32Array = new Int32Array(0);
 
@@ -34,7 +34,7 @@ export class Questions {
   }
 
   /** Returns the number of a question, and adds a row if the question is new. */
-  number(partyStates: Standings, party = NO_PARTY): number {
+  number(partyStates: PartyStates, party = NO_PARTY): number {
     const { numbers, read, width } = this;
     numbers.add(party);
     for (let index = 0; index < read.length; index++) numbers.add(partyStates[read[index] as number] as number);
@@ -54,7 +54,7 @@ export class Questions {
   }
 
   /** The result is a shared buffer, which the next call of this method or of `image` overwrites. */
-  standingsOf(question: number): Standings {
+  partyStatesOf(question: number): PartyStates {
     const { scratch, rows } = this;
     const at = question * this.width + FIRST_STATE;
     for (let each = 0; each < scratch.length; each++) scratch[each] = rows[at + each] as number;
@@ -68,8 +68,8 @@ export class Questions {
     if (known !== ABSENT) return known;
     const renaming = this.swaps[swap] as Swap;
     const party = this.partyOf(question);
-    const partyStates = this.standingsOf(question);
-    renaming.renameStandings(partyStates);
+    const partyStates = this.partyStatesOf(question);
+    renaming.renamePartyStates(partyStates);
     const image = this.number(partyStates, party === undefined ? NO_PARTY : renaming.party(party));
     this.rows[question * this.width + column] = image;
     /** A swap is its own inverse. */

@@ -3,7 +3,7 @@
  * fails this test. `symmetry-checks.ts` keeps one instance for each condition. A *question* is one input of the condition, and a *renaming* is what a
  * series of swaps makes of it. Each question is answered only once.
  */
-import type { CachedCondition, Standings } from './conditions.ts';
+import type { CachedCondition, PartyStates } from './conditions.ts';
 import type { Questions } from './questions.ts';
 
 /** A condition is tried on all renamings of a state if there are at most this many (5!), and else with each party in each position. */
@@ -30,7 +30,7 @@ export class RenamedAnswers {
   }
 
   /** Returns the index of a swap that changes the answer, for these party states or for a renaming of them. Returns undefined if there is none. */
-  swapThatChanges(partyStates: Standings, answer: boolean): number | undefined {
+  swapThatChanges(partyStates: PartyStates, answer: boolean): number | undefined {
     const { answers, lastTests } = this;
     const asked = this.withRoom(this.questions.number(partyStates, this.condition.party));
     if (this.complete.has(asked) && answers[asked] === answer) return undefined;
@@ -64,7 +64,7 @@ export class RenamedAnswers {
   private answeredImage(question: number, swap: number): number {
     const { questions } = this;
     const image = this.withRoom(questions.image(question, swap));
-    this.answers[image] ??= this.condition.compute(questions.standingsOf(image), questions.partyOf(image));
+    this.answers[image] ??= this.condition.compute(questions.partyStatesOf(image), questions.partyOf(image));
     return image;
   }
 

@@ -4,17 +4,17 @@
  * exchanged. `symmetry.ts` applies swaps to every successor, so `rename` is hot code.
  */
 import { renamed } from '../../../model/system/data.ts';
-import type { Member } from '../../../model/system/model.ts';
+import type { SymmetryUnit } from '../../../model/system/model.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
 import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { Inboxes } from './inboxes.ts';
 import type { Nodes } from './nodes.ts';
-import { ARM, DISARM, type Op, RESTART, SAY, type Tables } from './tables.ts';
+import { ARM, DISARM, type Op, RESTART, SAY, type ModelTables } from './tables.ts';
 
 export type Names = ReadonlyMap<string, string>;
 
 /** Returns the state of a party with the ids in it replaced. */
-export function renamedState(tables: Tables, party: number, state: number, names: Names): unknown {
+export function renamedState(tables: ModelTables, party: number, state: number, names: Names): unknown {
   const value = tables.states[party]?.at(state);
   return tables.parties[party]?.behaviour.renamed?.(value, names) ?? value;
 }
@@ -60,13 +60,13 @@ export function exchange(states: Int32Array, first: number, second: number): voi
 
 /** The methods `party`, `state`, `event` and `op` return the image of their argument. Each image is computed once. */
 export class Swap {
-  readonly members: readonly [Member, Member];
+  readonly members: readonly [SymmetryUnit, SymmetryUnit];
   readonly names: Names;
   /** The image of each party. */
   readonly parties: readonly number[];
   /** The parties of the first member. */
   private readonly exchanged: readonly number[];
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly nodes: Nodes;
   private readonly inboxes: Inboxes;
   private readonly images = new IntMap();
@@ -79,7 +79,7 @@ export class Swap {
   /** The total of nodes and inboxes when `findAffected` last ran. */
   private seenParts = 0;
 
-  constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, members: readonly [Member, Member]) {
+  constructor(tables: ModelTables, nodes: Nodes, inboxes: Inboxes, members: readonly [SymmetryUnit, SymmetryUnit]) {
     const [first, second] = members;
     const pairs = first.parties.map((id, place): [string, string] => [id, second.parties[place] as string]);
     const names = new Map([...pairs, ...pairs.map(([a, b]): [string, string] => [b, a])]);
@@ -127,7 +127,7 @@ export class Swap {
   }
 
   /** Replaces the states of all parties by their images, in place. An entry is twice the state, plus 1 if the party is down. */
-  renameStandings(partyStates: Int32Array): void {
+  renamePartyStates(partyStates: Int32Array): void {
     for (let party = 0; party < partyStates.length; party++) {
       const partyState = partyStates[party] as number;
       partyStates[party] = this.state(party, partyState >> 1) * 2 + (partyState & 1);

@@ -8,15 +8,15 @@ import type { Observation } from '../../../model/observation.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { ReplayResult } from '../../../properties/results/result.ts';
 import type { SavedPath, SavedStep } from '../../../sims/model-checker/explorer/saved-path.ts';
-import { finished } from '../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../sims/model-checker/slices.ts';
 import { observationLine } from '../../../sims/run/failures/failure.ts';
-import { counterexampleOf, isBreach, lassoAfter, violatedBy, walkAlongLasso, walkToBreach } from './counterexamples.ts';
+import { counterexampleOf, countsAsViolation, lassoAfter, violatedBy, walkAlongLasso, walkToViolation } from './counterexamples.ts';
 import { walkToDeadlock } from './deadlock-verdict.ts';
 import { deadlocksIn } from './deadlocks.ts';
 import { NO_DEADLOCK } from './no-deadlock.ts';
-import { Search } from './search.ts';
+import { GenericSearch } from './search.ts';
 import { optionsOf, Space } from './space.ts';
-import type { OpenSystem } from './system.ts';
+import type { GenericSystem } from './system.ts';
 import { possibleAt, Walk } from './walk.ts';
 
 const MAX_STATES_AFTERWARDS = 300_000;
@@ -24,7 +24,7 @@ const MAX_STATES_AFTERWARDS = 300_000;
 export interface WalkedAgain {
   readonly walk: Walk;
   /** The number, counted from 1, of the first step that was impossible or had another effect than the saved one. */
-  readonly parted: number | undefined;
+  readonly divergedAt: number | undefined;
 }
 
 export function walkAgain(space: Space, schedule: readonly SavedStep[]): WalkedAgain {
@@ -37,11 +37,11 @@ export function walkAgain(space: Space, schedule: readonly SavedStep[]): WalkedA
     if (step !== undefined) walk.take(step);
     if (parted === undefined && (step === undefined || walk.taken().at(-1)?.shows !== shows)) parted = index + 1;
   }
-  return { walk, parted };
+  return { walk, divergedAt: parted };
 }
 
 /** If the order of Sets or keys turns out to matter, the replay is repeated on a model that keeps that order. `inOrderAfter` throws any other error on. */
-export function replayedOpenWalk(system: OpenSystem, saved: SavedPath): ReturnType<typeof replayed> {
+export function replayGenericWalk(system: GenericSystem, saved: SavedPath): ReturnType<typeof replayed> {
   try {
     return replayed(system, saved);
   } catch (error) {
@@ -50,7 +50,7 @@ export function replayedOpenWalk(system: OpenSystem, saved: SavedPath): ReturnTy
 }
 
 function replayed(
-  system: OpenSystem,
+  system: GenericSystem,
   saved: SavedPath,
 ): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {
   const recorded = [...system.properties, NO_DEADLOCK].find(({ id }) => id === saved.property) as Property;
@@ -95,19 +95,19 @@ function replayed(
 }
 
 /** Extends the walk to a violation, if one can be reached without faults. Returns false if the search was too large to decide liveness or deadlock. */
-function continueToViolation(system: OpenSystem, walk: Walk, recorded: Property): boolean {
+function continueToViolation(system: GenericSystem, walk: Walk, recorded: Property): boolean {
   const { space, state } = walk;
   const isLiveness = recorded.kind === 'liveness';
   const limits = { mostStates: MAX_STATES_AFTERWARDS, mostBytes: Number.POSITIVE_INFINITY };
-  const search = finished(new Search(space, { ...limits, calmFrom: state, keepsEdges: isLiveness }).run());
+  const search = runToCompletion(new GenericSearch(space, { ...limits, faultFreeFrom: state, keepsEdges: isLiveness }).run());
   const propertyIndex = system.properties.indexOf(recorded);
   if (isLiveness && !search.found.has(propertyIndex)) {
     const lasso = lassoAfter(walk, search, propertyIndex);
     if (lasso !== undefined) return walkAlongLasso(walk, search, lasso, propertyIndex) === walk;
   }
-  const deadlocks = recorded === NO_DEADLOCK ? finished(deadlocksIn(search)) : undefined;
+  const deadlocks = recorded === NO_DEADLOCK ? runToCompletion(deadlocksIn(search)) : undefined;
   if (deadlocks !== undefined) return walkToDeadlock(walk, search, deadlocks.nearest) === walk;
-  const violation = search.found.get(propertyIndex) ?? [...search.found].find(([at]) => isBreach(system, space, at))?.[1];
-  if (violation !== undefined) walkToBreach(walk, search, violation);
+  const violation = search.found.get(propertyIndex) ?? [...search.found].find(([at]) => countsAsViolation(system, space, at))?.[1];
+  if (violation !== undefined) walkToViolation(walk, search, violation);
   return (!isLiveness && recorded !== NO_DEADLOCK) || search.ended === 'complete';
 }

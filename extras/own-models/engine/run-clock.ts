@@ -3,12 +3,12 @@
  * made at a *choice point*, which has its own recorded list of choices. Saved runs replay those lists, so do not add, remove or reorder a call of
  * `pick`. `time` is the model's option that bounds latency and drift. A scenario lacks `whereEnabled` only if an old release has stored it.
  */
-import type { Network, Time } from '../../../model/system/model.ts';
+import type { ModelNetwork, Time } from '../../../model/system/model.ts';
 import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
 import { EventQueue } from '../../../sims/run/clock/event-queue.ts';
 import { Counters } from '../../../sims/run/counters.ts';
 import { NETWORK_FAULTS } from './faults.ts';
-import type { OpenFaults, OpenScenario } from './scenario.ts';
+import type { GenericFaults, GenericScenario } from './scenario.ts';
 
 /** How long a message takes, in ms. */
 export const LATENCY = 10;
@@ -19,7 +19,7 @@ export class RunClock {
   /** The number of steps that parties have taken. */
   taken = 0;
   choices: Choices = { pick: () => 0 };
-  private readonly scenario: OpenScenario;
+  private readonly scenario: GenericScenario;
   private readonly time: Time | undefined;
   private counters = new Counters(0);
   /** How far the clock has jumped ahead of the queue's time, in ms. */
@@ -27,7 +27,7 @@ export class RunClock {
   /** The longest wait that `overtakes` has seen in this run, in ms. */
   private longest = 0;
 
-  constructor(scenario: OpenScenario, time: Time | undefined) {
+  constructor(scenario: GenericScenario, time: Time | undefined) {
     this.time = time;
     this.scenario = scenario;
   }
@@ -60,11 +60,11 @@ export class RunClock {
   }
 
   /** Draws whether a fault happens. The highest choices mean a fault, so that shrinking, which lowers choices, removes faults. */
-  strikes(choicePoint: number, fault: keyof OpenFaults): boolean {
+  drawsFault(choicePoint: number, fault: keyof GenericFaults): boolean {
     const weight = this.scenario.faults[fault];
     const isDrawn =
       weight > 0 && this.isInFaultWindow && this.choices.pick(choicePoint, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weight;
-    if (isDrawn && fault !== 'mishap') this.counters.strike(NETWORK_FAULTS.indexOf(fault));
+    if (isDrawn && fault !== 'mishap') this.counters.countInjection(NETWORK_FAULTS.indexOf(fault));
     return isDrawn;
   }
 
@@ -74,7 +74,7 @@ export class RunClock {
    */
   overtakes(choicePoint: number, wait: number): boolean {
     this.longest = Math.max(this.longest, wait);
-    return this.scenario.whereEnabled === true && this.time === undefined && this.strikes(choicePoint, 'delay');
+    return this.scenario.whereEnabled === true && this.time === undefined && this.drawsFault(choicePoint, 'delay');
   }
 
   waitUntil(due: number): void {
@@ -83,9 +83,9 @@ export class RunClock {
   }
 
   /** Draws an extra delay in ms, which is usually 0. */
-  late(choicePoint: number): number {
+  drawExtraDelay(choicePoint: number): number {
     const { delays } = this.scenario;
-    return this.strikes(choicePoint, 'delay') ? (delays[this.choices.pick(choicePoint, delays.length)] as number) : 0;
+    return this.drawsFault(choicePoint, 'delay') ? (delays[this.choices.pick(choicePoint, delays.length)] as number) : 0;
   }
 
   /** Returns how long a message takes. Without `time`, `usual` decides that. */
@@ -94,12 +94,12 @@ export class RunClock {
   }
 
   /** Returns how long each copy of a message takes. The list is empty if the message is lost. */
-  transits(choicePoint: number, { loses, repeats, order }: Network): readonly number[] {
-    if (loses && this.strikes(choicePoint, 'loss')) return [];
-    const transitOf = (copy: number): number => this.latency(choicePoint, () => LATENCY * copy + this.late(choicePoint));
+  transits(choicePoint: number, { loses, repeats, order }: ModelNetwork): readonly number[] {
+    if (loses && this.drawsFault(choicePoint, 'loss')) return [];
+    const transitOf = (copy: number): number => this.latency(choicePoint, () => LATENCY * copy + this.drawExtraDelay(choicePoint));
     const transits = [transitOf(1)];
     const areCopiesUnbounded = this.time !== undefined && order === 'none';
-    while (repeats && (transits.length === 1 || this.scenario.whereEnabled) && this.strikes(choicePoint, 'duplication'))
+    while (repeats && (transits.length === 1 || this.scenario.whereEnabled) && this.drawsFault(choicePoint, 'duplication'))
       transits.push(areCopiesUnbounded ? this.whenever(choicePoint) : transitOf(transits.length + 1));
     return transits;
   }

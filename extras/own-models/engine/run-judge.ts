@@ -7,7 +7,7 @@ import type { Counters } from '../../../sims/run/counters.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import { RunVerdicts } from '../../../sims/run/observations/run-verdicts.ts';
 import type { CompiledModel } from './compiled.ts';
-import type { CachedClaim, Standings } from './conditions.ts';
+import type { CachedClaim, PartyStates } from './conditions.ts';
 import { lateText } from './narration.ts';
 
 /** The progress of a claim: not exercised yet, exercised, or due. A `leadsTo` is due if its first condition has held, and its second has not since. */
@@ -43,27 +43,27 @@ export class RunJudge extends RunVerdicts {
     if (this.kept.size > 0) this.kept.clear();
   }
 
-  hear(line: number, at: number, cause: number): void {
+  checkLine(line: number, at: number, cause: number): void {
     const { monitors } = this.compiled;
-    const { child, hash } = monitors.heard(line);
+    const { child, hash } = monitors.infoOf(line);
     this.recorder?.add(line, 0, child, at, cause);
     this.add(hash, monitors.step(this.memory, 0, line));
   }
 
   /** Marks the claims as exercised that only need this observer to receive an event. */
-  noteTold(observer: number): void {
+  noteObserverEvent(observer: number): void {
     for (const [index, { exercisedBy }] of this.compiled.conditions.claims.entries())
       if (exercisedBy === observer) this.progress[index] = EXERCISED;
   }
 
-  look(partyStates: Standings, at: number): void {
+  checkState(partyStates: PartyStates, at: number): void {
     const { progress } = this;
     const { claims } = this.compiled.conditions;
     for (let index = 0; index < claims.length; index++) {
       const claim = claims[index] as CachedClaim;
       if (claim.kind === 'always') {
         if (claim.exercisedBy === undefined) progress[index] = EXERCISED;
-        if (this.violatedAt[claim.place] === -1 && !claim.holds.holds(partyStates)) this.recordViolation(claim, partyStates, at);
+        if (this.violatedAt[claim.propertyIndex] === -1 && !claim.holds.holds(partyStates)) this.recordViolation(claim, partyStates, at);
       } else if (claim.from === undefined) {
         if (progress[index] === NOT_EXERCISED && claim.holds.holds(partyStates)) progress[index] = EXERCISED;
       } else if (progress[index] === DUE || claim.from.holds(partyStates)) {
@@ -74,37 +74,37 @@ export class RunJudge extends RunVerdicts {
   }
 
   /** Checks the deadlines after time has advanced to `at` in these party states. */
-  wait(partyStates: Standings, at: number, haveFaultsEnded: boolean): void {
+  checkDeadlines(partyStates: PartyStates, at: number, haveFaultsEnded: boolean): void {
     for (const [index, claim] of this.compiled.conditions.claims.entries()) {
       if (haveFaultsEnded && claim.within !== undefined && this.progress[index] === EXERCISED) this.kept.add(index);
       const due = (this.since[index] ?? 0) + (claim.within ?? Infinity);
       if (this.progress[index] !== DUE || at <= due) continue;
-      if (this.violatedAt[claim.place] === -1) this.recordViolation(claim, partyStates, due + 1, lateText(claim));
+      if (this.violatedAt[claim.propertyIndex] === -1) this.recordViolation(claim, partyStates, due + 1, lateText(claim));
       this.progress[index] = EXERCISED;
     }
   }
 
   /** Gives the final verdicts. `how` says why the run ends: nothing more happens (`quiet`), it is `cut` off, or it is `outside` the model's bounds. */
-  end(how: 'quiet' | 'cut' | 'outside', partyStates: Standings, at: number, cause: number): void {
+  end(how: 'quiet' | 'cut' | 'outside', partyStates: PartyStates, at: number, cause: number): void {
     const { judging, conditions } = this.compiled;
     const ending = how === 'quiet' ? this.compiled.ending(partyStates) : undefined;
-    if (ending !== undefined) this.hear(ending, at, cause);
+    if (ending !== undefined) this.checkLine(ending, at, cause);
     if (how === 'cut')
       for (const [propertyIndex, { kind }] of judging.properties.entries())
         if (kind === 'liveness') this.count('unjudged', propertyIndex);
     for (const [index, claim] of conditions.claims.entries()) {
-      if (this.progress[index] === EXERCISED) this.count('exercised', claim.place);
+      if (this.progress[index] === EXERCISED) this.count('exercised', claim.propertyIndex);
       if (this.progress[index] !== DUE || how === 'outside') continue;
-      if (how === 'cut') this.count(this.kept.has(index) ? 'exercised' : 'unjudged', claim.place);
-      else if (this.violatedAt[claim.place] === -1)
+      if (how === 'cut') this.count(this.kept.has(index) ? 'exercised' : 'unjudged', claim.propertyIndex);
+      else if (this.violatedAt[claim.propertyIndex] === -1)
         this.recordViolation(claim, partyStates, at, `Nothing more happens, and ${claim.id} is still owed`);
     }
   }
 
   /** Records a violation. Its line is put into words only for a recorder, and is no part of the hash. */
-  private recordViolation(claim: CachedClaim, partyStates: Standings, at: number, lead?: string): void {
+  private recordViolation(claim: CachedClaim, partyStates: PartyStates, at: number, lead?: string): void {
     this.recorder?.add(this.compiled.narration.violation(claim, partyStates, lead), 0, -1, at, -1);
-    this.violate(claim.place);
+    this.violate(claim.propertyIndex);
     this.observationCount++;
   }
 }

@@ -3,16 +3,16 @@
  * message, which is the message's number. On a FIFO link an entry only names the link: when it comes up, the link's oldest message is delivered. A
  * `cause` is the index of the trace line that sent a message.
  */
-import type { Standings } from './conditions.ts';
-import type { Tables } from './tables.ts';
+import type { PartyStates } from './conditions.ts';
+import type { ModelTables } from './tables.ts';
 
 type Waiting = readonly [entry: number, cause: number];
 
 export class RunNetwork {
   /** The current partition, with one bit for each party that is cut off from the first. */
   apart = 0;
-  private readonly tables: Tables;
-  private readonly partyStates: Standings;
+  private readonly tables: ModelTables;
+  private readonly partyStates: PartyStates;
   private readonly resend: (...waiting: Waiting) => void;
   /** With FIFO order, the contents of each link as a flat list: message, cause, message, cause, and so on. */
   private readonly links = new Map<number, number[]>();
@@ -24,7 +24,7 @@ export class RunNetwork {
   private deferred: Waiting[] = [];
 
   /** `partyStates` is the simulator's live array, whose lowest bit says that a party is down. `resend` queues an entry again. */
-  constructor(tables: Tables, partyStates: Standings, resend: RunNetwork['resend']) {
+  constructor(tables: ModelTables, partyStates: PartyStates, resend: RunNetwork['resend']) {
     this.tables = tables;
     this.partyStates = partyStates;
     this.resend = resend;

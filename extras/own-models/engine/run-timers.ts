@@ -3,7 +3,7 @@
  * stays in the queue, and `next` skips it. Timers with the same name at one party share a `slot`. A new start replaces the running one, unless the
  * timer `stacks`.
  */
-import type { Pair, Tables } from './tables.ts';
+import type { Pair, ModelTables } from './tables.ts';
 
 export interface Started {
   readonly number: number;
@@ -16,12 +16,12 @@ export interface Started {
 }
 
 export class RunTimers {
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private all: Started[] = [];
   /** For each slot, its last start, and the earlier ones that may still run. */
   private slots: (Started[] | undefined)[] = [];
 
-  constructor(tables: Tables) {
+  constructor(tables: ModelTables) {
     this.tables = tables;
   }
 
@@ -57,7 +57,7 @@ export class RunTimers {
   }
 
   /** Makes the second timer of each pair wait for the first. Both must have just been started. */
-  keep(order: readonly Pair[]): void {
+  keepOrder(order: readonly Pair[]): void {
     const last = (timer: number): Started => this.all.findLast((each) => each.timer === timer) as Started;
     for (const [first, second] of order) last(second).after.push(last(first));
   }

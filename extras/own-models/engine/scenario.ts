@@ -7,7 +7,7 @@ import { type Parsed, parsed, refused } from '../../../model/input.ts';
 
 const weight = z.int().min(0).max(48);
 
-export const openScenarioSchema = z.strictObject({
+export const genericScenarioSchema = z.strictObject({
   name: z.string().min(1).max(64),
   faults: z.strictObject({
     /** A message takes one of `delays`; this is also what reorders messages. */
@@ -27,11 +27,11 @@ export const openScenarioSchema = z.strictObject({
   /** A run ends where a search with this capacity might have made a sender wait. Without the field, the network has no bound. */
   capacity: z.int().min(1).max(64).optional(),
 });
-export type OpenScenario = z.infer<typeof openScenarioSchema>;
-export type OpenFaults = OpenScenario['faults'];
+export type GenericScenario = z.infer<typeof genericScenarioSchema>;
+export type GenericFaults = GenericScenario['faults'];
 
-const NONE: OpenFaults = { delay: 0, loss: 0, duplication: 0, mishap: 0 };
-const scenario = (name: string, faults: Partial<OpenFaults>): OpenScenario => ({
+const NONE: GenericFaults = { delay: 0, loss: 0, duplication: 0, mishap: 0 };
+const scenario = (name: string, faults: Partial<GenericFaults>): GenericScenario => ({
   name,
   faults: { ...NONE, ...faults },
   whereEnabled: true,
@@ -39,17 +39,17 @@ const scenario = (name: string, faults: Partial<OpenFaults>): OpenScenario => ({
   maximumEvents: 2_000,
 });
 
-export const OPEN_SCENARIOS: readonly OpenScenario[] = [
+export const GENERIC_SCENARIOS: readonly GenericScenario[] = [
   scenario('calm', {}),
   scenario('mishaps', { delay: 16, mishap: 32 }),
   scenario('bad-network', { delay: 24, loss: 8, duplication: 16, mishap: 16 }),
 ];
 
 /** Reads `--faults`: `main` selects all scenarios, `none` the one without faults, and any other name that scenario. */
-export function openScenariosNamed(name: string): Parsed<readonly OpenScenario[]> {
-  if (name === 'main') return parsed(OPEN_SCENARIOS);
-  const found = OPEN_SCENARIOS.find((each) => each.name === (name === 'none' ? 'calm' : name));
-  const names = ['main', 'none', ...OPEN_SCENARIOS.map((each) => each.name)].join(', ');
+export function genericScenariosNamed(name: string): Parsed<readonly GenericScenario[]> {
+  if (name === 'main') return parsed(GENERIC_SCENARIOS);
+  const found = GENERIC_SCENARIOS.find((each) => each.name === (name === 'none' ? 'calm' : name));
+  const names = ['main', 'none', ...GENERIC_SCENARIOS.map((each) => each.name)].join(', ');
   return found === undefined
     ? refused('--faults', `no scenario "${name}" for a protocol or system of one's own`, `use one of ${names}`)
     : parsed([found]);

@@ -14,7 +14,7 @@ import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { CachedClaim } from './conditions.ts';
 import { KnownSuccessors } from './known-successors.ts';
 import { CHANGED, CUT, type Space } from './space.ts';
-import type { Step } from './steps.ts';
+import type { GenericStep } from './steps.ts';
 import { Visited } from './visited.ts';
 
 export interface Limits {
@@ -22,11 +22,11 @@ export interface Limits {
   readonly mostBytes: number;
 }
 
-export interface SearchOptions extends Limits {
+export interface GenericSearchOptions extends Limits {
   /** Keeps every edge, which the check of liveness needs. */
   readonly keepsEdges?: boolean;
   /** The search begins at this state, and allows no further fault. */
-  readonly calmFrom?: Int32Array;
+  readonly faultFreeFrom?: Int32Array;
   /** The search begins at this state. */
   readonly from?: Int32Array;
   /** Once a property of `among` is violated, the search ends at this many states, since a wrong system may have infinitely many. */
@@ -34,9 +34,9 @@ export interface SearchOptions extends Limits {
 }
 
 /** A violation in a state, or by a step from it. */
-export interface Breach {
+export interface ViolationInSearch {
   readonly state: number;
-  readonly step?: Step;
+  readonly step?: GenericStep;
 }
 
 /** This many successors are inserted together, so that their reads of memory overlap. */
@@ -50,11 +50,11 @@ const BYTES = { node: 1_500, inbox: 400, row: 350, move: 700, cycles: 56 };
 /** Edges are numbered in 32 bits with a sign. This limit leaves room for the edges of one more slice. */
 const MAX_KEPT_EDGES = 2_000_000_000;
 
-export class Search {
+export class GenericSearch {
   readonly space: Space;
   readonly visited: Visited;
   /** The first violation of each property, by the property's index. For a `sometimes`, it is the first state in which the condition holds. */
-  readonly found = new Map<number, Breach>();
+  readonly found = new Map<number, ViolationInSearch>();
   /** For each invariant, the first state from which a step leaves `within` and violates it. */
   readonly foundOutside = new Map<CachedClaim, number>();
   ended: Ended = 'complete';
@@ -73,7 +73,7 @@ export class Search {
   /** For each edge, the number of its step. */
   labels: Int32Array = new Int32Array(1024);
 
-  private readonly options: SearchOptions;
+  private readonly options: GenericSearchOptions;
   private parents: Int32Array = new Int32Array(1024);
   /**
    * Buffers of a batch. `sources` has each successor's parent. For each changed successor, `places` has its index in the batch, and `numbers` its
@@ -92,12 +92,12 @@ export class Search {
   /** Caches the unpacked parent of the last expanded state. */
   private readonly parent: { number: number; readonly vector: Int32Array };
 
-  constructor(space: Space, options: SearchOptions) {
+  constructor(space: Space, options: GenericSearchOptions) {
     this.space = space;
     this.options = options;
     this.visited = new Visited(space.width, options.keepsEdges === true);
     this.watched = space.conditions.claims.filter(({ kind }) => kind !== 'leadsTo');
-    const needsEveryStep = options.keepsEdges === true || options.calmFrom !== undefined || space.clocks !== undefined;
+    const needsEveryStep = options.keepsEdges === true || options.faultFreeFrom !== undefined || space.clocks !== undefined;
     this.known = needsEveryStep ? undefined : new KnownSuccessors(space);
     this.parent = { number: -1, vector: new Int32Array(space.width) };
   }
@@ -137,7 +137,7 @@ export class Search {
     const { space, visited, options } = this;
     const { full } = space;
     const begun = space.start();
-    const first = (options.calmFrom ?? options.from ?? begun.state).slice();
+    const first = (options.faultFreeFrom ?? options.from ?? begun.state).slice();
     for (const place of indexesIn(begun.violated)) this.recordViolation(place, { state: 0 });
     space.symmetry?.sort(first, 0);
     visited.insertAll(first, Int32Array.of(0), 1, this.numbers);
@@ -219,14 +219,14 @@ export class Search {
   private expandBatch(state: Int32Array, levelEnd: number): void {
     const { space, visited } = this;
     const { width, symmetry, results, steps } = space;
-    const isFaultFree = this.options.calmFrom !== undefined;
+    const isFaultFree = this.options.faultFreeFrom !== undefined;
     const firstState = this.expanded;
     this.collectBatch(state, levelEnd);
     const { count, states } = space;
     const { sources, places, numbers } = this;
     let changed = 0;
     for (let each = 0; each < count; each++) {
-      if (isFaultFree && (steps[each] as Step).isFault) results[each] = CUT;
+      if (isFaultFree && (steps[each] as GenericStep).isFault) results[each] = CUT;
       if (results[each] === CUT) this.noteCut(each);
       if (results[each] !== CHANGED || this.isCovered(states, each * width)) continue;
       symmetry?.sort(states, each * width);
@@ -245,7 +245,7 @@ export class Search {
       const violated = space.violated[each] as PropertySet;
       if (violated === NO_PROPERTIES || results[each] === CUT) continue;
       for (const place of indexesIn(violated))
-        this.recordViolation(place, { state: sources[each] as number, step: steps[each] as Step });
+        this.recordViolation(place, { state: sources[each] as number, step: steps[each] as GenericStep });
     }
     if (this.options.keepsEdges === true) this.keepEdges(firstState);
     this.edges += count;
@@ -282,7 +282,7 @@ export class Search {
         const result = results[each];
         this.targets[edges + each] =
           result === CHANGED ? (this.numbers[changed++] as number) : result === CUT ? -1 : state;
-        this.labels[edges + each] = (steps[each] as Step).number;
+        this.labels[edges + each] = (steps[each] as GenericStep).number;
       }
       this.firstEdge[state + 1] = edges + each;
     }
@@ -291,18 +291,18 @@ export class Search {
   private checkClaims(states: Int32Array, at: number, state: number): void {
     const { watched } = this;
     if (watched.length === 0) return;
-    const partyStates = this.space.standingsOf(states, at);
+    const partyStates = this.space.partyStatesOf(states, at);
     for (let index = 0; index < watched.length; index++) {
       const claim = watched[index] as CachedClaim;
       const isInvariant = claim.kind === 'always';
       if (claim.holds.holds(partyStates) === isInvariant) continue;
-      if (isInvariant) this.recordViolation(claim.place, { state });
-      else this.found.set(claim.place, { state });
+      if (isInvariant) this.recordViolation(claim.propertyIndex, { state });
+      else this.found.set(claim.propertyIndex, { state });
       this.watched = this.watched.filter((each) => each !== claim);
     }
   }
 
-  private recordViolation(place: number, violation: Breach): void {
+  private recordViolation(place: number, violation: ViolationInSearch): void {
     if (this.found.has(place)) return;
     this.found.set(place, violation);
     this.violated |= 1n << BigInt(place);

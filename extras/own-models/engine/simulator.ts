@@ -11,14 +11,14 @@ import type { PartyState } from '../../../sims/run/timeline/party-states.ts';
 import type { RunOutcome, Simulation } from '../../../sims/system.ts';
 import type { CompiledModel } from './compiled.ts';
 import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
-import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD, SILENCE } from './narration.ts';
+import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD, NO_TRACE_LINE } from './narration.ts';
 import { LATENCY, RunClock } from './run-clock.ts';
-import { type Possible, possibleIn, SOON, tearOf } from './run-happenings.ts';
+import { type RunEvent, runEventsOf, SOON, drawCrashInStep } from './run-events.ts';
 import { RunJudge } from './run-judge.ts';
 import { RunNetwork } from './run-network.ts';
 import { RunTimers } from './run-timers.ts';
-import type { OpenScenario } from './scenario.ts';
-import { ARM, CALL, CRASH, DISARM, RESTART, SEND, START, type Tables } from './tables.ts';
+import type { GenericScenario } from './scenario.ts';
+import { ARM, CALL, CRASH, DISARM, RESTART, SEND, START, type ModelTables } from './tables.ts';
 
 /** In a stored scenario without `whereEnabled`, a fault comes at one of eight times that are this many ms apart. */
 const SPREAD = 15;
@@ -26,23 +26,23 @@ const SPREAD = 15;
 /** The kinds of entries in the queue. COMES_BACK is a restart, HEALS ends a partition, and ECHO is a redelivery. MESSAGE and EVENT must stay the lowest. */
 const [MESSAGE, EVENT, TIMER, FAULT, COMES_BACK, HEALS, ECHO] = [0, 1, 2, 3, 4, 5, 6];
 
-export class OpenSimulator implements Simulation {
+export class GenericSimulator implements Simulation {
   /** The names of the choice points: two for each party, one for crashes inside a step, and one for partitions if the model has them. */
-  readonly sites: readonly string[];
+  readonly choicePoints: readonly string[];
   readonly violatedAt: ArrayLike<number>;
   recorder: Recorder | undefined;
   narrator: Pick<Recorder, 'stimulus'> | undefined;
   counters: Counters;
   /** For each party, twice its state, plus 1 if it is down. */
-  readonly standings: Int32Array;
+  readonly partyStates: Int32Array;
 
   private readonly compiled: CompiledModel;
-  private readonly tables: Tables;
-  private readonly scenario: OpenScenario;
+  private readonly tables: ModelTables;
+  private readonly scenario: GenericScenario;
   private readonly clock: RunClock;
   private readonly judge: RunJudge;
-  private readonly events: readonly Possible[];
-  private readonly faults: readonly Possible[];
+  private readonly events: readonly RunEvent[];
+  private readonly faults: readonly RunEvent[];
   private readonly countdowns: FaultCountdowns;
   private readonly partitions: readonly number[];
   /** For each internal event, the time at which it is due, or -1 unless it is queued. */
@@ -58,7 +58,7 @@ export class OpenSimulator implements Simulation {
   /** True once the run has left `within` or exceeded the capacity, which ends it. */
   private isOutside = false;
 
-  constructor(compiled: CompiledModel, scenario: OpenScenario) {
+  constructor(compiled: CompiledModel, scenario: GenericScenario) {
     const { model, tables } = compiled;
     this.compiled = compiled;
     this.tables = tables;
@@ -70,9 +70,9 @@ export class OpenSimulator implements Simulation {
     this.counters = new Counters(compiled.properties.length);
     this.partitions = model.network.partitions > 0 ? compiled.partitions() : [];
     const network = this.partitions.length > 0 ? ['the network'] : [];
-    this.sites = [...tables.actors.flatMap(({ id }) => [id, `to ${id}`]), 'inside a step', ...network];
-    this.standings = new Int32Array(model.parties.length);
-    this.network = new RunNetwork(tables, this.standings, (entry, cause) =>
+    this.choicePoints = [...tables.actors.flatMap(({ id }) => [id, `to ${id}`]), 'inside a step', ...network];
+    this.partyStates = new Int32Array(model.parties.length);
+    this.network = new RunNetwork(tables, this.partyStates, (entry, cause) =>
       this.push(
         this.clock.latency(tables.messages.at(entry).to * 2 + 1, () => LATENCY),
         MESSAGE,
@@ -80,12 +80,12 @@ export class OpenSimulator implements Simulation {
         cause,
       ),
     );
-    const possible = possibleIn(compiled);
+    const possible = runEventsOf(compiled);
     this.events = possible.filter(({ fault }) => fault < 0);
     this.faults = possible.filter(({ fault }) => fault >= 0);
     this.eventsDue = new Float64Array(this.events.length);
     this.faultCounts = new Int32Array(model.faults.length + 1);
-    const sites = [...this.faults.map(({ party }) => party * 2), ...network.map(() => this.sites.length - 1)];
+    const sites = [...this.faults.map(({ party }) => party * 2), ...network.map(() => this.choicePoints.length - 1)];
     this.countdowns = new FaultCountdowns(sites, scenario.faults.mishap);
   }
 
@@ -97,7 +97,7 @@ export class OpenSimulator implements Simulation {
     for (let slot = clock.pop(); slot >= 0 && !this.isOutside; slot = clock.pop()) {
       isCut = clock.taken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
       if (isCut) break;
-      if (this.tables.model.time !== undefined) judge.wait(this.standings, clock.now, !clock.isInFaultWindow);
+      if (this.tables.model.time !== undefined) judge.checkDeadlines(this.partyStates, clock.now, !clock.isInFaultWindow);
       const before = clock.taken;
       this.cause = queue.cause[slot] as number;
       this.dispatch(queue.kind[slot] as number, queue.firstArgument[slot] as number);
@@ -107,13 +107,13 @@ export class OpenSimulator implements Simulation {
     }
     this.narrator?.stimulus(clock.now, 'end of run');
     const how = this.isOutside ? 'outside' : isCut && this.compiled.judging.endsInRetries !== true ? 'cut' : 'quiet';
-    judge.end(how, this.standings, clock.now, this.cause);
+    judge.end(how, this.partyStates, clock.now, this.cause);
     return { violated: judge.violated, events: clock.taken, quiet: how === 'quiet', hash: judge.hash };
   }
 
-  standing(): readonly PartyState[] {
+  partyStates(): readonly PartyState[] {
     return this.tables.parties.flatMap(({ id, behaviour }, party) => {
-      const state = this.tables.states[party]?.at((this.standings[party] as number) >> 1) as number;
+      const state = this.tables.states[party]?.at((this.partyStates[party] as number) >> 1) as number;
       return behaviour.table === undefined ? [] : [{ party: id, table: behaviour.table, state }];
     });
   }
@@ -122,7 +122,7 @@ export class OpenSimulator implements Simulation {
     const { clock, tables } = this;
     clock.reset(choices, this.counters);
     this.judge.reset(this.recorder, this.counters);
-    for (const list of [this.standings, this.faultCounts]) list.fill(0);
+    for (const list of [this.partyStates, this.faultCounts]) list.fill(0);
     this.eventsDue.fill(-1);
     this.timers.reset();
     this.network.reset();
@@ -130,11 +130,11 @@ export class OpenSimulator implements Simulation {
     this.cause = -1;
     this.isOutside = false;
     this.narrator?.stimulus(0, 'the protocol begins');
-    for (const said of this.compiled.judging.prologue) this.writeLine(tables.saying(said));
+    for (const said of this.compiled.judging.prologue) this.writeLine(tables.lineNumberOf(said));
     if (this.scenario.whereEnabled) this.countdowns.reset(choices);
     /** Without `whereEnabled`, each fault comes at some time or not at all, whether or not it is possible then. */ else
       for (const [index, { party }] of this.faults.entries())
-        if (clock.strikes(party * 2, 'mishap')) this.push(1 + choices.pick(party * 2, 8) * SPREAD, FAULT, index);
+        if (clock.drawsFault(party * 2, 'mishap')) this.push(1 + choices.pick(party * 2, 8) * SPREAD, FAULT, index);
     const begun = this.cause;
     for (let party = 0; party < tables.actors.length; party++) {
       this.cause = begun;
@@ -149,45 +149,45 @@ export class OpenSimulator implements Simulation {
   /** Checks the current state. Then each enabled fault may be injected, which is a step too. */
   private checkAndInjectFaults(): void {
     const { countdowns, faults, clock } = this;
-    if (!this.isOutside && this.compiled.conditions.within?.holds(this.standings) === false) this.leaveWithin();
+    if (!this.isOutside && this.compiled.conditions.within?.holds(this.partyStates) === false) this.leaveWithin();
     if (this.isOutside) return;
-    this.judge.look(this.standings, clock.now);
+    this.judge.checkState(this.partyStates, clock.now);
     if (!this.scenario.whereEnabled || !clock.isInFaultWindow) return;
     for (let slot = 0; slot < faults.length; slot++) {
-      const fault = faults[slot] as Possible;
-      if (!countdowns.isPlanned(slot) || !this.canHappen(fault) || !countdowns.strikes(slot)) continue;
+      const fault = faults[slot] as RunEvent;
+      if (!countdowns.isPlanned(slot) || !this.canHappen(fault) || !countdowns.shouldInject(slot)) continue;
       this.cause = this.isNarrated(fault.party) ? -1 : this.judge.observationCount - 1;
       this.takeInternalEvent(fault);
       this.checkAndInjectFaults();
       return;
     }
     const hasRoom = (this.faultCounts.at(-1) as number) < this.tables.model.network.partitions && this.network.apart === 0;
-    if (hasRoom && countdowns.isPlanned(faults.length) && countdowns.strikes(faults.length)) this.beginPartition();
+    if (hasRoom && countdowns.isPlanned(faults.length) && countdowns.shouldInject(faults.length)) this.beginPartition();
   }
 
   /** Queues the internal events that have become enabled. */
   private queueEnabledEvents(): void {
     const { clock, events, eventsDue } = this;
     for (let index = 0; index < events.length && !this.isOutside; index++) {
-      const event = events[index] as Possible;
+      const event = events[index] as RunEvent;
       if (eventsDue[index] !== -1 || !this.canHappen(event)) continue;
       const { after, party, isEnding } = event;
       const isTimed = this.tables.model.time !== undefined;
       eventsDue[index] = isTimed ? 0 : clock.now + after;
       const wait = isTimed
         ? clock.whenever(party * 2)
-        : (after > SOON && clock.overtakes(party * 2, after) ? 0 : after) + clock.late(party * 2);
+        : (after > SOON && clock.overtakes(party * 2, after) ? 0 : after) + clock.drawExtraDelay(party * 2);
       /** A small random delay lets the possible outcomes of a promise race with each other. */
       this.push(wait + (isEnding ? clock.choices.pick(party * 2, 8) : 0), EVENT, index);
     }
   }
 
-  private canHappen({ party, event, when, fault }: Possible): boolean {
-    const partyState = this.standings[party] as number;
+  private canHappen({ party, event, when, fault }: RunEvent): boolean {
+    const partyState = this.partyStates[party] as number;
     if ((partyState & 1) === 1) return false;
     if (fault >= 0 && this.faultCounts[fault] === this.tables.model.faults[fault]?.times) return false;
     return (
-      (when === undefined || when.holds(this.standings)) && !this.tables.row(party, partyState >> 1, event).isIgnored
+      (when === undefined || when.holds(this.partyStates)) && !this.tables.row(party, partyState >> 1, event).isIgnored
     );
   }
 
@@ -204,7 +204,7 @@ export class OpenSimulator implements Simulation {
     else if (kind === ECHO) this.redeliver(a);
     else if (kind === COMES_BACK) this.restart(a);
     else {
-      const possible = (kind === EVENT ? this.events : this.faults)[a] as Possible;
+      const possible = (kind === EVENT ? this.events : this.faults)[a] as RunEvent;
       const due = kind === EVENT ? (this.eventsDue[a] as number) : 0;
       if (kind === EVENT) this.eventsDue[a] = -1;
       if (!this.canHappen(possible)) return;
@@ -216,21 +216,21 @@ export class OpenSimulator implements Simulation {
 
   // ---- parties ---------------------------------------------------------------------------------------------------------
 
-  private takeInternalEvent({ name, what, party, event, fault }: Possible): void {
+  private takeInternalEvent({ name, what, party, event, fault }: RunEvent): void {
     if (fault >= 0) this.countFault(fault, NETWORK_FAULTS.length + fault);
     this.narrator?.stimulus(this.clock.now, `${name}: ${this.tables.idOf(party)}`);
     this.step(party, event, what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT);
     if (event === CRASH) this.goDown(party, what);
   }
 
-  private goDown(party: number, what: Possible['what']): void {
-    (this.standings[party] as number) |= 1;
+  private goDown(party: number, what: RunEvent['what']): void {
+    (this.partyStates[party] as number) |= 1;
     this.timers.stopAll(party);
     if (what === 'crash') this.push(this.clock.outage(party * 2), COMES_BACK, party);
   }
 
   private restart(party: number): void {
-    (this.standings[party] as number) &= ~1;
+    (this.partyStates[party] as number) &= ~1;
     this.narrator?.stimulus(this.clock.now, `restart: ${this.tables.idOf(party)}`);
     this.step(party, RESTART, BY_ITSELF);
     this.network.release();
@@ -238,10 +238,10 @@ export class OpenSimulator implements Simulation {
 
   /** Lets a party react to an event, and carries out its outputs. `by` is the cause for the trace: a timer's number, or a constant such as `BY_MESSAGE`. */
   private step(party: number, event: number, by: number): void {
-    const { tables, standings: partyStates } = this;
+    const { tables, partyStates: partyStates } = this;
     const fullStep = tables.row(party, (partyStates[party] as number) >> 1, event);
     const tear =
-      fullStep.torn.length === 0 ? undefined : tearOf(fullStep, this.crashesOf(party), this.clock, tables.actors.length * 2);
+      fullStep.torn.length === 0 ? undefined : drawCrashInStep(fullStep, this.crashesOf(party), this.clock, tables.actors.length * 2);
     const row = tear?.row ?? fullStep;
     this.writeLine(this.compiled.narration.step(row, by, partyStates));
     if (row.isIgnored) return;
@@ -259,7 +259,7 @@ export class OpenSimulator implements Simulation {
       }
     }
     if (row.fails) this.timers.stopAll(party);
-    if (row.order.length > 0) this.timers.keep(row.order);
+    if (row.order.length > 0) this.timers.keepOrder(row.order);
     if (tear === undefined) return;
     this.countFault(tear.crash.fault, NETWORK_FAULTS.length + tear.crash.fault);
     this.goDown(party, tear.crash.what);
@@ -267,20 +267,20 @@ export class OpenSimulator implements Simulation {
 
   /** Passes an event to an observer. That is no step of the run, so a seed gives the same run with and without observers. */
   private notifyObserver(observer: number, event: number): void {
-    const { standings: partyStates } = this;
+    const { partyStates: partyStates } = this;
     partyStates[observer] = this.tables.row(observer, (partyStates[observer] as number) >> 1, event).next << 1;
-    this.judge.noteTold(observer);
+    this.judge.noteObserverEvent(observer);
   }
 
   private leaveWithin(): void {
     const { outside } = this.counters;
     this.isOutside = true;
     outside.runs++;
-    for (const { id, place } of this.compiled.conditions.violatedOutside(this.standings))
+    for (const { id, propertyIndex: place } of this.compiled.conditions.violatedOutside(this.partyStates))
       if (this.violatedAt[place] === -1) outside.violations.set(id, (outside.violations.get(id) ?? 0) + 1);
   }
 
-  private crashesOf(party: number): readonly Possible[] {
+  private crashesOf(party: number): readonly RunEvent[] {
     return this.faults.filter((each) => each.party === party && each.event === CRASH && this.canHappen(each));
   }
 
@@ -292,7 +292,7 @@ export class OpenSimulator implements Simulation {
     const { capacity } = this.scenario;
     if (capacity !== undefined && this.timers.running(timer) > capacity) this.isOutside = true;
     const wait = Math.max(0, due - clock.now);
-    this.push(clock.overtakes(party * 2, wait) ? clock.late(party * 2) : wait, TIMER, number, cause);
+    this.push(clock.overtakes(party * 2, wait) ? clock.drawExtraDelay(party * 2) : wait, TIMER, number, cause);
   }
 
   /** Under `timely`, a timer is put off while a message or event is under way. It is also queued again if another timer has to fire first. */
@@ -309,8 +309,8 @@ export class OpenSimulator implements Simulation {
     started.isRunning = false;
     this.cause = started.cause;
     const counted = countedTimers?.indexOf(name) ?? -1;
-    if (counted >= 0 && !tables.row(party, (this.standings[party] as number) >> 1, event).isIgnored)
-      this.counters.strike(NETWORK_FAULTS.length + faults.length + counted);
+    if (counted >= 0 && !tables.row(party, (this.partyStates[party] as number) >> 1, event).isIgnored)
+      this.counters.countInjection(NETWORK_FAULTS.length + faults.length + counted);
     if (time === undefined) clock.waitUntil(started.due);
     this.narrator?.stimulus(clock.now, `timer ${name} fires at ${tables.idOf(party)}`);
     this.step(party, event, timer);
@@ -366,14 +366,14 @@ export class OpenSimulator implements Simulation {
     const { to, event } = tables.messages.at(message);
     const choicePoint = to * 2 + 1;
     this.step(to, event, BY_MESSAGE);
-    if (tables.model.network.redelivers === true && clock.strikes(choicePoint, 'duplication'))
+    if (tables.model.network.redelivers === true && clock.drawsFault(choicePoint, 'duplication'))
       this.push(clock.outage(choicePoint), ECHO, message, cause);
   }
 
   /** A duplicate that cannot arrive now is dropped, as if it had never been made. */
   private redeliver(message: number): void {
     const { to, event } = this.tables.messages.at(message);
-    if (this.network.isBlocked(message) || this.tables.defers(to, (this.standings[to] as number) >> 1, event)) return;
+    if (this.network.isBlocked(message) || this.tables.defers(to, (this.partyStates[to] as number) >> 1, event)) return;
     this.reportArrival(message);
     this.writeLine(this.compiled.narration.networkFault(message, 'repeated'));
     this.deliver(message);
@@ -382,7 +382,7 @@ export class OpenSimulator implements Simulation {
   private beginPartition(): void {
     const { clock, partitions } = this;
     const { faults, countedTimers = [] } = this.tables.model;
-    const choicePoint = this.sites.length - 1;
+    const choicePoint = this.choicePoints.length - 1;
     this.network.apart = partitions[clock.choices.pick(choicePoint, partitions.length)] as number;
     this.countFault(faults.length, NETWORK_FAULTS.length + faults.length + countedTimers.length);
     this.reportPartition();
@@ -403,7 +403,7 @@ export class OpenSimulator implements Simulation {
 
   private countFault(budget: number, counter: number): void {
     (this.faultCounts[budget] as number)++;
-    this.counters.strike(counter);
+    this.counters.countInjection(counter);
   }
 
   /** Says whether the engine writes the party's lines of the trace. A party with `speaks` writes its own. */
@@ -412,8 +412,8 @@ export class OpenSimulator implements Simulation {
   }
 
   private writeLine(line: number): void {
-    if (line === SILENCE) return;
-    this.judge.hear(line, this.clock.now, this.cause);
+    if (line === NO_TRACE_LINE) return;
+    this.judge.checkLine(line, this.clock.now, this.cause);
     this.cause = this.judge.observationCount - 1;
   }
 }

@@ -6,19 +6,19 @@
  * `expand` appends successors to the parallel buffers `states`, `steps` and `results`. Set `count` to 0 first, and copy what you keep, since the next
  * use overwrites them. A parameter `at` is the offset of a successor in `states`. This is the search's inner loop, so add no allocation or closure.
  */
-import type { Effect } from '../../../properties/compiled/effects.ts';
+import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
 import { NO_PROPERTIES, type PropertySet, propertySet } from '../../../properties/property-set.ts';
 import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { CompiledModel } from './compiled.ts';
-import { type CachedClaim, Conditions, type Standings } from './conditions.ts';
+import { type CachedClaim, Conditions, type PartyStates } from './conditions.ts';
 import { EMPTY, type Inbox, Inboxes, KEEPS } from './inboxes.ts';
 import { Monitors } from './monitors.ts';
-import { type Listing, type Move, Moves, type Outcome } from './moves.ts';
-import { BY_ITSELF, BY_MESSAGE, lateText, SILENCE } from './narration.ts';
+import { type Listing, type Move, Moves, type MoveOutcome } from './moves.ts';
+import { BY_ITSELF, BY_MESSAGE, lateText, NO_TRACE_LINE } from './narration.ts';
 import { Nodes, STOPPED, UP } from './nodes.ts';
-import type { Step } from './steps.ts';
+import type { GenericStep } from './steps.ts';
 import { Symmetry } from './symmetry.ts';
-import { CALL, type Op, type Row, SAY, SEND, START, type Tables } from './tables.ts';
+import { CALL, type Op, type ReactionRow, SAY, SEND, START, type ModelTables } from './tables.ts';
 import { Clocks } from './time/clocks.ts';
 
 export interface SpaceOptions {
@@ -43,15 +43,15 @@ export const optionsOf = ({ isExact, capacity }: Readonly<Record<string, unknown
 export const [CHANGED, SAME, CUT] = [0, 1, 2];
 
 /** Receives each trace line, sent message and reaction of a step. A search has no listener, and so skips the narration. */
-export interface Witness {
-  line(line: number, effect: Effect | undefined): void;
+export interface StepListener {
+  line(line: number, effect: JointVerdict | undefined): void;
   sent(message: number): void;
-  took?(row: Row): void;
+  took?(row: ReactionRow): void;
 }
 
 /** Lets a search do without the successors that it does not need. */
 export interface StepFilter {
-  leavesOut(state: Int32Array, move: Move, outcome: Outcome): boolean;
+  leavesOut(state: Int32Array, move: Move, outcome: MoveOutcome): boolean;
   leavesOutAll(listing: Listing): boolean;
 }
 
@@ -69,7 +69,7 @@ export class Space {
   /** The number of successors that `expand` has added. The four buffers below have an entry for each. */
   count = 0;
   states: Int32Array;
-  readonly steps: Step[] = [];
+  readonly steps: GenericStep[] = [];
   readonly results: number[] = [];
   readonly violated: PropertySet[] = [];
   /** The monitors' properties that some step so far has exercised, or left undecided. */
@@ -80,16 +80,16 @@ export class Space {
   /** The number of messages that a lossy network has dropped for lack of room. */
   dropped = 0;
   /** Under `time`, a timer that fires faster than its messages can arrive, so that one of them found no room. A larger capacity is then needed. */
-  stalled: Step | undefined;
+  stalled: GenericStep | undefined;
   /** While this is set, neither `within` nor the capacity cuts a step. */
   ignoresBounds = false;
   readonly capacity: number;
   readonly clocks: Clocks | undefined;
   /** The index of the clock zone in a state, or -1. */
   readonly zone: number;
-  witness: Witness | undefined;
+  listener: StepListener | undefined;
 
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly monitors: Monitors;
   private readonly parties: number;
   /** For each fault, the index of its count in a state, or -1 if the fault has no limit. */
@@ -100,11 +100,11 @@ export class Space {
   private readonly partitions: readonly number[];
   /** True if equal messages are counted, up to the capacity of the network. */
   readonly isBounded: boolean;
-  private readonly effects = new Set<Effect>();
+  private readonly effects = new Set<JointVerdict>();
   /** For each successor, whether `within` has cut it. */
   private readonly isOutside: boolean[] = [];
-  private readonly now: Standings;
-  private readonly next: Standings;
+  private readonly now: PartyStates;
+  private readonly next: PartyStates;
   /** This field and the next three describe the step that is being taken. `isWaiting` means that the step finds no room in the network. */
   private source: Int32Array;
   private isWaiting = false;
@@ -168,7 +168,7 @@ export class Space {
   start(): { readonly state: Int32Array; readonly violated: PropertySet } {
     this.count = 0;
     const at = this.beginSuccessor(new Int32Array(this.width));
-    for (const said of this.compiled.judging.prologue) this.writeLine(at, this.tables.saying(said));
+    for (const said of this.compiled.judging.prologue) this.writeLine(at, this.tables.lineNumberOf(said));
     for (let party = 0; party < this.tables.actors.length; party++)
       this.apply(at, party, this.moves.call(party, this.states[at + party] as number, START), BY_ITSELF);
     this.advance(at, undefined, undefined);
@@ -176,8 +176,8 @@ export class Space {
   }
 
   /** Returns the party states of a global state. The default buffer is overwritten by the next call. */
-  standingsOf(states: Int32Array, at = 0, into = this.next): Standings {
-    const { standings: partyStates } = this.nodes;
+  partyStatesOf(states: Int32Array, at = 0, into = this.next): PartyStates {
+    const { partyStates: partyStates } = this.nodes;
     for (let party = 0; party < into.length; party++)
       into[party] = (partyStates[party] as number[])[states[at + party] as number] as number;
     return into;
@@ -186,7 +186,7 @@ export class Space {
   /** Returns the invariants that are false in a successor which `within` has cut. */
   violatedOutside(successor: number): readonly CachedClaim[] {
     if (this.isOutside[successor] !== true) return [];
-    return this.conditions.violatedOutside(this.standingsOf(this.states, successor * this.width));
+    return this.conditions.violatedOutside(this.partyStatesOf(this.states, successor * this.width));
   }
 
   inboxOf(state: Int32Array, party: number): Inbox {
@@ -194,28 +194,28 @@ export class Space {
   }
 
   /** Returns what the monitors would conclude if a run ended in this state. */
-  ending(state: Int32Array): Effect | undefined {
-    const line = this.compiled.ending(this.standingsOf(state));
+  ending(state: Int32Array): JointVerdict | undefined {
+    const line = this.compiled.ending(this.partyStatesOf(state));
     return line === undefined ? undefined : this.monitors.step(state.slice(), this.memory, line);
   }
 
   /** Returns the messages that a step sends, the reactions in it, and whether it waits for room. It overwrites the buffers. */
   effectsOf(
     state: Int32Array,
-    step: Step,
-  ): { readonly sent: readonly number[]; readonly rows: readonly Row[]; readonly isBlocked: boolean } {
-    const [sent, rows]: [number[], Row[]] = [[], []];
-    this.witness = { line: () => {}, sent: (message) => void sent.push(message), took: (row) => void rows.push(row) };
+    step: GenericStep,
+  ): { readonly sent: readonly number[]; readonly rows: readonly ReactionRow[]; readonly isBlocked: boolean } {
+    const [sent, rows]: [number[], ReactionRow[]] = [[], []];
+    this.listener = { line: () => {}, sent: (message) => void sent.push(message), took: (row) => void rows.push(row) };
     this.count = 0;
     this.expand(state, step);
-    this.witness = undefined;
+    this.listener = undefined;
     return { sent, rows, isBlocked: this.isWaiting };
   }
 
   /** Appends the successors of a state, or only that of the step `only`. Under `timely`, timers fire only if nothing else is about to happen. */
-  expand(state: Int32Array, only?: Step, filter?: StepFilter): void {
+  expand(state: Int32Array, only?: GenericStep, filter?: StepFilter): void {
     const { timely, partitions } = this.tables.model.network;
-    this.standingsOf(state, 0, this.now);
+    this.partyStatesOf(state, 0, this.now);
     const isUrgent = this.expandParties(state, only, filter, timely ? 'others' : 'all');
     if (timely && !isUrgent) this.expandParties(state, only, filter, 'timers');
     if (this.clocks !== undefined) this.expandDeadlines(state, only, this.clocks);
@@ -228,19 +228,19 @@ export class Space {
       for (let party = 0; party < this.parties; party++)
         this.states[at + party] = this.nodes.changed(party, state[party] as number, { side: (apart >>> party) & 1 });
       this.states[at + this.splits] = splits + 1;
-      this.witness?.line(this.compiled.narration.partition(apart), undefined);
+      this.listener?.line(this.compiled.narration.partition(apart), undefined);
       this.finishSuccessor(at, step);
     }
   }
 
-  private expandDeadlines(state: Int32Array, only: Step | undefined, clocks: Clocks): void {
+  private expandDeadlines(state: Int32Array, only: GenericStep | undefined, clocks: Clocks): void {
     for (const index of clocks.deadlines) {
       const step = this.moves.steps.of('late', index, -1);
       if ((only !== undefined && step !== only) || !clocks.allows(state[this.zone] as number, step)) continue;
       const at = this.beginSuccessor(state);
       const claim = this.conditions.claims[index] as CachedClaim;
-      this.broken = propertySet([claim.place]);
-      this.witness?.line(this.compiled.narration.violation(claim, this.now, lateText(claim)), undefined);
+      this.broken = propertySet([claim.propertyIndex]);
+      this.listener?.line(this.compiled.narration.violation(claim, this.now, lateText(claim)), undefined);
       this.finishSuccessor(at, step);
     }
   }
@@ -248,7 +248,7 @@ export class Space {
   /** Appends the successors by the parties' moves. Returns whether a message can arrive or an event is about to happen. */
   private expandParties(
     state: Int32Array,
-    only: Step | undefined,
+    only: GenericStep | undefined,
     filter: StepFilter | undefined,
     which: 'all' | 'others' | 'timers',
   ): boolean {
@@ -290,23 +290,23 @@ export class Space {
     const at = this.beginSuccessor(state);
     const inbox = this.parties + step.party;
     if (change !== KEEPS) this.states[at + inbox] = this.inboxes.after(state[inbox] as number, message, change);
-    if (fault >= 0 && this.nodes.at(step.party, (outcome as Outcome).node).status === STOPPED)
+    if (fault >= 0 && this.nodes.at(step.party, (outcome as MoveOutcome).node).status === STOPPED)
       this.states[at + inbox] = EMPTY;
     const budget = fault < 0 ? -1 : (this.budgets[fault] as number);
     if (budget >= 0) (this.states[at + budget] as number)++;
     const { kind, what } = step.base ?? step;
     if (kind === 'repeat' || kind === 'lose')
-      this.witness?.line(this.compiled.narration.networkFault(what, kind === 'lose' ? 'lost' : 'repeated'), undefined);
-    this.apply(at, step.party, outcome as Outcome, by);
+      this.listener?.line(this.compiled.narration.networkFault(what, kind === 'lose' ? 'lost' : 'repeated'), undefined);
+    this.apply(at, step.party, outcome as MoveOutcome, by);
     this.finishSuccessor(at, step, outcome?.row);
   }
 
   /** Sets the clock zone of a successor. */
-  private advance(at: number, step: Step | undefined, row: Row | undefined): void {
+  private advance(at: number, step: GenericStep | undefined, row: ReactionRow | undefined): void {
     const { clocks, states, zone } = this;
     if (clocks === undefined) return;
     if (this.isCrowded && step?.kind === 'timer' && clocks.outruns(step.what, this.capacity)) this.stalled ??= step;
-    states[at + zone] = clocks.after(states[at + zone] as number, step, row, states, at, this.standingsOf(states, at));
+    states[at + zone] = clocks.after(states[at + zone] as number, step, row, states, at, this.partyStatesOf(states, at));
   }
 
   /** Begins a successor as a copy of the state, and returns its offset. */
@@ -322,14 +322,14 @@ export class Space {
     return at;
   }
 
-  private finishSuccessor(at: number, step: Step, row?: Row): void {
+  private finishSuccessor(at: number, step: GenericStep, row?: ReactionRow): void {
     this.advance(at, step, row);
     const { states, source, width, count } = this;
     let same = 0;
     while (same < width && states[at + same] === source[same]) same++;
     if (this.isWaiting) this.full++;
     const within = this.ignoresBounds ? undefined : this.conditions.within;
-    const isCut = this.isWaiting || (same < width && within?.holds(this.standingsOf(states, at)) === false);
+    const isCut = this.isWaiting || (same < width && within?.holds(this.partyStatesOf(states, at)) === false);
     if (within !== undefined) this.isOutside[count] = isCut && !this.isWaiting;
     this.steps[count] = step;
     this.results[count] = isCut ? CUT : same === width ? SAME : CHANGED;
@@ -337,13 +337,13 @@ export class Space {
     this.count = count + 1;
   }
 
-  private apply(at: number, party: number, { row, node, ops, crowd }: Outcome, by: number): void {
+  private apply(at: number, party: number, { row, node, ops, equalTimers: crowd }: MoveOutcome, by: number): void {
     const { states, nodes } = this;
     states[at + party] = node;
     if (crowd >= this.capacity && !this.ignoresBounds) this.isWaiting = true;
-    if (this.witness !== undefined && row !== undefined && !this.tables.isObserver(party)) {
-      this.witness.took?.(row);
-      this.writeLine(at, this.compiled.narration.step(row, by, this.standingsOf(states, at)));
+    if (this.listener !== undefined && row !== undefined && !this.tables.isObserver(party)) {
+      this.listener.took?.(row);
+      this.writeLine(at, this.compiled.narration.step(row, by, this.partyStatesOf(states, at)));
     }
     for (let index = 0; index < ops.length; index++) {
       const op = ops[index] as Op;
@@ -361,7 +361,7 @@ export class Space {
   /** The capacity counts what was in flight before the step, so that one step may send any number of messages. */
   private send(at: number, to: number, status: number, message: number): void {
     const { inboxes, states } = this;
-    this.witness?.sent(message);
+    this.listener?.sent(message);
     if (status === STOPPED) return;
     const field = this.parties + to;
     const inbox = states[at + field] as number;
@@ -377,9 +377,9 @@ export class Space {
   }
 
   private writeLine(at: number, line: number): void {
-    if (line === SILENCE) return;
+    if (line === NO_TRACE_LINE) return;
     const effect = this.monitors.step(this.states, at + this.memory, line);
-    this.witness?.line(line, effect);
+    this.listener?.line(line, effect);
     if (effect === undefined) return;
     if (effect.violated.length > 0) this.broken |= effect.sets.violated;
     if (effect.exercised.length + effect.unjudged.length === 0 || this.effects.has(effect)) return;

@@ -5,13 +5,13 @@
 import { eventText, sealed } from '../../../model/system/data.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import { sidesText } from './narration.ts';
-import { Numbered, type Tables } from './tables.ts';
+import { Numbered, type ModelTables } from './tables.ts';
 
 /** A `happening` is an internal event, `torn` is a crash inside another step, and `late` is the passing of a deadline. */
 const KINDS = ['deliver', 'repeat', 'lose', 'timer', 'happening', 'restart', 'partition', 'torn', 'late'] as const;
 type Kind = (typeof KINDS)[number];
 
-export interface Step {
+export interface GenericStep {
   readonly number: number;
   readonly kind: Kind;
   /** By kind, the number of the message, timer, internal event, party or claim. For a partition, the bits of the parties that are cut off, or 0 if it heals. */
@@ -21,27 +21,27 @@ export interface Step {
   /** A fault never has to happen. */
   readonly isFault: boolean;
   /** For the kind `torn`, the step inside which the party crashes. */
-  readonly base?: Step;
+  readonly base?: GenericStep;
   /** True for a party's start, which is a timer only so that a crash can fall inside it. The option `timely` does not hold it back. */
   readonly isStart?: boolean;
   /** If the step settles a promise that a machine has invoked, this names the promise. */
   readonly ends?: string | undefined;
 }
 
-export class Steps {
-  private readonly tables: Tables;
-  private readonly numbered = new Numbered<Step>();
-  private readonly known = new Memo<Step>();
+export class StepCatalog {
+  private readonly tables: ModelTables;
+  private readonly numbered = new Numbered<GenericStep>();
+  private readonly known = new Memo<GenericStep>();
 
-  constructor(tables: Tables) {
+  constructor(tables: ModelTables) {
     this.tables = tables;
   }
 
-  at(number: number): Step {
+  at(number: number): GenericStep {
     return this.numbered.at(number);
   }
 
-  of(kind: Kind, what: number, party: number): Step {
+  of(kind: Kind, what: number, party: number): GenericStep {
     return this.known.of(KINDS.indexOf(kind), what, 0, () => {
       const isFault =
         kind === 'happening'
@@ -65,15 +65,15 @@ export class Steps {
   }
 
   /** Returns the step in which a party crashes or stops inside `base`. `index` selects what is left of the interrupted step. */
-  torn(base: Step, fault: string, index: number): Step {
+  torn(base: GenericStep, fault: string, index: number): GenericStep {
     const name = `${base.name}, and a ${fault} inside it (${index + 1})`;
     const number = this.numbered.all.length;
-    const step: Step = { number, kind: 'torn', what: index, party: base.party, name, isFault: true, base };
+    const step: GenericStep = { number, kind: 'torn', what: index, party: base.party, name, isFault: true, base };
     return this.at(this.numbered.number(`${base.number} ${name}`, () => step));
   }
 
   /** Returns the name that a step has if the order of Sets and keys does not count. */
-  sortedName({ kind, what, name }: Step): string {
+  sortedName({ kind, what, name }: GenericStep): string {
     const { events, messages } = this.tables;
     if (kind !== 'deliver' && kind !== 'repeat' && kind !== 'lose') return name;
     const event = events.at(messages.at(what).event);

@@ -4,21 +4,21 @@
  * `PartlySymmetric` means that only a detail differs, such as an order, and the search is then repeated without symmetry.
  */
 import { dataText, eventText, renamed } from '../../../model/system/data.ts';
-import { type Happening, PartlySymmetric, SystemRefused } from '../../../model/system/model.ts';
-import type { CachedCondition, Standings } from './conditions.ts';
+import { type InternalEvent, PartlySymmetric, SystemRefused } from '../../../model/system/model.ts';
+import type { CachedCondition, PartyStates } from './conditions.ts';
 import { Questions } from './questions.ts';
 import { RenamedAnswers } from './renamed-answers.ts';
 import type { Swap } from './renaming.ts';
-import { ARM, CALL, DISARM, type Op, type Row, SAY, START, type Tables } from './tables.ts';
+import { ARM, CALL, DISARM, type Op, type ReactionRow, SAY, START, type ModelTables } from './tables.ts';
 
-type Effect = Pick<Row, 'next' | 'ops'>;
-type Deferral = Tables['deferrals'][number];
+type Effect = Pick<ReactionRow, 'next' | 'ops'>;
+type Deferral = ModelTables['deferrals'][number];
 
 /** When the interned inputs of a condition take more bytes than this, all tested inputs are forgotten. */
 const MAX_BYTES_OF_QUESTIONS = 32 << 20;
 
 export class SymmetryChecks {
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly swaps: readonly Swap[];
   /** Conditions that read the same parties share their interned inputs. The key lists those parties. */
   private readonly questions = new Map<string, Questions>();
@@ -26,7 +26,7 @@ export class SymmetryChecks {
   private testedRows = 0;
   private testedDeferrals = 0;
 
-  constructor(tables: Tables, swaps: readonly Swap[]) {
+  constructor(tables: ModelTables, swaps: readonly Swap[]) {
     this.tables = tables;
     this.swaps = swaps;
     for (const swap of swaps) this.testInternalEvents(swap);
@@ -38,12 +38,12 @@ export class SymmetryChecks {
     for (; this.testedDeferrals < deferrals.length; this.testedDeferrals++)
       for (const swap of this.swaps) this.testDeferral(swap, ...(deferrals[this.testedDeferrals] as Deferral));
     for (; this.testedRows < rows.length; this.testedRows++) {
-      const row = rows[this.testedRows] as Row;
+      const row = rows[this.testedRows] as ReactionRow;
       if (row.event !== START) for (const swap of this.swaps) this.testRow(swap, row);
     }
   }
 
-  testCondition(condition: CachedCondition, partyStates: Standings, answer: boolean): void {
+  testCondition(condition: CachedCondition, partyStates: PartyStates, answer: boolean): void {
     const answers = this.answersOf(condition);
     const changing = answers.swapThatChanges(partyStates, answer);
     if (changing !== undefined)
@@ -67,13 +67,13 @@ export class SymmetryChecks {
     return answers;
   }
 
-  private testRow(swap: Swap, row: Row): void {
+  private testRow(swap: Swap, row: ReactionRow): void {
     const { tables } = this;
     const { party, state, event } = row;
     const image = tables.row(swap.party(party), swap.state(party, state), swap.event(event));
     /** The test of the earlier row has already compared these two rows. */
     if (image.number < row.number) return;
-    const renamedEffect = ({ next, ops }: Row): Effect => ({
+    const renamedEffect = ({ next, ops }: ReactionRow): Effect => ({
       next: swap.state(party, next),
       ops: ops.map((op) => swap.op(op)),
     });
@@ -100,7 +100,7 @@ export class SymmetryChecks {
       throw new PartlySymmetric(difference(swap, `${this.stepText(party, state, event)} acts in another order`));
   }
 
-  private hasOrderThatCounts({ ops }: Row): boolean {
+  private hasOrderThatCounts({ ops }: ReactionRow): boolean {
     return this.tables.model.network.order === 'fifo' || ops.some(({ kind }) => kind === ARM || kind === DISARM);
   }
 
@@ -117,7 +117,7 @@ export class SymmetryChecks {
     const { names } = swap;
     for (const { name, party, what, when, fault } of happenings) {
       const image = dataText(renamed(what, names));
-      const isImage = (other: Happening): boolean =>
+      const isImage = (other: InternalEvent): boolean =>
         other.party === (names.get(party) ?? party) &&
         other.when === when &&
         (other.fault === undefined) === (fault === undefined) &&
@@ -152,7 +152,7 @@ function haveSameOutputs(first: Effect, second: Effect): boolean {
 }
 
 /** Returns a text of a reaction that keeps the order of its outputs only where that counts: on one FIFO link, and for one timer. */
-function sequenceText({ messages, timers, model }: Tables, { next, ops }: Effect): string {
+function sequenceText({ messages, timers, model }: ModelTables, { next, ops }: Effect): string {
   const queueOf = ({ kind, what }: Op): number => {
     if (kind === ARM || kind === DISARM) return -1 - timers.at(what).slot;
     return model.network.order === 'fifo' ? messages.at(what).to : what;

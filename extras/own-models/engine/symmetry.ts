@@ -4,15 +4,15 @@
  * and never soundness. `sort` runs for every successor, so allocate nothing there.
  */
 import { dataText, renamed } from '../../../model/system/data.ts';
-import type { Member } from '../../../model/system/model.ts';
+import type { SymmetryUnit } from '../../../model/system/model.ts';
 import { ABSENT, Memo } from '../../../properties/int-tables.ts';
 import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
-import { hashOf } from '../../../sims/run/observations/letters.ts';
+import { hashOf } from '../../../sims/run/observations/observation-ids.ts';
 import type { Inboxes } from './inboxes.ts';
 import type { Nodes } from './nodes.ts';
 import { exchange, type Names, renamedState, Swap } from './renaming.ts';
 import { SymmetryChecks } from './symmetry-checks.ts';
-import type { Tables } from './tables.ts';
+import type { ModelTables } from './tables.ts';
 
 /** The *marks* of a state, message or timer: for each member, a hash of it that no renaming of the other members changes. */
 type Marks = readonly number[];
@@ -49,13 +49,13 @@ class MarkRows {
 
 export class Symmetry {
   readonly checks: SymmetryChecks;
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly nodes: Nodes;
   private readonly inboxes: Inboxes;
   private readonly parties: number;
   /** The index in a state of the monitors' memory of the first child, or -1. */
   private readonly children: number;
-  private readonly members: readonly Member[];
+  private readonly members: readonly SymmetryUnit[];
   /** For each member, the swap with the next one, unless the member is the last of its list. */
   private readonly swaps: readonly (Swap | undefined)[];
   /** For each member, a renaming under which that member is "me", and all other members look alike. */
@@ -70,7 +70,7 @@ export class Symmetry {
   private readonly terms: Int32Array;
   private readonly sums: Int32Array;
 
-  constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, children: number) {
+  constructor(tables: ModelTables, nodes: Nodes, inboxes: Inboxes, children: number) {
     const { symmetric, parties } = tables.model;
     this.tables = tables;
     this.nodes = nodes;
@@ -84,7 +84,7 @@ export class Symmetry {
         return next && new Swap(tables, nodes, inboxes, [member, next]);
       }),
     );
-    const masked = (me: Member): readonly [string, string][] =>
+    const masked = (me: SymmetryUnit): readonly [string, string][] =>
       symmetric.flatMap((list, family) =>
         list.flatMap((member) =>
           member.parties.map((id, place): [string, string] => [
@@ -140,7 +140,7 @@ export class Symmetry {
       if (node !== lastFields[party] || inbox !== lastFields[parties + party]) this.replaceTerms(party, node, inbox);
     }
     for (let member = 0; member < keys.length; member++) {
-      const child = children < 0 ? undefined : (members[member] as Member).child;
+      const child = children < 0 ? undefined : (members[member] as SymmetryUnit).child;
       const ofMonitors = child === undefined ? 0 : mixed(1, states[at + children + child] as number);
       keys[member] = (sums[member] as number) + ofMonitors;
     }

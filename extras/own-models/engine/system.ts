@@ -9,10 +9,10 @@ import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import { type Parsed, refused } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
-import { type Claim, type Model, OrderMatters, SystemRefused } from '../../../model/system/model.ts';
-import { type Judgement, judgementFor, type Property } from '../../../properties/property.ts';
+import { type ModelProperty, type Model, OrderMatters, SystemRefused } from '../../../model/system/model.ts';
+import { type MonitorSettings, monitorSettingsFor, type Property } from '../../../properties/property.ts';
 import { CUT_BY_WITHIN, type WitnessCount } from '../../../properties/results/campaign-result.ts';
-import { finished } from '../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../sims/model-checker/slices.ts';
 import type { Counters } from '../../../sims/run/counters.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import { keepInThread } from '../../../sims/run/systems/in-thread.ts';
@@ -22,22 +22,22 @@ import type { CampaignFault, System } from '../../../sims/system.ts';
 import { CompiledModel } from './compiled.ts';
 import { campaignFaults } from './faults.ts';
 import type { Judging } from './judging.ts';
-import { type OpenScenario, openScenarioSchema } from './scenario.ts';
-import { Search } from './search.ts';
-import { OpenSimulator } from './simulator.ts';
+import { type GenericScenario, genericScenarioSchema } from './scenario.ts';
+import { GenericSearch } from './search.ts';
+import { GenericSimulator } from './simulator.ts';
 import { Space } from './space.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/open-failure', version: 1 } as const;
 
 export const NO_MONITORS: Judging = {
   properties: [],
-  judgement: judgementFor(REFERENCE_SWITCHES),
+  judgement: monitorSettingsFor(REFERENCE_SWITCHES),
   children: [],
   prologue: [],
   ending: undefined,
 };
 
-export interface OpenSource {
+export interface GenericSource {
   /** The name of the model's file, as a command takes it. */
   readonly name: string;
   /** A digest of the file's contents, so that a record notices a change. */
@@ -58,7 +58,7 @@ function withOrderIfItMatters(model: Model): Model {
   if (model.remade === undefined) return model;
   try {
     const space = new Space(new CompiledModel(model.remade(false), NO_MONITORS), { isExact: false, symmetry: false });
-    finished(new Search(space, { mostStates: PROBED_STATES, mostBytes: Infinity }).run());
+    runToCompletion(new GenericSearch(space, { mostStates: PROBED_STATES, mostBytes: Infinity }).run());
   } catch (error) {
     if (error instanceof OrderMatters) return model.remade(true);
     /** Any other mistake in the model is left to the real run, which may find a violation first. */
@@ -67,7 +67,7 @@ function withOrderIfItMatters(model: Model): Model {
   return model;
 }
 
-export class OpenSystem extends PlainSystem<object, OpenScenario> implements System<object, OpenScenario> {
+export class GenericSystem extends PlainSystem<object, GenericScenario> implements System<object, GenericScenario> {
   readonly name: string;
   readonly sent: { readonly name: string; readonly digest: string };
   readonly replayedUnder: string;
@@ -77,9 +77,9 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
   readonly stored: object;
   readonly compiled: CompiledModel;
   readonly properties: readonly Property[];
-  override readonly judgement: Judgement;
+  override readonly judgement: MonitorSettings;
 
-  constructor({ name, digest, model, definition, judging = NO_MONITORS, stored = {} }: OpenSource) {
+  constructor({ name, digest, model, definition, judging = NO_MONITORS, stored = {} }: GenericSource) {
     super();
     this.name = name;
     this.definition = definition;
@@ -93,10 +93,10 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
   }
 
   /** If the error is `OrderMatters`, returns the same system with the order of Sets and keys kept. Any other error is thrown on. */
-  inOrderAfter(error: unknown): OpenSystem {
+  inOrderAfter(error: unknown): GenericSystem {
     const { model, judging } = this.compiled;
     if (!(error instanceof OrderMatters) || model.remade === undefined) throw error;
-    return new OpenSystem({ ...this.sent, model: model.remade(true), judging, stored: this.stored });
+    return new GenericSystem({ ...this.sent, model: model.remade(true), judging, stored: this.stored });
   }
 
   /** Returns why a violation of a monitor's property does not count, or undefined if it does. */
@@ -123,8 +123,8 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
     return this.isRequired(property) && this.unjudged(property, 'search') === undefined;
   }
 
-  simulation(_act: object, scenario: OpenScenario): OpenSimulator {
-    return new OpenSimulator(this.compiled, scenario);
+  simulation(_act: object, scenario: GenericScenario): GenericSimulator {
+    return new GenericSimulator(this.compiled, scenario);
   }
 
   trace(recorder: Recorder, _act: object, end?: number): readonly Observation[] {
@@ -139,7 +139,7 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
   override witnesses({ outside }: Counters): readonly WitnessCount[] {
     const { within, claims } = this.compiled.model;
     if (within === undefined) return [];
-    const violationsOf = ({ id }: Claim): WitnessCount => ({
+    const violationsOf = ({ id }: ModelProperty): WitnessCount => ({
       id: `${CUT_BY_WITHIN}: ${id}`,
       about: `${id} is violated in a state that \`within\` cuts`,
       count: outside.violations.get(id) ?? 0,
@@ -154,17 +154,17 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
     return this.compiled.model.name;
   }
 
-  faults(_act: object, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
+  faults(_act: object, scenarios: readonly GenericScenario[]): readonly CampaignFault[] {
     return campaignFaults(this.compiled.model, scenarios);
   }
 }
 
-export const OPEN: SystemKind<object, OpenScenario> = {
+export const GENERIC_KIND: SystemKind<object, GenericScenario> = {
   name: 'system',
   failureFile: FAILURE_FILE,
   act: z.strictObject({}),
-  scenario: openScenarioSchema,
+  scenario: genericScenarioSchema,
   propertyIds: null,
-  named: (name: string): Parsed<System<object, OpenScenario>> =>
+  named: (name: string): Parsed<System<object, GenericScenario>> =>
     refused('/draft', `${name} is a system, which only its file says`, `name it: --draft ${name}`),
 };

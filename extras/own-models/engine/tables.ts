@@ -7,12 +7,12 @@ import { dataText, eventText } from '../../../model/system/data.ts';
 import {
   GrowsWithoutEnd,
   type Model,
-  type Party,
+  type ModelledParty,
   type PartyEvent,
   type PartyOutput,
   type PartyView,
-  type Reaction,
-  type Said,
+  type BehaviourReaction,
+  type PartyObservation,
   SystemRefused,
 } from '../../../model/system/model.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
@@ -33,7 +33,7 @@ export type Pair = readonly [first: number, second: number];
 
 const NONE: readonly never[] = [];
 
-export interface Row {
+export interface ReactionRow {
   readonly number: number;
   readonly party: number;
   readonly state: number;
@@ -50,12 +50,12 @@ export interface Row {
   /** The invoked promises that the step gives up. */
   readonly abandons: readonly string[];
   /** What may be left of the step if the party crashes inside it. These rows have negative numbers. */
-  readonly torn: readonly Row[];
+  readonly torn: readonly ReactionRow[];
   /** True for such a remainder if nothing of the step is left. */
   readonly leavesNoTrace: boolean;
 }
 
-export interface Message {
+export interface NumberedMessage {
   readonly from: number;
   readonly to: number;
   readonly event: number;
@@ -67,7 +67,7 @@ export interface Message {
  * A timer as it is started. All timers with one name at one party share a `slot`, and at most one of them runs, unless it `stacks`. A timer that
  * `resumes` keeps its earlier due time.
  */
-export interface Timer {
+export interface NumberedTimer {
   readonly party: number;
   readonly name: string;
   readonly slot: number;
@@ -100,21 +100,21 @@ export class Numbered<Value> {
   }
 }
 
-export class Tables {
+export class ModelTables {
   readonly model: Model;
-  readonly parties: readonly Party[];
+  readonly parties: readonly ModelledParty[];
   /** The parties without the observers, under the same numbers. */
-  readonly actors: readonly Party[];
+  readonly actors: readonly ModelledParty[];
   readonly events = new Numbered<PartyEvent>();
-  readonly messages = new Numbered<Message>();
-  readonly timers = new Numbered<Timer>();
+  readonly messages = new Numbered<NumberedMessage>();
+  readonly timers = new Numbered<NumberedTimer>();
   readonly slots = new Numbered<string>();
-  readonly said = new Numbered<Said>();
+  readonly lines = new Numbered<PartyObservation>();
   readonly states: readonly Numbered<unknown>[];
   /** The arguments of each new call of `defers` for a party that lets messages wait, in order. The test of symmetry reads them. */
   readonly deferrals: (readonly [party: number, state: number, event: number])[] = [];
   /** All rows, in the order in which they were computed. */
-  readonly rows: Row[] = [];
+  readonly rows: ReactionRow[] = [];
   private readonly places = new IntMap();
   private readonly deferred = new IntMap();
   /** The slots of the timers that some step starts while they run, and of those that some step cancels. */
@@ -148,7 +148,7 @@ export class Tables {
   }
 
   idOf(party: number): string {
-    return (this.parties[party] as Party).id;
+    return (this.parties[party] as ModelledParty).id;
   }
 
   isObserver(party: number): boolean {
@@ -171,11 +171,11 @@ export class Tables {
   }
 
   message(from: number, to: number, event: number): number {
-    const make = (): Message => ({ from, to, event, place: (this.messagesTo[to] as number)++ });
+    const make = (): NumberedMessage => ({ from, to, event, place: (this.messagesTo[to] as number)++ });
     return this.messages.number(`${from} ${to} ${event}`, make);
   }
 
-  timer({ party, name, ms, event, resumes, stacks, isNameless }: Omit<Timer, 'slot'>): number {
+  timer({ party, name, ms, event, resumes, stacks, isNameless }: Omit<NumberedTimer, 'slot'>): number {
     const slot = this.slots.number(`${party} ${isNameless === true} ${name}`, () => name);
     return this.timers.number(`${slot} ${ms} ${event} ${resumes}`, () => ({
       party,
@@ -190,13 +190,13 @@ export class Tables {
   }
 
   state(party: number, state: unknown): number {
-    const key = (this.parties[party] as Party).behaviour.key(state);
+    const key = (this.parties[party] as ModelledParty).behaviour.key(state);
     return (this.states[party] as Numbered<unknown>).number(key, () => state);
   }
 
-  row(party: number, state: number, event: number): Row {
+  row(party: number, state: number, event: number): ReactionRow {
     const place = this.places.get(party, state, event);
-    return place === ABSENT ? this.fill(party, state, event) : (this.rows[place] as Row);
+    return place === ABSENT ? this.fill(party, state, event) : (this.rows[place] as ReactionRow);
   }
 
   /** Says whether the party lets a message wait for a later state. */
@@ -209,13 +209,13 @@ export class Tables {
   }
 
   /** Must be called when a timer is started while it runs. It refuses a model that also cancels that timer. */
-  startsAgain(timer: Timer): void {
+  startsAgain(timer: NumberedTimer): void {
     if (!timer.stacks) return;
     this.doubled.add(timer.slot);
     this.refuseCancelOfDoubled(timer);
   }
 
-  private refuseCancelOfDoubled({ party, name, slot }: Timer): void {
+  private refuseCancelOfDoubled({ party, name, slot }: NumberedTimer): void {
     if (!this.doubled.has(slot) || !this.cancelled.has(slot)) return;
     throw new SystemRefused(
       `${this.idOf(party)} starts the timer "${name}" while it runs. XState then fires both, and cancel() stops only the last: cancel it first, or leave its state`,
@@ -225,7 +225,7 @@ export class Tables {
   /** Returns what conditions see of a party. `partyState` is twice the state, plus 1 if the party is down. */
   view(party: number, partyState: number): PartyView {
     const views = this.views[party] as (PartyView | undefined)[];
-    const { id, behaviour } = this.parties[party] as Party;
+    const { id, behaviour } = this.parties[party] as ModelledParty;
     if (views[partyState] === undefined) {
       const view = behaviour.view(this.states[party]?.at(partyState >> 1));
       views[partyState] = { ...view, id, isUp: (partyState & 1) === 0 && view.isDown !== true };
@@ -239,7 +239,7 @@ export class Tables {
     return Object.keys(context).length === 0 ? name : `${name} ${dataText(context)}`;
   }
 
-  private fill(party: number, state: number, event: number): Row {
+  private fill(party: number, state: number, event: number): ReactionRow {
     const row = this.rowOf(this.rows.length, party, state, event, this.reaction(party, state, event));
     this.places.set(party, state, event, this.rows.push(row) - 1);
     return row;
@@ -250,8 +250,8 @@ export class Tables {
     party: number,
     state: number,
     event: number,
-    reaction: Reaction<unknown> | undefined,
-  ): Row {
+    reaction: BehaviourReaction<unknown> | undefined,
+  ): ReactionRow {
     const next = reaction === undefined ? state : this.state(party, reaction.state);
     const ops = reaction?.outputs.length ? reaction.outputs.map((output) => this.opOf(party, output)) : NONE;
     if (next >= MAX_VALUES || this.events.all.length >= MAX_VALUES) {
@@ -281,11 +281,11 @@ export class Tables {
   }
 
   /** Computes a row's `restarts` and `order` from its outputs. */
-  private startedBy(ops: readonly Op[]): readonly [Row['restarts'], Row['order']] {
-    const timer = (number: number): Timer => this.timers.at(number);
+  private startedBy(ops: readonly Op[]): readonly [ReactionRow['restarts'], ReactionRow['order']] {
+    const timer = (number: number): NumberedTimer => this.timers.at(number);
     const started = [...new Set(ops.flatMap(({ kind, what }) => (kind === ARM ? what : [])))];
     const stopped = ops.flatMap(({ kind, what }) => (kind === DISARM ? timer(what).slot : []));
-    const replacesEarlierStart = ({ stacks, slot }: Timer): boolean => !stacks || stopped.includes(slot);
+    const replacesEarlierStart = ({ stacks, slot }: NumberedTimer): boolean => !stacks || stopped.includes(slot);
     const ordered = started.filter((each) => timer(each).stacks);
     return [
       started.filter((each) => !timer(each).resumes && replacesEarlierStart(timer(each))),
@@ -295,8 +295,8 @@ export class Tables {
     ];
   }
 
-  private reaction(party: number, number: number, event: number): Reaction<unknown> | undefined {
-    const { behaviour } = this.parties[party] as Party;
+  private reaction(party: number, number: number, event: number): BehaviourReaction<unknown> | undefined {
+    const { behaviour } = this.parties[party] as ModelledParty;
     if (event === START) return behaviour.start();
     const state = this.states[party]?.at(number);
     if (event > RESTART) return behaviour.react(state, this.events.at(event));
@@ -325,12 +325,12 @@ export class Tables {
       }
       case 'observe': {
         const { type: _, ...said } = output;
-        return { kind: SAY, what: this.saying(said) };
+        return { kind: SAY, what: this.lineNumberOf(said) };
       }
     }
   }
 
-  saying(said: Said): number {
-    return this.said.number(JSON.stringify(said), () => said);
+  lineNumberOf(said: PartyObservation): number {
+    return this.lines.number(JSON.stringify(said), () => said);
   }
 }

@@ -4,13 +4,13 @@
  * try whether one more fault, such as lost messages, would reach them, and a warning says so.
  */
 
-import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
+import { isHandledBy } from '../../../model/machine/handlers.ts';
 import { type IdleHandler, type Model, SystemRefused } from '../../../model/system/model.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { CompiledModel } from './compiled.ts';
-import { OPEN_SCENARIOS } from './scenario.ts';
-import { OpenSimulator } from './simulator.ts';
+import { GENERIC_SCENARIOS } from './scenario.ts';
+import { GenericSimulator } from './simulator.ts';
 import { NO_MONITORS } from './system.ts';
 
 export interface Unreached {
@@ -31,7 +31,7 @@ const keyOf = ({ role, name }: IdleHandler): string => `${role} ${name}`;
 function idleAfterRuns(model: Model): readonly string[] {
   const compiled = new CompiledModel(model, NO_MONITORS);
   const limits = { maximumEvents: PROBE.maximumEvents, capacity: model.network.capacity };
-  const simulators = OPEN_SCENARIOS.map((scenario) => new OpenSimulator(compiled, { ...scenario, ...limits }));
+  const simulators = GENERIC_SCENARIOS.map((scenario) => new GenericSimulator(compiled, { ...scenario, ...limits }));
   try {
     for (let run = 0; run < PROBE.runs; run++) simulators[run % simulators.length]?.run(new SeededChoices(`1/${run}`));
   } catch (error) {

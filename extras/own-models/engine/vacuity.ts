@@ -5,13 +5,13 @@
  */
 import { literalsIn } from '../../../model/machine/written-parts.ts';
 import { dataText } from '../../../model/system/data.ts';
-import type { Claim, PartyView } from '../../../model/system/model.ts';
+import type { ModelProperty, PartyView } from '../../../model/system/model.ts';
 import { SeededChoices } from '../../../sims/run/choices.ts';
 import { MadeUp } from '../system/made-up.ts';
 import { walkerOf } from '../system/made-up-events.ts';
 import { unbundled } from '../system/observed-events.ts';
 import type { Observer } from '../system/observer.ts';
-import { CRASH, type Tables } from './tables.ts';
+import { CRASH, type ModelTables } from './tables.ts';
 
 const TRIES = { ofProperty: 2_000, ofObserver: 300 };
 /** The labels for what a condition may read of a party beside the fields of its context. */
@@ -47,10 +47,10 @@ class PropertyProbe {
   readonly canBeFalse: boolean;
   /** For each party, what the condition has read. */
   private readonly reads: readonly Set<string>[];
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly known = new Map<string, unknown>();
 
-  constructor(tables: Tables, { holds }: Claim, tryMadeUp: Tries<MadeUp>) {
+  constructor(tables: ModelTables, { holds }: ModelProperty, tryMadeUp: Tries<MadeUp>) {
     this.tables = tables;
     this.reads = tables.actors.map(() => new Set());
     const isFalseIn = (madeUp: MadeUp): boolean => {
@@ -146,13 +146,13 @@ class PropertyProbe {
 }
 
 /** Says whether parties have acted on an event that has never begun a step. A computed action has then raised it, and no observer sees that. */
-function isOnlyRaised({ actors, events }: Tables, type: string): boolean {
+function isOnlyRaised({ actors, events }: ModelTables, type: string): boolean {
   const transitions = actors.flatMap(({ behaviour }) => [...(behaviour.coverage?.().transitions ?? [])]);
   const isActedOn = transitions.some(([name, isTaken]) => isTaken && `${name} `.includes(` on ${type} `));
   return isActedOn && !events.all.some((event) => event.type === type);
 }
 
-function canBeViolated(tables: Tables, party: number, tryMadeUp: Tries<MadeUp>): boolean {
+function canBeViolated(tables: ModelTables, party: number, tryMadeUp: Tries<MadeUp>): boolean {
   const observer = tables.parties[party]?.behaviour as Observer;
   const seen = tables.eventsTo(party).flatMap(unbundled);
   const unseen = [...observer.chart.handlers.keys()].filter((handler) => !seen.some(({ type }) => type === handler));
@@ -161,7 +161,7 @@ function canBeViolated(tables: Tables, party: number, tryMadeUp: Tries<MadeUp>):
   return tryMadeUp(TRIES.ofObserver, walkerOf(observer, seen, unseen.filter(mayCome)));
 }
 
-function warningOf(tables: Tables, claim: Claim, tryMadeUp: Tries<MadeUp>): string | undefined {
+function warningOf(tables: ModelTables, claim: ModelProperty, tryMadeUp: Tries<MadeUp>): string | undefined {
   if (claim.observer !== undefined) {
     if (canBeViolated(tables, tables.party(claim.observer), tryMadeUp)) return undefined;
     return `the ${claim.observer} is not violated even by made-up events, so its pass may say nothing: check the events and guards on its way to "violated"`;
@@ -174,7 +174,7 @@ function warningOf(tables: Tables, claim: Claim, tryMadeUp: Tries<MadeUp>): stri
 }
 
 /** Returns a warning for each property whose pass may say nothing, by the property's id. */
-export function vacuityWarnings(tables: Tables, tries: Tries): ReadonlyMap<string, string> {
+export function vacuityWarnings(tables: ModelTables, tries: Tries): ReadonlyMap<string, string> {
   const { claims, literals } = tables.model;
   const written = literals?.() ?? literalsIn(claims.map(({ holds }) => Object(holds).conditions));
   const known = [...tables.actors.map(({ id }) => id), ...written];

@@ -15,21 +15,21 @@ import type { Slices } from '../../../sims/model-checker/slices.ts';
 import { allHold, boundedBecause, type Verified } from '../../../sims/model-checker/verification-result.ts';
 import { beyondWithinWarning, runsBeyondWithin } from './beyond-within.ts';
 import { MAX_HOSTS_FOR_ALL_SPLITS } from './compiled.ts';
-import { counterexampleOf, walkToBreach } from './counterexamples.ts';
+import { counterexampleOf, walkToViolation } from './counterexamples.ts';
 import { crossChecking } from './cross-check.ts';
 import { checkingDeadlocks, type DeadlockCheck, deadlockVerdict, deadlockWarnings } from './deadlock-verdict.ts';
-import { lacksRoom } from './hidden.ts';
+import { lacksRoom } from './hidden-by-bounds.ts';
 import { refuseHiddenState } from './hidden-state.ts';
-import { type Judged, type Liveness, livenessOf, NEVER_ARISES } from './liveness-verdicts.ts';
+import { type PropertyVerdictOfSearch, type Liveness, livenessOf, NEVER_ARISES } from './liveness-verdicts.ts';
 import { NO_DEADLOCK } from './no-deadlock.ts';
-import { type Limits, Search } from './search.ts';
+import { type Limits, GenericSearch } from './search.ts';
 import { Space } from './space.ts';
-import { OpenSystem } from './system.ts';
+import { GenericSystem } from './system.ts';
 import { unreachedIn } from './unreached.ts';
 import { type Tries, vacuityWarnings } from './vacuity.ts';
 import { Walk } from './walk.ts';
 
-export interface OpenVerificationOptions extends Limits {
+export interface GenericVerificationOptions extends Limits {
   readonly symmetry: boolean;
   /** False leaves the liveness properties unjudged. */
   readonly liveness?: boolean;
@@ -55,10 +55,10 @@ const MAX_CAPACITY = 64;
 const ROOMIER_STATES = 30_000;
 
 interface Searched {
-  readonly search: Search;
+  readonly search: GenericSearch;
   /** The results of the liveness search, if one was needed. */
   readonly ends: Liveness | undefined;
-  readonly verdicts: readonly Judged[];
+  readonly verdicts: readonly PropertyVerdictOfSearch[];
   readonly deadlocks: DeadlockCheck | undefined;
   readonly interrupted: boolean;
   /** True if the capacity has cut a step or dropped a message. */
@@ -67,16 +67,16 @@ interface Searched {
   readonly standstill: string | undefined;
 }
 
-function* searching(system: OpenSystem, options: OpenVerificationOptions): Slices<Searched> {
+function* searching(system: GenericSystem, options: GenericVerificationOptions): Slices<Searched> {
   const { compiled, properties } = system;
   const { network, time } = compiled.model;
   const space = new Space(compiled, { ...options, isExact: false });
-  if (space.conditions.within?.holds(space.standingsOf(space.start().state)) === false)
+  if (space.conditions.within?.holds(space.partyStatesOf(space.start().state)) === false)
     throw new SystemRefused('`within` does not hold in the first state, so there is nothing to explore');
   const isJudged = (each: Property): boolean => system.unjudged(each, 'search') === undefined;
   const among = propertySet(properties.flatMap((each, propertyIndex) => (system.counts(each) ? propertyIndex : [])));
   const ample = { states: options.ample ?? AMPLE_STATES, among };
-  const search = yield* new Search(space, { ...limitsOf(options), ample }).run();
+  const search = yield* new GenericSearch(space, { ...limitsOf(options), ample }).run();
   const isComplete = search.ended === 'complete';
   if (
     isComplete &&
@@ -89,7 +89,7 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
   /** Says whether the safety search decides a property. That includes a deadline, which is missed by a step, unless a bound may have cut that step. */
   const isOfSteps = (propertyIndex: number): boolean =>
     properties[propertyIndex]?.kind === 'safety' ||
-    (space.conditions.claims.some((each) => each.place === propertyIndex && each.within !== undefined) &&
+    (space.conditions.claims.some((each) => each.propertyIndex === propertyIndex && each.within !== undefined) &&
       (search.cuts === 0 || search.found.has(propertyIndex)));
   const livenessProperties = properties.filter((each, propertyIndex) => !isOfSteps(propertyIndex) && isJudged(each) && options.liveness !== false);
   const hasInstants = time?.latency === 0 || compiled.tables.timers.all.some(({ ms, stacks }) => ms === 0 && stacks);
@@ -106,7 +106,7 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
     search,
     ends,
     deadlocks,
-    verdicts: properties.map((property, propertyIndex): Judged => {
+    verdicts: properties.map((property, propertyIndex): PropertyVerdictOfSearch => {
       if (!isJudged(property)) return { verdict: 'not judged', excuse: system.unjudged(property, 'search') ?? null };
       if (isOfSteps(propertyIndex)) return safetyOf(system, search, propertyIndex);
       return ends?.verdicts.get(property) ?? { verdict: 'not judged', excuse: 'liveness was left out' };
@@ -118,7 +118,7 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
 }
 
 /** Repeats the search with larger capacities, and adds what they show: a violation, or the goal of a `sometimes`. */
-function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerificationOptions): Slices<Searched> {
+function* withMoreRoom(system: GenericSystem, first: Searched, options: GenericVerificationOptions): Slices<Searched> {
   const { capacity: assumed, compiled } = first.search.space;
   let { verdicts, deadlocks } = first;
   let last = first;
@@ -140,7 +140,7 @@ function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerific
     }
     if (deadlocks?.found === undefined && last.deadlocks?.found !== undefined) deadlocks = last.deadlocks;
     verdicts = last.verdicts.map((now, propertyIndex) => {
-      const before = verdicts[propertyIndex] as Judged;
+      const before = verdicts[propertyIndex] as PropertyVerdictOfSearch;
       const isNews = now.counterexample !== undefined || (before.verdict !== 'held' && now.verdict === 'held');
       return isNews ? { ...now, excuse: `with a capacity of ${capacity}` } : before;
     });
@@ -152,20 +152,20 @@ function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerific
  * Yields its progress. Passing `true` to `next` interrupts it, and the result is then what was found so far. It starts again if symmetry or order was
  * assumed wrongly.
  */
-export function* verifyingOpen(system: OpenSystem, options: OpenVerificationOptions): Slices<Verified> {
+export function* verifyingGeneric(system: GenericSystem, options: GenericVerificationOptions): Slices<Verified> {
   try {
     const searched = yield* verifying(system, options);
     const runs = searched.interrupted ? 0 : (options.crossCheckRuns ?? 0);
     return runs === 0 ? searched : yield* crossChecking(system, searched, runs);
   } catch (error) {
-    if (!(error instanceof PartlySymmetric)) return yield* verifyingOpen(system.inOrderAfter(error), options);
-    const { result, ...rest } = yield* verifyingOpen(system, { ...options, symmetry: false });
+    if (!(error instanceof PartlySymmetric)) return yield* verifyingGeneric(system.inOrderAfter(error), options);
+    const { result, ...rest } = yield* verifyingGeneric(system, { ...options, symmetry: false });
     const note = remark('without-symmetry', `${error.message}, so the search has done without symmetry`);
     return { ...rest, result: { ...result, ...engineRemarks([note], result) } };
   }
 }
 
-function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slices<Verified> {
+function* verifying(system: GenericSystem, options: GenericVerificationOptions): Slices<Verified> {
   const {
     properties,
     compiled: { model },
@@ -181,7 +181,7 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
   const isDeadlockRequired = options.deadlock === 'fails' && deadlocks !== undefined;
   const all = isDeadlockRequired ? [...own, deadlockVerdict(system, deadlocks)] : own;
   const verdicts = all.map(
-    (each): Judged =>
+    (each): PropertyVerdictOfSearch =>
       standstill === undefined || each.counterexample !== undefined
         ? each
         : { verdict: 'not judged', excuse: standstill },
@@ -226,12 +226,12 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
     depth: search.depth,
     bytes: search.bytes,
     properties: [...properties, ...(isDeadlockRequired ? [NO_DEADLOCK] : [])].map((property, propertyIndex) => {
-      const { verdict, excuse } = verdicts[propertyIndex] as Judged;
+      const { verdict, excuse } = verdicts[propertyIndex] as PropertyVerdictOfSearch;
       const required = system.counts(property);
       return { property: property.id, required, excuse: system.excuse(property) ?? excuse, verdict };
     }),
     closure: ends?.verdicts.size
-      ? ends.words
+      ? ends.scopeText
       : !hasLiveness
         ? 'no property asks for it'
         : byDeadlines
@@ -257,10 +257,10 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
 
 /** Handlers whose events never come are harmless if all properties also hold when those may come at any time. */
 function* withSpareHandlers(
-  system: OpenSystem,
+  system: GenericSystem,
   first: Verified,
   spare: readonly IdleHandler[],
-  options: OpenVerificationOptions,
+  options: GenericVerificationOptions,
 ): Slices<Verified> {
   const model = system.compiled.model.withEventsOf?.(spare);
   if (model === undefined) return first;
@@ -273,8 +273,8 @@ function* withSpareHandlers(
       crossCheckRuns: 0,
       ample: 0,
     };
-    const second = yield* verifyingOpen(
-      new OpenSystem({ ...system.sent, name: `${system.name} widened`, model }),
+    const second = yield* verifyingGeneric(
+      new GenericSystem({ ...system.sent, name: `${system.name} widened`, model }),
       plain,
     );
     const isHarmless = allHold(second) && second.result.beyondWithin === undefined;
@@ -292,16 +292,16 @@ function* withSpareHandlers(
 
 const limitsOf = ({ mostStates, mostBytes }: Limits): Limits => ({ mostStates, mostBytes });
 
-function safetyOf(system: OpenSystem, search: Search, propertyIndex: number): Judged {
+function safetyOf(system: GenericSystem, search: GenericSearch, propertyIndex: number): PropertyVerdictOfSearch {
   const { space, found, ended } = search;
-  const claim = space.conditions.claims.find((each) => each.place === propertyIndex);
+  const claim = space.conditions.claims.find((each) => each.propertyIndex === propertyIndex);
   const violation = found.get(propertyIndex);
   if (claim?.kind === 'sometimes') {
     if (violation !== undefined)
       return { verdict: 'held', excuse: `after ${search.chain(violation.state).length - 1} steps at the earliest` };
     if (ended === 'complete') return { verdict: 'violated', excuse: 'it holds in no state of any schedule' };
   } else if (violation !== undefined) {
-    const walk = walkToBreach(new Walk(space), search, violation);
+    const walk = walkToViolation(new Walk(space), search, violation);
     const counterexample = counterexampleOf(system, walk, system.properties[propertyIndex] as Property);
     return { verdict: 'violated', excuse: null, counterexample };
   }
@@ -350,7 +350,7 @@ function boundsOf({ search: { space, cuts, full }, isFull: hasCut }: Searched): 
   ];
 }
 
-function coverageOf({ compiled }: OpenSystem): readonly MachineCoverage[] {
+function coverageOf({ compiled }: GenericSystem): readonly MachineCoverage[] {
   const { parties } = compiled.model;
   return [...new Set(parties.map(({ role }) => role))].flatMap((role) => {
     const all = parties.flatMap((party) => (party.role === role ? (party.behaviour.coverage?.() ?? []) : []));

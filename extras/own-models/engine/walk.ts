@@ -10,27 +10,27 @@ import { storedWords } from '../../../properties/stored-words.ts';
 import type { SavedStep } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { CachedClaim } from './conditions.ts';
 import { stamped } from './narration.ts';
-import type { Search } from './search.ts';
+import type { GenericSearch } from './search.ts';
 import { CHANGED, CUT, type Space } from './space.ts';
-import type { Step } from './steps.ts';
-import type { Row } from './tables.ts';
+import type { GenericStep } from './steps.ts';
+import type { ReactionRow } from './tables.ts';
 import type { ClockedStep } from './time/clocks.ts';
 
-export interface Possible {
-  readonly step: Step;
+export interface PossibleStep {
+  readonly step: GenericStep;
   readonly next: Int32Array;
   readonly changes: boolean;
 }
 
 /** Returns the steps that are possible in a state, in an order that is the same in every process. */
-export function possibleAt(space: Space, state: Int32Array): readonly Possible[] {
+export function possibleAt(space: Space, state: Int32Array): readonly PossibleStep[] {
   space.count = 0;
   space.expand(state);
   const { count, steps, results, states, width } = space;
   return Array.from({ length: count }, (_, each) => each)
     .filter((each) => results[each] !== CUT)
     .map((each) => ({
-      step: steps[each] as Step,
+      step: steps[each] as GenericStep,
       next: states.slice(each * width, (each + 1) * width),
       changes: results[each] === CHANGED,
     }))
@@ -42,17 +42,17 @@ export class Walk {
   state: Int32Array;
   readonly trace: Observation[] = [];
   /** Each step's lines are those of the trace from index `from` up to, but without, `to`. The notes that a lasso adds belong to no step. */
-  readonly steps: { readonly step: Step; readonly from: number; readonly to: number }[] = [];
+  readonly steps: { readonly step: GenericStep; readonly from: number; readonly to: number }[] = [];
   /** The first violation of each property, in order, with its index in the trace. */
   readonly violations: { readonly property: PropertyId; readonly at: number }[] = [];
   /** The `leadsTo` claims whose first condition has held, and whose second has not since. */
-  readonly owed = new Set<CachedClaim>();
+  readonly dueClaims = new Set<CachedClaim>();
   /** For each message, the index of the line that sent it last. */
   private readonly sentAt = new Map<number, number>();
   /** The deliveries so far, each as its message and the line that sent it. A second delivery of the same pair is shown as a duplicate. */
   private readonly delivered = new Set<string>();
   private readonly clocked: ClockedStep[] = [];
-  private row: Row | undefined;
+  private row: ReactionRow | undefined;
   private cause = -1;
 
   constructor(space: Space) {
@@ -61,7 +61,7 @@ export class Walk {
     this.checkClaims();
   }
 
-  take(step: Step): void {
+  take(step: GenericStep): void {
     const { space } = this;
     const { kind, what } = step.base ?? step;
     const before = this.state[space.zone] as number;
@@ -84,7 +84,7 @@ export class Walk {
     });
     taken.to = this.trace.length;
     this.clocked.push({ step, row: this.row, before, after: this.state[space.zone] as number });
-    if (kind === 'late') this.violate(space.conditions.claims[what]?.place as number);
+    if (kind === 'late') this.violate(space.conditions.claims[what]?.propertyIndex as number);
     this.checkClaims();
   }
 
@@ -104,12 +104,12 @@ export class Walk {
    * Takes the steps between these states of a search. With symmetry, each stored state is a renaming of the real one, so the swaps are undone.
    * Returns a function that turns a step from the last stored state into the real step.
    */
-  follow({ space, visited }: Search, chain: readonly number[]): (step: Step) => Step {
+  follow({ space, visited }: GenericSearch, chain: readonly number[]): (step: GenericStep) => GenericStep {
     const { symmetry } = space;
     const swaps: number[] = [];
     let sorted: Int32Array = this.state.slice();
     symmetry?.sort(sorted, 0, swaps);
-    const real = ({ step, next }: Possible): Step => {
+    const real = ({ step, next }: PossibleStep): GenericStep => {
       const state = next.slice();
       for (const swap of swaps.toReversed()) symmetry?.swap(state, 0, swap);
       const alike = possibleAt(space, this.state).filter((each) => each.step.kind === step.kind);
@@ -132,11 +132,11 @@ export class Walk {
       swaps.push(...taken.made);
       sorted = taken.state;
     }
-    return (step) => real(possibleAt(space, sorted).find((each) => each.step === step) as Possible);
+    return (step) => real(possibleAt(space, sorted).find((each) => each.step === step) as PossibleStep);
   }
 
   /** Where a lost message just never arrives, adds a line of loss for each message that has not arrived, and does not arrive in these steps. */
-  loseAllBut(steps: readonly Step[]): void {
+  loseAllBut(steps: readonly GenericStep[]): void {
     const { impliesLoss, nodes, compiled } = this.space;
     for (const party of impliesLoss ? nodes.all.keys() : [])
       for (const message of new Set(this.space.inboxOf(this.state, party).messages)) {
@@ -155,10 +155,10 @@ export class Walk {
   }
 
   /** Ends the trace with a line that says that a claim is violated. */
-  breach(claim: CachedClaim, lead?: string): void {
+  endWithViolation(claim: CachedClaim, lead?: string): void {
     this.cause = -1;
-    this.add(this.space.compiled.narration.violation(claim, this.space.standingsOf(this.state), lead));
-    this.violate(claim.place);
+    this.add(this.space.compiled.narration.violation(claim, this.space.partyStatesOf(this.state), lead));
+    this.violate(claim.propertyIndex);
   }
 
   /** Ends the trace with the violation of a property that the model itself does not have. */
@@ -170,7 +170,7 @@ export class Walk {
 
   /** Ends the trace as one in which nothing more happens, for the monitors. */
   end(): void {
-    const line = this.space.compiled.ending(this.space.standingsOf(this.state));
+    const line = this.space.compiled.ending(this.space.partyStatesOf(this.state));
     if (line === undefined) return;
     this.add(line);
     for (const propertyIndex of this.space.ending(this.state)?.violated ?? []) this.violate(propertyIndex);
@@ -189,7 +189,7 @@ export class Walk {
 
   /** Runs `work` while listening to the space, so that its lines and violations are recorded. */
   private recording(work: () => Int32Array, isStart = false): Int32Array {
-    this.space.witness = {
+    this.space.listener = {
       line: (line, effect) => {
         if (isStart) this.cause = -1;
         this.add(line);
@@ -203,7 +203,7 @@ export class Walk {
     try {
       return work();
     } finally {
-      this.space.witness = undefined;
+      this.space.listener = undefined;
     }
   }
 
@@ -214,11 +214,11 @@ export class Walk {
 
   private checkClaims(): void {
     for (const claim of this.space.conditions.claims) {
-      const partyStates = this.space.standingsOf(this.state);
+      const partyStates = this.space.partyStatesOf(this.state);
       const isNew = !this.violations.some(({ property }) => property === claim.id);
-      if (claim.kind === 'always' && isNew && !claim.holds.holds(partyStates)) this.breach(claim);
-      if (claim.from?.holds(partyStates) === true) this.owed.add(claim);
-      if (this.owed.has(claim) && claim.holds.holds(partyStates)) this.owed.delete(claim);
+      if (claim.kind === 'always' && isNew && !claim.holds.holds(partyStates)) this.endWithViolation(claim);
+      if (claim.from?.holds(partyStates) === true) this.dueClaims.add(claim);
+      if (this.dueClaims.has(claim) && claim.holds.holds(partyStates)) this.dueClaims.delete(claim);
     }
   }
 

@@ -12,7 +12,7 @@ import { type Disabled, type Expected, ModelParty, type ModelPromise, type Party
 import { Pending } from './pending.ts';
 import { ReportedState } from './state.ts';
 import { isRejection, type ModelTimer, type Stimulus, stimulusText } from './stimulus.ts';
-import type { PartyIdentity, Request, Response } from './wire.ts';
+import type { PartyIdentity, PartyRequest, Response } from './wire.ts';
 
 /** What a comparison needs to know of the system. */
 export interface RoleInSystem {
@@ -74,14 +74,14 @@ export class Comparison {
   }
 
   /** Returns the request that gives a stimulus to the program, or undefined if the stimulus ends a timer or promise that does not run in the model. */
-  requestFor(stimulus: Stimulus): Request | undefined {
+  requestFor(stimulus: Stimulus): PartyRequest | undefined {
     switch (stimulus.kind) {
       case 'start':
       case 'restart':
         return { method: `party.${stimulus.kind}`, params: toJsonForm(this.machine.seat) as PartyIdentity };
       case 'message':
       case 'event':
-        return { method: `party.${stimulus.kind}`, params: { event: toJsonForm(stimulus.event) } } as Request;
+        return { method: `party.${stimulus.kind}`, params: { event: toJsonForm(stimulus.event) } } as PartyRequest;
       case 'timer': {
         const id = this.timers.idOf(this.party.endedBy(stimulus));
         return id === undefined ? undefined : { method: 'party.timer', params: { id } };
@@ -90,13 +90,13 @@ export class Comparison {
         const id = this.promises.idOf(this.party.endedBy(stimulus));
         const { output, error } = stimulus.event;
         const params = { id, outcome: isRejection(stimulus.event) ? 'error' : 'done', output, error };
-        return id === undefined ? undefined : ({ method: 'party.promise', params: toJsonForm(params) } as Request);
+        return id === undefined ? undefined : ({ method: 'party.promise', params: toJsonForm(params) } as PartyRequest);
       }
     }
   }
 
   /** Returns the stimulus of a logged request, or undefined if the request names a timer or promise that does not run. */
-  stimulusOf(request: Request): Stimulus | undefined {
+  stimulusOf(request: PartyRequest): Stimulus | undefined {
     switch (request.method) {
       case 'party.start':
         return { kind: 'start' };

@@ -4,11 +4,11 @@
  * tested.
  */
 
-import type { Happening, PartyEvent } from '../../../model/system/model.ts';
-import type { Standings } from '../engine/conditions.ts';
+import type { InternalEvent, PartyEvent } from '../../../model/system/model.ts';
+import type { PartyStates } from '../engine/conditions.ts';
 import type { Space } from '../engine/space.ts';
-import type { Step } from '../engine/steps.ts';
-import type { Row, Tables } from '../engine/tables.ts';
+import type { GenericStep } from '../engine/steps.ts';
+import type { ReactionRow, ModelTables } from '../engine/tables.ts';
 import type { Handling } from '../system/active-handlers.ts';
 
 /** An event of a role that is held back in some state. */
@@ -32,14 +32,14 @@ interface OwnEvent {
 }
 
 /** Leaves out crashes and stops, whose `what` is a string, and the ends of promises. */
-const isListed = ({ what, ends }: Happening): boolean => typeof what !== 'string' && ends === undefined;
+const isListed = ({ what, ends }: InternalEvent): boolean => typeof what !== 'string' && ends === undefined;
 const nameOf = ({ role, event }: OwnEvent): string => `${role} ${event.type}`;
 
 export class HeldEvents {
   /** The first step that `within` has cut, with the state of its party. */
   beyondWithin: string | undefined;
   private readonly space: Space;
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly handlingOf: HandlingOf;
   private readonly listed: readonly OwnEvent[];
   private readonly byWhen = new Map<string, HeldEvent>();
@@ -61,14 +61,14 @@ export class HeldEvents {
       .map((each) => ({ ...each, unhandledIn: new Set() }));
   }
 
-  noteBeyondWithin({ name, party }: Step, partyStates: Standings): void {
+  noteBeyondWithin({ name, party }: GenericStep, partyStates: PartyStates): void {
     if (this.beyondWithin !== undefined) return;
     const place = party < 0 ? '' : ` where ${this.placeText(party, (partyStates[party] as number) >> 1)}`;
     this.beyondWithin = `"${name}"${place}`;
   }
 
   /** Must be called for each state that is expanded. An entry of `partyStates` is twice the party's state, plus 1 if it is down. */
-  noteConditions(partyStates: Standings): void {
+  noteConditions(partyStates: PartyStates): void {
     for (const own of this.watched) {
       const partyState = partyStates[own.party] as number;
       const state = partyState >> 1;
@@ -123,7 +123,7 @@ export class HeldEvents {
 }
 
 /** Returns the states of a party that follow one of the `first` reactions, at once or by any of its `rows`. */
-function statesAfter(first: readonly Row[], rows: readonly Row[]): ReadonlySet<number> {
+function statesAfter(first: readonly ReactionRow[], rows: readonly ReactionRow[]): ReadonlySet<number> {
   const successors: number[][] = [];
   for (const { state, next } of rows) {
     successors[state] ??= [];

@@ -9,14 +9,14 @@ import type { JsonLine } from '../../../model/files/json-lines.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
 import { SystemRefused } from '../../../model/system/model.ts';
 import { type ComparedStep, Comparison } from './comparison.ts';
-import { Histories, type History, type Place, placeText } from './joint/histories.ts';
+import { Histories, type PartyHistory, type LogPosition, placeText } from './joint/histories.ts';
 import { comparedText, fromJsonForm } from './json-form.ts';
 import { PartyMachine, type Seat } from './model-party.ts';
-import { EVENT_METHODS, logLineSchema, type PartyIdentity, type Request } from './wire.ts';
+import { EVENT_METHODS, logLineSchema, type PartyIdentity, type PartyRequest } from './wire.ts';
 
 type Line = z.infer<typeof logLineSchema>;
 
-export interface LoggedStep extends ComparedStep, Place {}
+export interface LoggedStep extends ComparedStep, LogPosition {}
 
 export interface LogFailure {
   readonly party: string;
@@ -28,7 +28,7 @@ interface Followed {
   readonly machine: PartyMachine;
   readonly comparison: Comparison;
   readonly recent: LoggedStep[];
-  history?: History | undefined;
+  history?: PartyHistory | undefined;
   seq: number;
 }
 
@@ -55,7 +55,7 @@ export class LogCheck {
   freshStarts = 0;
   readonly histories = new Histories();
   readonly system: SystemDefinition;
-  private place: Place = { file: undefined, line: 0 };
+  private place: LogPosition = { file: undefined, line: 0 };
   /** The parties by the field `party` of their lines. The empty key is the current file's unnamed party. A party whose state is not known is absent. */
   private readonly followed = new Map<string, Followed>();
   private readonly machines = new Map<string, PartyMachine>();
@@ -106,7 +106,7 @@ export class LogCheck {
 
   /** Compares one line with the model. Returns why that is impossible, if it is. */
   private checkLine(key: string, { seq, method, params, result }: Line): string | undefined {
-    const request = { method, params } as Request;
+    const request = { method, params } as PartyRequest;
     if (request.method === 'party.start') {
       if (key === '' && this.unnamed.add(request.params.id).size > 1)
         return `the lines of ${[...this.unnamed].slice(0, 2).join(' and ')} cannot be told apart: give each line a "party"`;
@@ -139,7 +139,7 @@ export class LogCheck {
     if (seq > earlier.seq + 1) this.noteGap(outOfSequence(seq, earlier.seq));
   }
 
-  private compared(party: Followed, request: Request, result: Line['result']): ComparedStep {
+  private compared(party: Followed, request: PartyRequest, result: Line['result']): ComparedStep {
     const { comparison, machine } = party;
     const stimulus = comparison.stimulusOf(request);
     if (stimulus !== undefined)

@@ -7,7 +7,7 @@
 import { nodesOf } from '../../../model/system/chart.ts';
 import { dataText, NotData } from '../../../model/system/data.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
-import { type Behaviour, idsOf, type PartyEvent, type Reaction, type StateView } from '../../../model/system/model.ts';
+import { type Behaviour, idsOf, type PartyEvent, type BehaviourReaction, type StateView } from '../../../model/system/model.ts';
 import { handlingOf } from '../system/active-handlers.ts';
 import type { MachineBehaviour } from '../system/machine-behaviour.ts';
 import { castOf } from '../system/roles.ts';
@@ -21,15 +21,15 @@ export interface ModelPromise {
 }
 
 /** What a step has done to timers, or to promises. One that is started anew is in both lists, as two objects. */
-export interface Change<Item> {
+export interface PendingChange<Item> {
   readonly started: readonly Item[];
   readonly stopped: readonly Item[];
 }
 
 export interface Expected {
   readonly sends: readonly { readonly to: string; readonly event: PartyEvent }[];
-  readonly timers: Change<ModelTimer>;
-  readonly promises: Change<ModelPromise>;
+  readonly timers: PendingChange<ModelTimer>;
+  readonly promises: PendingChange<ModelPromise>;
   /** True if the party lets the message wait in the network. */
   readonly waits: boolean;
   /** True if the machine has ended, so that its timers and promises no longer matter. */
@@ -70,7 +70,7 @@ export class PartyMachine {
   readonly behaviour: Behaviour;
   /** For each invoked actor, the names that a program may call its promise by. Reports use the first. */
   private readonly promiseNames = new Map<string, readonly string[]>();
-  private reactions = new WeakMap<object, Map<string, Reaction<unknown> | undefined>>();
+  private reactions = new WeakMap<object, Map<string, BehaviourReaction<unknown> | undefined>>();
 
   /** Builds the role alone, as `isMutant` allows. Crashes fall between two events, and Sets keep their order as in XState. Throws `SystemRefused`. */
   constructor(definition: RoleDefinition, seat: Seat) {
@@ -108,15 +108,15 @@ export class PartyMachine {
   }
 
   /** XState is slow, and tests repeat the same steps, so each reaction is cached. */
-  reaction(state: unknown, stimulus: Stimulus): Reaction<unknown> | undefined {
+  reaction(state: unknown, stimulus: Stimulus): BehaviourReaction<unknown> | undefined {
     if (stimulus.kind === 'start') return this.behaviour.start();
-    const known = this.reactions.get(state as object) ?? new Map<string, Reaction<unknown> | undefined>();
+    const known = this.reactions.get(state as object) ?? new Map<string, BehaviourReaction<unknown> | undefined>();
     const key = stimulusKey(stimulus);
     if (!known.has(key)) this.reactions.set(state as object, known.set(key, this.computed(state, stimulus)));
     return known.get(key);
   }
 
-  private computed(state: unknown, stimulus: Stimulus): Reaction<unknown> | undefined {
+  private computed(state: unknown, stimulus: Stimulus): BehaviourReaction<unknown> | undefined {
     const { behaviour } = this;
     if (stimulus.kind === 'timer') return behaviour.react(state, stimulus.timer.event);
     if ('event' in stimulus) return behaviour.react(state, stimulus.event);
@@ -206,7 +206,7 @@ export class ModelParty {
   }
 }
 
-function timersAfter(before: readonly ModelTimer[], reaction: Reaction<unknown> | undefined): readonly ModelTimer[] {
+function timersAfter(before: readonly ModelTimer[], reaction: BehaviourReaction<unknown> | undefined): readonly ModelTimer[] {
   let timers = before;
   for (const output of reaction?.outputs ?? []) {
     if (output.type === 'disarm') timers = timers.filter(({ name, isNameless }) => isNameless || name !== output.timer);
@@ -219,7 +219,7 @@ function timersAfter(before: readonly ModelTimer[], reaction: Reaction<unknown> 
 
 function promisesAfter(
   before: readonly ModelPromise[],
-  reaction: Reaction<unknown> | undefined,
+  reaction: BehaviourReaction<unknown> | undefined,
 ): readonly ModelPromise[] {
   const { abandons = [], invokes = [] } = reaction ?? {};
   const started = invokes.map(({ id, input }) => ({ actor: id, input: isData(input) ? input : undefined }));
@@ -236,7 +236,7 @@ function isData(value: unknown): boolean {
   }
 }
 
-const changeOf = <Item>(before: readonly Item[], after: readonly Item[]): Change<Item> => ({
+const changeOf = <Item>(before: readonly Item[], after: readonly Item[]): PendingChange<Item> => ({
   started: after.filter((each) => !before.includes(each)),
   stopped: before.filter((each) => !after.includes(each)),
 });

@@ -5,36 +5,36 @@
 import { SILENT, type StateGraph, type Transition } from './state-graph.ts';
 
 /** A sequence of transitions, stored as its last one and the path before it, so that paths share their beginnings. */
-export interface Path {
-  readonly before: Path | undefined;
+export interface PartyPath {
+  readonly before: PartyPath | undefined;
   readonly transition: number;
   readonly length: number;
 }
 
 /** A path, and a state of the system that it can lead to. */
-export interface Place {
-  readonly path: Path;
+export interface PathEnd {
+  readonly path: PartyPath;
   readonly state: number;
 }
 
 /** For each transition, the path ends after it, those with the shortest paths first. */
-export type Successors = ReadonlyMap<number, readonly Place[]>;
+export type Successors = ReadonlyMap<number, readonly PathEnd[]>;
 
 const NO_EDGES = new Int32Array(0);
 
-export const extended = (path: Path, transition: number): Path => ({
+export const extended = (path: PartyPath, transition: number): PartyPath => ({
   before: path,
   transition,
   length: path.length + 1,
 });
 
-export function transitionsIn(path: Path): readonly number[] {
+export function transitionsIn(path: PartyPath): readonly number[] {
   const transitions: number[] = [];
-  for (let each: Path | undefined = path; each !== undefined; each = each.before) transitions.push(each.transition);
+  for (let each: PartyPath | undefined = path; each !== undefined; each = each.before) transitions.push(each.transition);
   return transitions.reverse();
 }
 
-export function beginsWith(path: Path | undefined, beginning: Path): boolean {
+export function beginsWith(path: PartyPath | undefined, beginning: PartyPath): boolean {
   if (path === undefined) return false;
   const transitions = transitionsIn(path);
   return transitionsIn(beginning).every((transition, place) => transitions[place] === transition);
@@ -43,7 +43,7 @@ export function beginsWith(path: Path | undefined, beginning: Path): boolean {
 export class PartyPaths {
   /** The party's index in its role, which is also the number of its start among the transitions. */
   readonly party: number;
-  readonly start: Place;
+  readonly start: PathEnd;
   private readonly graph: StateGraph;
   /** For each state, the number of the search that has seen it last. That saves clearing a visited set for each search. */
   private readonly seenBy: Int32Array;
@@ -58,9 +58,9 @@ export class PartyPaths {
 
   /** Returns each transition of the party, with every state that it can lead to and a shortest path there. */
   all(): Successors {
-    const all = new Map<number, Place[]>([[this.party, [this.start]]]);
+    const all = new Map<number, PathEnd[]>([[this.party, [this.start]]]);
     const search = ++this.searches;
-    for (let level: readonly Place[] = [this.start]; level.length > 0;) {
+    for (let level: readonly PathEnd[] = [this.start]; level.length > 0;) {
       const next = this.successors(level, Number.POSITIVE_INFINITY, search);
       for (const [transition, places] of next) all.set(transition, (all.get(transition) ?? []).concat(places));
       level = [...next.values()].flat();
@@ -69,13 +69,13 @@ export class PartyPaths {
   }
 
   /** Returns the party's next transitions from these path ends. `maxStates` limits how many states the other parties' steps may visit from each. */
-  after(places: readonly Place[], maxStates = Number.POSITIVE_INFINITY): Successors {
+  after(places: readonly PathEnd[], maxStates = Number.POSITIVE_INFINITY): Successors {
     return this.successors(places, maxStates, ++this.searches);
   }
 
   /** Returns the path on which the party takes stimuli with these keys after its start, or undefined if no schedule has it. */
-  following(keys: readonly string[]): Path | undefined {
-    let places: readonly Place[] | undefined = [this.start];
+  following(keys: readonly string[]): PartyPath | undefined {
+    let places: readonly PathEnd[] | undefined = [this.start];
     for (const key of keys) {
       const next: Successors = this.after(places);
       places = [...next].find(([transition]) => this.graph.transitions[transition]?.key === key)?.[1];
@@ -84,10 +84,10 @@ export class PartyPaths {
     return places[0]?.path;
   }
 
-  private successors(places: readonly Place[], maxStates: number, search: number): Successors {
+  private successors(places: readonly PathEnd[], maxStates: number, search: number): Successors {
     const { seenBy, party } = this;
     const { edges, transitions } = this.graph;
-    const found = new Map<number, Place[]>();
+    const found = new Map<number, PathEnd[]>();
     for (const { path, state } of places) {
       if (seenBy[state] === search) continue;
       seenBy[state] = search;
@@ -109,7 +109,7 @@ export class PartyPaths {
   }
 }
 
-function add(found: Map<number, Place[]>, before: Path, transition: number, state: number): void {
+function add(found: Map<number, PathEnd[]>, before: PartyPath, transition: number, state: number): void {
   const places = found.get(transition) ?? [];
   const last = places.at(-1)?.path;
   places.push({ path: last?.before === before ? last : extended(before, transition), state });

@@ -3,7 +3,7 @@
  * one that the model starts in the same step. From then on the two must end together.
  */
 import type { Difference, PartyRule } from './difference.ts';
-import type { Change } from './model-party.ts';
+import type { PendingChange } from './model-party.ts';
 
 /** Adapts `Pending` to timers or to promises. `Item` is one of them in the model, and `Start` is how a program reports that it starts one. */
 export interface PendingKind<Item, Start> {
@@ -51,7 +51,7 @@ export class Pending<Item, Start extends { readonly id: string }> {
   }
 
   /** Compares one step, and updates the pairs. Starting an id that runs starts it anew. Cancelling one that does not run does nothing. */
-  compare(expected: Change<Item>, reported: Reported<Start> | null | undefined): readonly Difference[] {
+  compare(expected: PendingChange<Item>, reported: Reported<Start> | null | undefined): readonly Difference[] {
     const { kind, running } = this;
     const starts = [...new Map((reported?.start ?? []).map((start) => [start.id, start])).values()];
     const touched = new Set([...(reported?.cancel ?? []), ...starts.map(({ id }) => id)]);
@@ -67,7 +67,7 @@ export class Pending<Item, Start extends { readonly id: string }> {
     return [{ rule: kind.rule, model: this.changeText(expected), program }];
   }
 
-  changeText({ started, stopped }: Change<Item>): string {
+  changeText({ started, stopped }: PendingChange<Item>): string {
     return this.text(stopped, started.map(this.kind.itemText));
   }
 

@@ -2,12 +2,12 @@
  * Finds the fields of a role that the properties of its system read, by running the properties on proxies. A program must report those fields, or a
  * pass would say nothing about the properties.
  */
-import type { Claim, PartyView, World } from '../../../model/system/model.ts';
+import type { ModelProperty, PartyView, GlobalStateView } from '../../../model/system/model.ts';
 import { STATE } from './state.ts';
 import type { StateGraph } from './state-graph.ts';
 
 /** Maps each field, or `$state` for the machine's state, to the first property that reads it. Each property is evaluated in every state of the graph. */
-export function fieldsReadBy(claims: readonly Claim[], graph: StateGraph, role: string): ReadonlyMap<string, string> {
+export function fieldsReadBy(claims: readonly ModelProperty[], graph: StateGraph, role: string): ReadonlyMap<string, string> {
   const read = new Map<string, string>();
   const seen = new Set<string>();
   let property = '';
@@ -31,7 +31,7 @@ export function fieldsReadBy(claims: readonly Claim[], graph: StateGraph, role: 
   return read;
 }
 
-function evaluate(claim: Claim, world: World): void {
+function evaluate(claim: ModelProperty, world: GlobalStateView): void {
   try {
     if (claim.kind === 'leadsTo') claim.from(world);
     claim.holds(world);

@@ -4,13 +4,13 @@
  * down.
  */
 
-import type { Happening, Model, PartyEvent, PartyView, World } from '../../../model/system/model.ts';
+import type { InternalEvent, Model, PartyEvent, PartyView, GlobalStateView } from '../../../model/system/model.ts';
 import { IntLists } from '../../../properties/int-tables.ts';
 import { CompiledModel } from '../engine/compiled.ts';
 import { CUT, Space } from '../engine/space.ts';
-import type { Step } from '../engine/steps.ts';
+import type { GenericStep } from '../engine/steps.ts';
 import { NO_MONITORS } from '../engine/system.ts';
-import type { Tables } from '../engine/tables.ts';
+import type { ModelTables } from '../engine/tables.ts';
 import { endedBy } from '../system/invocations.ts';
 import { type HandlingOf, HeldEvents } from './held-events.ts';
 import { type Stimulus, stimulusKey } from './stimulus.ts';
@@ -37,19 +37,19 @@ export class StateGraph {
   readonly edges: (Int32Array | undefined)[] = [];
   readonly held: HeldEvents;
   private readonly space: Space;
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   /** The engine's numbers of the role's parties. */
   private readonly own: readonly number[];
   private readonly states: Int32Array[] = [];
   private readonly numbers = new IntLists();
   private readonly transitionNumbers = new Map<string, number>();
   /** Caches `labelOf`, by step and party state. */
-  private readonly labels = new Map<Step, Map<number, number>>();
+  private readonly labels = new Map<GenericStep, Map<number, number>>();
   /** For each party, its internal events, other than crashes and the ends of promises. */
-  private readonly internalEvents: readonly (readonly (Happening & { readonly event: number })[])[];
+  private readonly internalEvents: readonly (readonly (InternalEvent & { readonly event: number })[])[];
   private readonly idleLabels = new Map<string, number>();
   /** By step and party state, whether the network has had room for that step in some state of the system. */
-  private readonly hadRoom = new Map<Step, Map<number, boolean>>();
+  private readonly hadRoom = new Map<GenericStep, Map<number, boolean>>();
 
   constructor(model: Model, role: string, capacity: number, handlingOf: HandlingOf) {
     const compiled = new CompiledModel(model, NO_MONITORS);
@@ -83,8 +83,8 @@ export class StateGraph {
   }
 
   /** Returns the parties of a state by role, as conditions see them. */
-  worldOf(state: number): World {
-    const partyStates = this.space.standingsOf(this.states[state] as Int32Array);
+  worldOf(state: number): GlobalStateView {
+    const partyStates = this.space.partyStatesOf(this.states[state] as Int32Array);
     const world: Record<string, PartyView[]> = {};
     for (const [party, { role }] of this.tables.parties.entries())
       world[role] = [...(world[role] ?? []), this.tables.view(party, partyStates[party] as number)];
@@ -93,7 +93,7 @@ export class StateGraph {
 
   /** States with the same key are the same to every condition. */
   worldKey(state: number): string {
-    return this.space.standingsOf(this.states[state] as Int32Array).join();
+    return this.space.partyStatesOf(this.states[state] as Int32Array).join();
   }
 
   /** `party` is an index in the role, and `state` a number of that party's states. */
@@ -109,14 +109,14 @@ export class StateGraph {
     const state = this.states[number] as Int32Array;
     space.count = 0;
     space.expand(state);
-    const partyStates = space.standingsOf(state).slice();
+    const partyStates = space.partyStatesOf(state).slice();
     this.held.noteConditions(partyStates);
-    const taken: { readonly step: Step; readonly target: number }[] = [];
+    const taken: { readonly step: GenericStep; readonly target: number }[] = [];
     for (let index = 0; index < space.count; index++) {
-      const step = space.steps[index] as Step;
+      const step = space.steps[index] as GenericStep;
       const successor = space.states.subarray(index * space.width, (index + 1) * space.width);
       const isCut = space.results[index] === CUT;
-      if (isCut && space.conditions.within?.holds(space.standingsOf(successor)) === false) {
+      if (isCut && space.conditions.within?.holds(space.partyStatesOf(successor)) === false) {
         this.held.noteBeyondWithin(step, partyStates);
         continue;
       }
@@ -134,7 +134,7 @@ export class StateGraph {
     return this.edges[number];
   }
 
-  private noteRoom(step: Step, partyState: number, hasRoom: boolean): void {
+  private noteRoom(step: GenericStep, partyState: number, hasRoom: boolean): void {
     let byPartyState = this.hadRoom.get(step);
     if (byPartyState === undefined) {
       byPartyState = new Map();
@@ -154,7 +154,7 @@ export class StateGraph {
   }
 
   /** Returns the transition of a step of the role. A step without a reaction, such as a loss, is SILENT. */
-  private labelOf(state: Int32Array, step: Step, partyState: number): number {
+  private labelOf(state: Int32Array, step: GenericStep, partyState: number): number {
     const byPartyState = this.labels.get(step) ?? new Map<number, number>();
     this.labels.set(step, byPartyState);
     let label = byPartyState.get(partyState);
@@ -168,7 +168,7 @@ export class StateGraph {
   }
 
   /** A crash is no stimulus of its own, since the restart stands for both. */
-  private stimulusOf({ kind, what }: Step, event: PartyEvent): Stimulus | undefined {
+  private stimulusOf({ kind, what }: GenericStep, event: PartyEvent): Stimulus | undefined {
     if (kind === 'restart') return { kind };
     if (kind === 'deliver' || kind === 'repeat') return { kind: 'message', event };
     if (kind === 'timer') {
@@ -216,7 +216,7 @@ export class StateGraph {
     return [...staying, ...echoes.map((message) => tables.messages.at(message))].map(({ event }) => event);
   }
 
-  private mayHappen(number: number, party: number, { when }: Happening): boolean {
+  private mayHappen(number: number, party: number, { when }: InternalEvent): boolean {
     if (when === undefined) return true;
     const world = this.worldOf(number);
     const index = this.own.indexOf(party);

@@ -4,7 +4,7 @@
  * seed gives the same tests only while the order of the draws stays the same.
  */
 import { type Choices, SeededChoices } from '../../../sims/run/choices.ts';
-import { extended, PartyPaths, type Path, type Place, type Successors, transitionsIn } from './paths.ts';
+import { extended, PartyPaths, type PartyPath, type PathEnd, type Successors, transitionsIn } from './paths.ts';
 import type { StateGraph, Transition } from './state-graph.ts';
 
 /** How many of something have been run, and how many there are. */
@@ -26,10 +26,10 @@ const RESTART_ONE_IN = 6;
 export class Suite {
   readonly graph: StateGraph;
   /** Paths of all parties that together contain every goal. */
-  readonly covering: readonly Path[];
+  readonly covering: readonly PartyPath[];
   private readonly parties: readonly PartyPaths[];
   /** The goals, each with a shortest path that ends in it. A key is the numbers of the goal's transitions, joined by spaces. */
-  private readonly goals = new Map<string, Place>();
+  private readonly goals = new Map<string, PathEnd>();
   private readonly nearby: readonly Map<number, readonly (readonly [transition: number, state: number])[]>[];
   private readonly seed: string;
 
@@ -47,7 +47,7 @@ export class Suite {
   }
 
   /** Returns seeded random paths, for each party in turn. */
-  seeded(count: number): readonly Path[] {
+  seeded(count: number): readonly PartyPath[] {
     return Array.from({ length: count }, (_, run) => {
       const choices = new SeededChoices(`${this.seed}/path ${run}`);
       /** Some paths repeat their last event again and again, which uniform choices hardly ever do. */
@@ -66,24 +66,24 @@ export class Suite {
   }
 
   /** Returns the shortest path to each goal, the shortest first. */
-  shortest(): readonly Path[] {
+  shortest(): readonly PartyPath[] {
     return [...this.goals.values()].map(({ path }) => path).sort((a, b) => a.length - b.length);
   }
 
   /** Equal paths have equal keys. */
-  keyOf(path: Path): string {
+  keyOf(path: PartyPath): string {
     return transitionsIn(path).join();
   }
 
   /** Returns the path with `count` stimuli removed at index `from`, if a schedule of the system allows that. */
-  without(path: Path, from: number, count: number): Path | undefined {
+  without(path: PartyPath, from: number, count: number): PartyPath | undefined {
     const keys = transitionsIn(path).map((each) => this.transition(each).key);
     const { party } = this.transition(path.transition);
     return this.parties[party]?.following(keys.toSpliced(from, count).slice(1));
   }
 
   /** Returns what these paths cover. States count for each party, and the pairs include those with a restart between them. */
-  coverageOf(paths: readonly Path[]): Coverage {
+  coverageOf(paths: readonly PartyPath[]): Coverage {
     const covered = new Set<string>();
     for (const path of paths) this.mark(path, covered);
     const [goals, reached] = [[...this.goals.keys()], [...covered].filter((key) => this.goals.has(key))];
@@ -104,7 +104,7 @@ export class Suite {
 
   private addGoals(paths: PartyPaths): void {
     const add = (prefix: string, successors: Successors): void => {
-      for (const [transition, [nearest]] of successors) this.goals.set(`${prefix}${transition}`, nearest as Place);
+      for (const [transition, [nearest]] of successors) this.goals.set(`${prefix}${transition}`, nearest as PathEnd);
     };
     const firsts = paths.all();
     add('', firsts);
@@ -117,24 +117,24 @@ export class Suite {
   }
 
   /** Returns the keys of the goals that a path ends in. */
-  private endingsOf({ transition: last, before }: Path): readonly string[] {
+  private endingsOf({ transition: last, before }: PartyPath): readonly string[] {
     if (before === undefined) return [`${last}`];
     const pair = `${before.transition} ${last}`;
     const isAcrossRestart = before.before !== undefined && this.isRestart(before.transition);
     return [`${last}`, pair, ...(isAcrossRestart ? [`${before.before?.transition} ${pair}`] : [])];
   }
 
-  private mark(path: Path, covered: Set<string>): void {
-    for (let each: Path | undefined = path; each !== undefined; each = each.before)
+  private mark(path: PartyPath, covered: Set<string>): void {
+    for (let each: PartyPath | undefined = path; each !== undefined; each = each.before)
       for (const key of this.endingsOf(each)) covered.add(key);
   }
 
   /** Gives the farthest uncovered goal a test, which then goes on to other goals while it finds some, and repeats that until all are covered. */
-  private coveringPaths(): readonly Path[] {
+  private coveringPaths(): readonly PartyPath[] {
     const choices = new SeededChoices(`${this.seed}/cover`);
     const covered = new Set<string>();
-    const isNew = ({ path }: Place): boolean => this.endingsOf(path).some((key) => !covered.has(key));
-    const paths: Path[] = [];
+    const isNew = ({ path }: PathEnd): boolean => this.endingsOf(path).some((key) => !covered.has(key));
+    const paths: PartyPath[] = [];
     for (const [key, goal] of [...this.goals].sort(([, a], [, b]) => b.path.length - a.path.length)) {
       if (covered.has(key)) continue;
       let place = goal;
@@ -155,12 +155,12 @@ export class Suite {
     return paths.reverse();
   }
 
-  private optionsAt({ path, state }: Place, choices: Choices): readonly Place[] {
+  private optionsAt({ path, state }: PathEnd, choices: Choices): readonly PathEnd[] {
     const { party } = this.transition(path.transition);
     let steps = this.nearby[party]?.get(state);
     if (steps === undefined) {
       const successors = this.parties[party]?.after([{ path, state }], NEARBY_STATES) ?? [];
-      steps = [...successors].map(([transition, [nearest]]) => [transition, (nearest as Place).state] as const);
+      steps = [...successors].map(([transition, [nearest]]) => [transition, (nearest as PathEnd).state] as const);
       this.nearby[party]?.set(state, steps);
     }
     const withoutRestart = steps.filter(([transition]) => !this.isRestart(transition));
@@ -168,7 +168,7 @@ export class Suite {
     return offered.map(([transition, next]) => ({ path: extended(path, transition), state: next }));
   }
 
-  private oneOf(places: readonly Place[], choices: Choices): Place | undefined {
+  private oneOf(places: readonly PathEnd[], choices: Choices): PathEnd | undefined {
     return places.length === 0 ? undefined : places[choices.pick(0, places.length)];
   }
 }

@@ -2,12 +2,12 @@
  * Bundles what a test of a program needs to know of the role that it takes: the role's parties (`seats`), the system's state graph, the tests, and a
  * `Comparison` for each run. The expensive search runs when something first asks for it.
  */
-import { handles } from '../../../model/machine/dead-handlers.ts';
-import { claimsOf } from '../../../model/system/claims.ts';
+import { handles } from '../../../model/machine/handlers.ts';
+import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
 import { Comparison, type RoleInSystem } from './comparison.ts';
 import { ModelParty, PartyMachine, type Seat, seatsOf } from './model-party.ts';
-import { type Path, transitionsIn } from './paths.ts';
+import { type PartyPath, transitionsIn } from './paths.ts';
 import { fieldsReadBy } from './read-fields.ts';
 import { type SearchedSystem, type SearchLimits, searchSystem } from './search.ts';
 import { STATE } from './state.ts';
@@ -63,7 +63,7 @@ export class TestedRole {
       const ofContext = handles(machine, `context.${this.name}`) ? this.fields : [];
       return [...ofState, ...ofContext].map((field) => [field, name] as const);
     });
-    const claims = claimsOf(properties as never, time !== undefined);
+    const claims = modelPropertiesOf(properties as never, time !== undefined);
     return new Map([...observed, ...fieldsReadBy(claims, this.searched.graph, this.name)]);
   }
 
@@ -90,7 +90,7 @@ export class TestedRole {
   }
 
   /** Turns a path into a test. Timers after the machine's end are left out: the engine still fires them, but a program has no such timer any more. */
-  testOf(path: Path): PartyTest {
+  testOf(path: PartyPath): PartyTest {
     const transitions = transitionsIn(path).map((each) => this.suite.transition(each));
     const { id } = this.seats[transitions[0]?.party ?? 0] as Seat;
     const model = new ModelParty(this.machineOf(id), this.definition);

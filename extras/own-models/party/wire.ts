@@ -71,7 +71,7 @@ export const EVENT_METHODS = {
 } as const;
 export type EventMethod = keyof typeof EVENT_METHODS;
 
-export type Request = {
+export type PartyRequest = {
   [Method in EventMethod]: {
     readonly method: Method;
     readonly params: z.infer<(typeof EVENT_METHODS)[Method]['params']>;

@@ -5,8 +5,8 @@
  */
 
 import type { EventObject } from '../../../model/machine/setup.ts';
-import type { Timer } from '../../../model/names.ts';
-import type { Letter } from '../../../properties/compiled/letter.ts';
+import type { CompositeTimerName } from '../../../model/names.ts';
+import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import type { Property } from '../../../properties/property.ts';
 import {
   type Assembly,
@@ -18,7 +18,7 @@ import {
   withoutLog,
 } from '../../../sims/model-checker/assembly.ts';
 import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts';
-import { Alphabet, type Subject, type SubjectNames } from '../../../sims/run/observations/alphabet.ts';
+import { Alphabet, type ObservationSubject, type SubjectNames } from '../../../sims/run/observations/alphabet.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import type { Happening, OfParticipants } from './model/definition.ts';
 import type { Part } from './model/parts.ts';
@@ -52,7 +52,7 @@ export function protocolAssembly(
 ): Assembly {
   const internalEvents = [...protocol.events, ...protocol.mishaps];
   const compiled = new (class extends Alphabet {
-    protected namesIn({ role }: Letter, { child }: Subject): SubjectNames {
+    protected namesIn({ role }: AbstractObservation, { child }: ObservationSubject): SubjectNames {
       return { composite: protocol.name, party: role === 'child' ? (child ?? role) : role, child };
     }
   })(properties);
@@ -66,7 +66,7 @@ export function protocolAssembly(
     child: protocol.charts.participant,
     sequenceOfLegsMatters: sequenceOfMemoriesMatters(protocol),
     /** Timers have the names that the author gives them. */
-    timers: Object.keys(protocol.timers) as readonly string[] as readonly Timer[],
+    timers: Object.keys(protocol.timers) as readonly string[] as readonly CompositeTimerName[],
     facts: factsOf(protocol, participants),
     triggers: [],
     budgets: isCounted
@@ -82,8 +82,8 @@ export function protocolAssembly(
     eventsAtChild: ({ type }) => [{ type }],
     eventsAtLeg: ({ type }) => [{ type }],
     observer: monitorObserver(compiled, {
-      prologue: compiled.letter('engine', { type: 'protocol.begun', participants }),
-      end: compiled.letter('engine', { type: 'protocol.ended' }),
+      prologue: compiled.observationId('engine', { type: 'protocol.begun', participants }),
+      end: compiled.observationId('engine', { type: 'protocol.ended' }),
       roleOf: (speaker) => (speaker === 'child' ? 'child' : speaker === 'engine' ? 'engine' : 'coordinator'),
       /** A timer that fires has no observation (-1), since its effect shows in the party's next state. */
       fired: () => -1,

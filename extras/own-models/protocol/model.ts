@@ -6,8 +6,8 @@
 
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { Output } from '../../../model/outputs.ts';
-import type { Behaviour, Condition, Model, Party, PartyOutput } from '../../../model/system/model.ts';
-import type { Judgement, Property } from '../../../properties/property.ts';
+import type { Behaviour, StateCondition, Model, ModelledParty, PartyOutput } from '../../../model/system/model.ts';
+import type { MonitorSettings, Property } from '../../../properties/property.ts';
 import { CompiledModel } from '../engine/compiled.ts';
 import { participantName } from './assembly.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
@@ -20,7 +20,7 @@ export function compiledModelOf(
   protocol: ClosedProtocol,
   participants: number,
   properties: readonly Property[],
-  judgement: Judgement,
+  judgement: MonitorSettings,
 ): CompiledModel {
   const places = Array.from({ length: participants }, (_, place) => place);
   return new CompiledModel(modelOf(protocol, places), {
@@ -35,7 +35,7 @@ export function compiledModelOf(
 function modelOf(protocol: ClosedProtocol, places: readonly number[]): Model {
   const { name, events, mishaps, losesMessages, timers } = protocol;
   const tables = new Map(PARTS.map((part) => [part, new MachineTable(protocol.charts[part])]));
-  const partyOf = (role: Part, id: string, place: number): Party => ({
+  const partyOf = (role: Part, id: string, place: number): ModelledParty => ({
     id,
     role,
     speaks: true,
@@ -125,7 +125,7 @@ function translated(
   }
 }
 
-function conditionOf(when: NonNullable<Happening['when']>): Condition {
+function conditionOf(when: NonNullable<Happening['when']>): StateCondition {
   return ({ memory = [], participant = [] }) => {
     const holds = (condition: OfParticipants): boolean => {
       const { tag } = condition;

@@ -4,7 +4,7 @@
  * to a search.
  */
 import type { Observation } from '../../../model/observation.ts';
-import { defineProperty, type Property, type Standing, type Step } from '../../../properties/property.ts';
+import { defineProperty, type Property, type ChildMembership, type MonitorStep } from '../../../properties/property.ts';
 import type { Condition, ProtocolProperty } from './model/definition.ts';
 
 /** The tags of the states in which the charts begin. */
@@ -72,8 +72,8 @@ function stateAfter(
   whole: GlobalCounts,
   child: ParticipantTags,
   observation: Observation,
-  standing: Standing,
-): Step<GlobalCounts, ParticipantTags> {
+  standing: ChildMembership,
+): MonitorStep<GlobalCounts, ParticipantTags> {
   if (observation.type === 'protocol.begun') {
     const { participants } = observation;
     return { whole: { participants, counts: countsAtFirst(conditions, initial, participants) }, child };

@@ -6,10 +6,10 @@
 
 import type { Summary } from '../../../sims/prover/attempt.ts';
 import { crossCheckOf } from '../../../sims/prover/cross-check.ts';
-import type { ChildPattern, Exclusion, Problem, Situation } from '../../../sims/prover/problem.ts';
+import type { ChildPattern, Exclusion, Problem, ViewSituation } from '../../../sims/prover/problem.ts';
 import type { Provable } from '../../../sims/prover/provable.ts';
 import { childStatePaths, headStatePaths } from '../../../sims/prover/views/view-words.ts';
-import { OPEN_SCENARIOS } from '../engine/scenario.ts';
+import { GENERIC_SCENARIOS } from '../engine/scenario.ts';
 import { conditionsIn, protocolAssembly, searchableProtocol } from './assembly.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import type { Condition as Asked, OfParticipants } from './model/definition.ts';
@@ -21,7 +21,7 @@ const SETTING = 'all its faults';
 const carrying = (tag: string): ChildPattern => ({ groups: ['preparing'], tags: [tag] });
 
 /** Over-approximates the conditions: the prover cannot count, so "at least k" becomes "at least one". */
-function situationOf(conditions: readonly Asked[]): Situation {
+function situationOf(conditions: readonly Asked[]): ViewSituation {
   const tagsOf = (isWanted: (condition: Asked) => boolean): readonly string[] =>
     conditions.filter(isWanted).map(({ tag }) => tag);
   const needsOne = (condition: Asked): boolean =>
@@ -73,7 +73,7 @@ export function provableProtocol(system: ProtocolSystem): Provable {
   const finallyRules = protocol.properties.filter((property) => !('never' in property)).map(({ id }) => id);
   const plans = [...new Set([protocol.participants, 1, 3, MOST_PARTICIPANTS])].map((participants) => ({
     act: { participants },
-    scenarios: OPEN_SCENARIOS,
+    scenarios: GENERIC_SCENARIOS,
     unclaimed: participants === protocol.participants ? [] : finallyRules,
   }));
   return {

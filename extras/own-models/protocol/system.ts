@@ -14,8 +14,8 @@ import { PlainSystem } from '../../../sims/run/systems/plain-system.ts';
 import type { CampaignFault, System } from '../../../sims/system.ts';
 import type { CompiledModel } from '../engine/compiled.ts';
 import { campaignFaults } from '../engine/faults.ts';
-import { type OpenScenario, openScenarioSchema } from '../engine/scenario.ts';
-import { OpenSimulator } from '../engine/simulator.ts';
+import { type GenericScenario, genericScenarioSchema } from '../engine/scenario.ts';
+import { GenericSimulator } from '../engine/simulator.ts';
 import { participantName } from './assembly.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import { compiledModelOf } from './model.ts';
@@ -35,7 +35,7 @@ export const MOST_PARTICIPANTS = 8;
 
 const FAILURE_FILE = { format: 'composite-finality/protocol-failure', version: 1 } as const;
 
-export class ProtocolSystem extends PlainSystem<Group, OpenScenario> implements System<Group, OpenScenario> {
+export class ProtocolSystem extends PlainSystem<Group, GenericScenario> implements System<Group, GenericScenario> {
   readonly name: string;
   readonly sent: SentProtocol;
   readonly replayedUnder: string;
@@ -72,8 +72,8 @@ export class ProtocolSystem extends PlainSystem<Group, OpenScenario> implements 
     return model;
   }
 
-  simulation(group: Group, scenario: OpenScenario): OpenSimulator {
-    return new OpenSimulator(this.compiled(group), scenario);
+  simulation(group: Group, scenario: GenericScenario): GenericSimulator {
+    return new GenericSimulator(this.compiled(group), scenario);
   }
 
   trace(recorder: Recorder, group: Group, end?: number): readonly Observation[] {
@@ -88,17 +88,17 @@ export class ProtocolSystem extends PlainSystem<Group, OpenScenario> implements 
     return `${this.sent.protocol.name}, ${participants} participants`;
   }
 
-  faults(group: Group, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
+  faults(group: Group, scenarios: readonly GenericScenario[]): readonly CampaignFault[] {
     return campaignFaults(this.compiled(group).model, scenarios);
   }
 }
 
-export const PROTOCOL: SystemKind<Group, OpenScenario> = {
+export const PROTOCOL: SystemKind<Group, GenericScenario> = {
   name: 'protocol',
   failureFile: FAILURE_FILE,
   act: z.strictObject({ participants: z.int().min(1).max(MOST_PARTICIPANTS) }),
-  scenario: openScenarioSchema,
+  scenario: genericScenarioSchema,
   propertyIds: null,
-  named: (name: string): Parsed<System<Group, OpenScenario>> =>
+  named: (name: string): Parsed<System<Group, GenericScenario>> =>
     refused('/draft', `${name} is a protocol, which only its file says`, `name it: --draft ${name}`),
 };

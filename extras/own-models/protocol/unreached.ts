@@ -1,5 +1,5 @@
 /** Warns of the handlers of a protocol that a complete search has never triggered, since a pass says nothing about them. */
-import { nameOf } from '../../../model/composite/changed-transitions.ts';
+import { statePathOfKey } from '../../../model/composite/changed-transitions.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { isMarked } from '../../../model/machine/unreachable.ts';
 import type { MachineCoverage } from '../../../properties/results/result.ts';
@@ -20,7 +20,7 @@ function idleHandlersOf(
       const outputs = table.outputs[row] ?? [];
       if (outputs.length === 0 || isMarked(protocol.unreachable, part, type)) return [];
       const isTaken = !neverReached.includes(key) && !neverTaken.includes(table.rowName(row));
-      return { name: `${part} ${nameOf(key)} on ${type}`, handler: JSON.stringify(outputs), isTaken };
+      return { name: `${part} ${statePathOfKey(key)} on ${type}`, handler: JSON.stringify(outputs), isTaken };
     }),
   );
   const taken = new Set(rows.filter(({ isTaken }) => isTaken).map(({ handler }) => handler));

@@ -5,7 +5,7 @@
 
 import { remark } from '../../../properties/results/remarks/index.ts';
 import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
-import type { SearchOptions } from '../../../sims/model-checker/search/options.ts';
+import type { StateSearchOptions } from '../../../sims/model-checker/search/options.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
 import { type Verifiable, verifyingAssembly } from '../../../sims/model-checker/verification.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
@@ -13,7 +13,7 @@ import { PROTOCOL_FAIRNESS, searchableProtocol } from './assembly.ts';
 import type { ProtocolSystem } from './system.ts';
 import { unreachedWarnings } from './unreached.ts';
 
-export interface ProtocolVerificationOptions extends Pick<SearchOptions, 'symmetry' | 'mostStates' | 'mostBytes'> {
+export interface ProtocolVerificationOptions extends Pick<StateSearchOptions, 'symmetry' | 'mostStates' | 'mostBytes'> {
   readonly participants: number;
   readonly deadMessages: boolean;
 }

@@ -6,7 +6,7 @@ import type { Chart } from '../../../model/system/chart.ts';
 import { dataText, eventText, sealed } from '../../../model/system/data.ts';
 import type { Sending } from '../../../model/system/messages.ts';
 import type { PartyEvent, PartyOutput } from '../../../model/system/model.ts';
-import { ABANDONED, ASSIGNED, INVOKED, type Played } from './played-machine.ts';
+import { ABANDONED, ASSIGNED, INVOKED, type RecordedAction } from './recording-machine.ts';
 import type { Sightings } from './sightings.ts';
 
 /** The settings of one party. `seen` collects warnings for its role, and `waits` says that it lets unhandled messages wait. */
@@ -27,14 +27,14 @@ export interface MachineParty {
 
 export const AFTER = 'xstate.after.';
 
-const isPlainAction = ({ type, exec }: Played): boolean => exec !== undefined && !type.startsWith('xstate.');
+const isPlainAction = ({ type, exec }: RecordedAction): boolean => exec !== undefined && !type.startsWith('xstate.');
 
 /** Whatever else a machine emits is for the listeners of its application. */
 const isSending = (emitted: PartyEvent | undefined): boolean =>
   emitted?.type === 'send' && 'to' in emitted && 'event' in emitted;
 
 /** Returns the name of an action whose effect lies outside the system, and which is therefore not run. For any other action it returns undefined. */
-export function skippedAction(action: Played): string | undefined {
+export function skippedAction(action: RecordedAction): string | undefined {
   if (action.type !== 'xstate.emit') return isPlainAction(action) ? action.type : undefined;
   return isSending(action.params.event) ? undefined : `emit(${action.params.event?.type})`;
 }
@@ -43,7 +43,7 @@ export function skippedAction(action: Played): string | undefined {
 const CHANGES_OWN_MACHINE =
   /\bself\.send\(|(\+\+|--|delete )context\.|\bcontext\.[\w.[\]]+(\s*(\+\+|--|[-+*|&?]{0,2}=(?![=>]))|\.(push|pop|shift|splice|add|set|delete|clear)\()/;
 
-export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }: MachineParty): readonly PartyOutput[] {
+export function outputsOf(action: RecordedAction, { id, chart, addressees, keepsOrder }: MachineParty): readonly PartyOutput[] {
   const { type, params } = action;
   switch (type) {
     case 'xstate.emit': {

@@ -1,6 +1,6 @@
 /** Tells whether a machine has a transition for an event in one state. No guard is evaluated, so none of the user's code runs. */
 import { type AnyStateMachine, getStateNodes, type StateValue } from 'xstate';
-import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
+import { isHandledBy } from '../../../model/machine/handlers.ts';
 
 /** `guarded` means that at least one of the transitions has a guard. */
 export type Handling = 'none' | 'guarded' | 'unguarded';

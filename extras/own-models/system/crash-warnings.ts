@@ -53,5 +53,5 @@ export function crashWarnings(crashing: CrashingRole, conditions: string): reado
   if (durable === true) return [];
   const lostFields = Object.keys(afterStart).filter((field) => !durable.includes(field));
   if (!durable.includes('$state')) return ofEntryActions(crashing, lostFields, conditions);
-  return crashing.chart.hears(RESTART) ? [] : ofDelays(crashing, lostFields);
+  return crashing.chart.hasHandlerFor(RESTART) ? [] : ofDelays(crashing, lostFields);
 }

@@ -4,12 +4,12 @@
  */
 import { isMarked, orMark, type Unreachable } from '../../../model/machine/unreachable.ts';
 import { type Chart, namedTransitions, RESTART, triggerOf } from '../../../model/system/chart.ts';
-import type { IdleHandler, Party } from '../../../model/system/model.ts';
+import type { IdleHandler, ModelledParty } from '../../../model/system/model.ts';
 
 export interface RoleHandlers {
   readonly role: string;
   readonly chart: Chart;
-  readonly parties: readonly Party[];
+  readonly parties: readonly ModelledParty[];
   /** The handled events that no chart visibly sends, and that the role does not list. */
   readonly unsent: readonly string[];
   readonly crashes: boolean;

@@ -9,7 +9,7 @@ import type { AnyMachineSnapshot } from 'xstate';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from '../../../model/system/chart.ts';
 import { dataText, eventText, renamed } from '../../../model/system/data.ts';
-import type { Behaviour, PartyEvent, PartyOutput, Reaction, StateView } from '../../../model/system/model.ts';
+import type { Behaviour, PartyEvent, PartyOutput, BehaviourReaction, StateView } from '../../../model/system/model.ts';
 import { otherOrders, reorderedFields } from '../../../model/system/other-orders.ts';
 import { AFTER, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
 import { ConstantObjects } from './constant-objects.ts';
@@ -19,13 +19,13 @@ import {
   IDLE,
   moreOf,
   type Running,
-  type State,
-  type Timer,
+  type MachineState,
+  type TimerStart,
   UNSTARTED,
   withContext,
 } from './machine-state.ts';
 import { hasObjects, withObjectsOf } from './object-identity.ts';
-import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
+import { ABANDONED, INVOKED, RecordingMachine, type RecordedMachineStep } from './recording-machine.ts';
 import { ReactionChecks, reactionText } from './reaction-checks.ts';
 import { assignedBy } from './short-cut.ts';
 import { viewOf } from './state-view.ts';
@@ -44,7 +44,7 @@ interface PreparedEvent {
 /** Another way to compute a reaction. A number means the event's data in the other order with that number. */
 type Variant = 'by XState' | 'with originals' | number;
 
-function eventIn(variant: Variant | undefined, from: State, event: PartyEvent, given: PreparedEvent): PartyEvent {
+function eventIn(variant: Variant | undefined, from: MachineState, event: PartyEvent, given: PreparedEvent): PartyEvent {
   if (variant === undefined || variant === 'by XState') return given.strict;
   if (variant === 'with originals') return strict(withObjectsOf(from.originals ?? {}, event), event.type);
   given.reordered[variant] ??= Object.freeze(reorderedFields(event, variant));
@@ -54,34 +54,34 @@ function eventIn(variant: Variant | undefined, from: State, event: PartyEvent, g
 /** In this many states of a party, each key of an object is tried in each position. Later only three are. */
 const THOROUGH_STATES = 500;
 /** If a crash can fall inside a party's start, the start becomes a step of its own, which this timer sets off. */
-const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
+const BEGINS: TimerStart = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
 
-export class MachineBehaviour implements Behaviour<State> {
+export class MachineBehaviour implements Behaviour<MachineState> {
   private readonly party: MachineParty;
-  private readonly recorder: PlayedMachine;
+  private readonly recorder: RecordingMachine;
   private readonly checks: ReactionChecks;
   private readonly constants: ConstantObjects;
-  private readonly known = new Map<string, State>();
+  private readonly known = new Map<string, MachineState>();
   private readonly events = new WeakMap<PartyEvent, PreparedEvent>();
   private readonly samples = new StepSamples();
-  private first: Reaction<State> | undefined;
-  private started: State | undefined;
+  private first: BehaviourReaction<MachineState> | undefined;
+  private started: MachineState | undefined;
   /** True while a reaction is being computed from the originals. */
   private followsOriginals = false;
 
   constructor(party: MachineParty) {
     this.party = party;
-    this.recorder = new PlayedMachine(party.chart.machine, party.id, party.input, party.atomic === false);
+    this.recorder = new RecordingMachine(party.chart.machine, party.id, party.input, party.atomic === false);
     this.checks = new ReactionChecks(party.seen);
     this.constants = new ConstantObjects(party.chart, this.recorder.firstContext);
     party.seen.reached.push(this.recorder.reached);
     party.seen.fields.beginsWith(this.recorder.firstContext);
   }
 
-  start(): Reaction<State> {
+  start(): BehaviourReaction<MachineState> {
     if (this.first !== undefined) return this.first;
     const { recorder } = this;
-    this.first = this.checked(undefined, 'its start', () => this.reactionOf(IDLE, recorder.begin())) as Reaction<State>;
+    this.first = this.checked(undefined, 'its start', () => this.reactionOf(IDLE, recorder.begin())) as BehaviourReaction<MachineState>;
     if (this.party.atomic === true) return this.first;
     this.started = this.first.state;
     const { snapshot } = this.started;
@@ -90,13 +90,13 @@ export class MachineBehaviour implements Behaviour<State> {
     return this.first;
   }
 
-  react(state: State, event: PartyEvent): Reaction<State> | undefined {
+  react(state: MachineState, event: PartyEvent): BehaviourReaction<MachineState> | undefined {
     const given = this.preparedEvent(event);
     /** No order can matter to a step whose own code has read only numbers and strings. */
     let maySeeOrder = state.isUnstarted || this.hasOrderedFields(state.fields);
-    let first: { readonly result: StepResult; readonly reaction: Reaction<State> | undefined } | undefined;
+    let first: { readonly result: StepResult; readonly reaction: BehaviourReaction<MachineState> | undefined } | undefined;
     let isLikeFirst: ResultTest | undefined;
-    const compute = (context?: Context, variant?: Variant): Reaction<State> | undefined => {
+    const compute = (context?: Context, variant?: Variant): BehaviourReaction<MachineState> | undefined => {
       /** With the originals the first result is not reused, since the next state has to record its own originals. */
       const mayReuse = !this.party.keepsOrder && variant !== 'with originals';
       if (first !== undefined && mayReuse)
@@ -130,7 +130,7 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   /** Says whether a message waits. It does if no transition takes it, or only `enqueueActions` that change and send nothing. */
-  defers(state: State, event: PartyEvent): boolean {
+  defers(state: MachineState, event: PartyEvent): boolean {
     if (state.isUnstarted || !this.party.waits) return state.isUnstarted;
     const { machine } = this.recorder;
     const reaction = this.react(state, event);
@@ -142,9 +142,9 @@ export class MachineBehaviour implements Behaviour<State> {
       .every(({ actions }) => actions.length > 0 && actions.every(isComputed));
   }
 
-  crash(state: State): Reaction<State> {
+  crash(state: MachineState): BehaviourReaction<MachineState> {
     if (this.party.durable === true) return { state, outputs: [] };
-    const fresh = (this.first as Reaction<State>).state;
+    const fresh = (this.first as BehaviourReaction<MachineState>).state;
     const kept = this.keepsState ? state : fresh;
     /** A machine that resumes does not run its entry actions again, so it has lost what they have assigned. */
     const reset = this.keepsState ? this.recorder.firstContext : fresh.snapshot.context;
@@ -153,7 +153,7 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   /** A machine that has lost its state starts anew, with what is left of its context. Then it gets RESTART. */
-  restart(state: State): Reaction<State> {
+  restart(state: MachineState): BehaviourReaction<MachineState> {
     const { recorder } = this;
     return this.checked(state, RESTART, (given) => {
       const from = withContext(state, given);
@@ -169,7 +169,7 @@ export class MachineBehaviour implements Behaviour<State> {
         actions: [...back.actions, ...actions],
       });
       return resumes ? { ...reaction, outputs: [...from.timers, ...reaction.outputs] } : reaction;
-    }) as Reaction<State>;
+    }) as BehaviourReaction<MachineState>;
   }
 
   /** The context before any entry action. */
@@ -182,11 +182,11 @@ export class MachineBehaviour implements Behaviour<State> {
     this.known.clear();
   }
 
-  key({ key }: State): string {
+  key({ key }: MachineState): string {
     return key;
   }
 
-  renamed(state: State, names: ReadonlyMap<string, string>): State {
+  renamed(state: MachineState, names: ReadonlyMap<string, string>): MachineState {
     return this.stateOf({ ...state.snapshot, context: renamed(state.fields, names) }, state);
   }
 
@@ -201,12 +201,12 @@ export class MachineBehaviour implements Behaviour<State> {
     };
   }
 
-  view(state: State): StateView {
+  view(state: MachineState): StateView {
     return {
       ...viewOf(state.snapshot, this.party),
       ...(state.orders > 0 && { reordered: () => this.reordered(state) }),
       ...(state.originals && { originals: () => this.originalsOf(state) }),
-      ...(state.isUnstarted && { started: () => this.view(this.started as State) }),
+      ...(state.isUnstarted && { started: () => this.view(this.started as MachineState) }),
     };
   }
 
@@ -214,7 +214,7 @@ export class MachineBehaviour implements Behaviour<State> {
     return this.party.durable === true || this.party.durable.includes('$state');
   }
 
-  private durableOf({ snapshot }: State): object {
+  private durableOf({ snapshot }: MachineState): object {
     const { durable } = this.party;
     return Object.fromEntries(
       Object.entries(snapshot.context).filter(([field]) => durable === true || durable.includes(field)),
@@ -230,7 +230,7 @@ export class MachineBehaviour implements Behaviour<State> {
     return given;
   }
 
-  private resultOf(from: State, context: Context | undefined, event: PartyEvent, needsXState: boolean): StepResult {
+  private resultOf(from: MachineState, context: Context | undefined, event: PartyEvent, needsXState: boolean): StepResult {
     if (from.isUnstarted) return event.type === BEGINS.event.type ? this.recorder.begin() : undefined;
     const data = { context: context ?? from.snapshot.context, fields: context ?? from.fields };
     const assigned = needsXState ? undefined : assignedBy(from.snapshot, event, this.recorder.reached, data);
@@ -238,7 +238,7 @@ export class MachineBehaviour implements Behaviour<State> {
     return assigned === null ? undefined : { assigned };
   }
 
-  private reactionTo(from: State, event: PartyEvent, result: NonNullable<StepResult>): Reaction<State> {
+  private reactionTo(from: MachineState, event: PartyEvent, result: NonNullable<StepResult>): BehaviourReaction<MachineState> {
     if ('assigned' in result) {
       const context = { ...from.fields, ...result.assigned };
       const next = this.known.get(`${from.value} ${dataText(context, this.party.keepsOrder)}${from.more}`);
@@ -251,7 +251,7 @@ export class MachineBehaviour implements Behaviour<State> {
     return this.reactionWithCrashes(from, event, running, result);
   }
 
-  private stepByXState({ snapshot, invoked }: Pick<State, 'snapshot' | 'invoked'>, event: PartyEvent): PlayedStep | undefined {
+  private stepByXState({ snapshot, invoked }: Pick<MachineState, 'snapshot' | 'invoked'>, event: PartyEvent): RecordedMachineStep | undefined {
     const ended = endedBy(event);
     if (snapshot.status !== 'active' || (ended !== undefined && !invoked.includes(ended))) return undefined;
     if (ended !== undefined) refuseGuardOnUnlistedError(this.recorder.machine, snapshot, event);
@@ -260,20 +260,20 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   /** Returns a step's reaction, with what a crash inside the step may leave (`torn`). A durable state is saved before all actions, or after them. */
-  private reactionWithCrashes(from: State, event: PartyEvent, running: Running, step: PlayedStep): Reaction<State> {
+  private reactionWithCrashes(from: MachineState, event: PartyEvent, running: Running, step: RecordedMachineStep): BehaviourReaction<MachineState> {
     const { atomic, seen } = this.party;
     const reaction = this.reactionOf(running, step);
     if (atomic === true) return reaction;
     const sends = reaction.outputs.filter(({ type }) => type === 'send');
     if (atomic === undefined) {
       if (sends.length === 0 || seen.writesAndSends !== undefined) return reaction;
-      const saved = (state: State): string =>
+      const saved = (state: MachineState): string =>
         dataText([this.durableOf(state), this.keepsState && state.snapshot.value]);
       if (saved(from) !== saved(reaction.state))
         seen.writesAndSends = from.isUnstarted ? 'its start' : `${event.type} in ${this.view(from).name}`;
       return reaction;
     }
-    const torn = new Map<string, Reaction<State>>();
+    const torn = new Map<string, BehaviourReaction<MachineState>>();
     const beforeStep = this.crash(from);
     const beforeText = reactionText(beforeStep);
     let mayLeaveNoTrace = false;
@@ -291,7 +291,7 @@ export class MachineBehaviour implements Behaviour<State> {
     return torn.size === 0 ? reaction : { ...reaction, torn: [...torn.values()] };
   }
 
-  private reactionOf({ timers, invoked }: Running, { snapshot, actions }: PlayedStep): Reaction<State> {
+  private reactionOf({ timers, invoked }: Running, { snapshot, actions }: RecordedMachineStep): BehaviourReaction<MachineState> {
     if (snapshot.status === 'error') return { state: this.stateOf(snapshot, IDLE), outputs: [], fails: true };
     const outputs: PartyOutput[] = [];
     for (const action of actions) {
@@ -323,7 +323,7 @@ export class MachineBehaviour implements Behaviour<State> {
     };
   }
 
-  private stateOf(given: AnyMachineSnapshot, running: Running): State {
+  private stateOf(given: AnyMachineSnapshot, running: Running): MachineState {
     const { timers, invoked, isUnstarted } = running;
     const { keepsOrder, seen } = this.party;
     const more = moreOf(given, running);
@@ -361,7 +361,7 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   /** Returns the context in its other orders. These lack the slow check for unknown fields; any effect of reading such a field shows as another reaction. */
-  private reordered(state: State): readonly Context[] {
+  private reordered(state: MachineState): readonly Context[] {
     const inOrder = (variant: number): object =>
       variant === state.orders && this.hasOrderedFields(state.fields)
         ? Object.fromEntries(Object.entries(state.fields).reverse())
@@ -378,7 +378,7 @@ export class MachineBehaviour implements Behaviour<State> {
     return !this.party.keepsOrder && Object.keys(context).length > Object.keys(this.recorder.firstContext).length + 1;
   }
 
-  private originalsOf({ originals }: State): Context {
+  private originalsOf({ originals }: MachineState): Context {
     return this.strictContext({ ...originals });
   }
 
@@ -386,23 +386,23 @@ export class MachineBehaviour implements Behaviour<State> {
     return this.party.keepsOrder ? 0 : otherOrders(fields, this.known.size < THOROUGH_STATES);
   }
 
-  private describeStep(state: State | undefined, event: PartyEvent | string): string {
+  private describeStep(state: MachineState | undefined, event: PartyEvent | string): string {
     const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
     return `${this.party.id}${place}, on ${typeof event === 'string' ? event : eventText(event)}`;
   }
 
   /** Computes a reaction, and checks it. `compute` gets the context that replaces that of the state, if one does. */
   private checked(
-    state: State | undefined,
+    state: MachineState | undefined,
     event: PartyEvent | string,
-    compute: (context?: Context, variant?: Variant) => Reaction<State> | undefined,
+    compute: (context?: Context, variant?: Variant) => BehaviourReaction<MachineState> | undefined,
     ordersOfEvent = 0,
     maySeeOrder = (): boolean => true,
-  ): Reaction<State> | undefined {
+  ): BehaviourReaction<MachineState> | undefined {
     const ordersOfContext = state?.orders ?? 0;
     const orders = ordersOfContext + ordersOfEvent + Math.min(ordersOfContext, ordersOfEvent);
     const contextIn = (order: number): Context | undefined => state && this.reordered(state)[order - 1];
-    const withOriginals = (): Reaction<State> | undefined => {
+    const withOriginals = (): BehaviourReaction<MachineState> | undefined => {
       this.followsOriginals = true;
       const reaction = compute(state && this.originalsOf(state), 'with originals');
       this.followsOriginals = false;

@@ -6,11 +6,11 @@ import type { AnyMachineSnapshot } from 'xstate';
 import { dataText } from '../../../model/system/data.ts';
 import type { PartyOutput, StateView } from '../../../model/system/model.ts';
 
-export type Timer = Extract<PartyOutput, { type: 'arm' }>;
+export type TimerStart = Extract<PartyOutput, { type: 'arm' }>;
 
 export interface Running {
   /** The timers that the active states have started with `after`. */
-  readonly timers: readonly Timer[];
+  readonly timers: readonly TimerStart[];
   /** The actors whose promises have not ended. */
   readonly invoked: readonly string[];
   /** True while the initial entry actions are still to come, so that a crash can fall between them. */
@@ -22,7 +22,7 @@ export const UNSTARTED: Running = { ...IDLE, isUnstarted: true };
 
 export type Context = StateView['context'];
 
-export interface State extends Running {
+export interface MachineState extends Running {
   readonly snapshot: AnyMachineSnapshot;
   /** The context without the proxy that refuses unknown fields. */
   readonly fields: object;
@@ -40,7 +40,7 @@ export interface State extends Running {
 }
 
 /** Returns the same state with an equal context that is made of other objects, if one is given. */
-export const withContext = (state: State, context: Context | undefined): State =>
+export const withContext = (state: MachineState, context: Context | undefined): MachineState =>
   context === undefined ? state : { ...state, fields: context, snapshot: { ...state.snapshot, context } };
 
 /** Returns the part of a key that follows the context: history states, timers, promises and status. */

@@ -6,7 +6,7 @@ import type { AnyMachineSnapshot, AnyStateNode, StateValue } from 'xstate';
 import { idsOf, type PartyEvent } from '../../../model/system/model.ts';
 import type { MadeUp } from './made-up.ts';
 import { type Observer, VIOLATED } from './observer.ts';
-import { PlayedMachine } from './played-machine.ts';
+import { RecordingMachine } from './recording-machine.ts';
 import { stateNameOf } from './state-view.ts';
 
 const EVENTS_OF_WALK = 12;
@@ -40,7 +40,7 @@ export function walkerOf(
   seen: readonly PartyEvent[],
   unseen: readonly string[],
 ): (madeUp: MadeUp) => boolean {
-  const recorder = new PlayedMachine(chart.machine, id, undefined, false);
+  const recorder = new RecordingMachine(chart.machine, id, undefined, false);
   const seenTypes = [...new Set(seen.map(({ type }) => type))];
   const byType: readonly (readonly PartyEvent[])[] = [
     ...seenTypes.map((type) => seen.filter((event) => event.type === type)),

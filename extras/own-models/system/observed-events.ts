@@ -47,14 +47,14 @@ export function bundleOf(step: ObservedStep, observer: Chart): PartyEvent | unde
   const { party, role, event, before, after } = step;
   const ofMessage = (verb: string, message: PartyEvent, to: string): readonly PartyEvent[] => {
     const type = `${verb}.${message.type}`;
-    if (message.type.startsWith('xstate.') || !observer.hears(type)) return [];
+    if (message.type.startsWith('xstate.') || !observer.hasHandlerFor(type)) return [];
     if ('to' in message && message.to !== to)
       throw new SystemRefused(`${message.type} has a field \`to\`, in which an observer gets the receiver: rename it`);
     return [{ ...message, type, to }];
   };
   const ofParty = (kind: string, fields: object = {}): readonly PartyEvent[] =>
-    observer.hears(`${kind}.${role}`) ? [{ type: `${kind}.${role}`, party, ...fields }] : [];
-  const showsContext = observer.hears(`context.${role}`) && dataText(before.context) !== dataText(after.context);
+    observer.hasHandlerFor(`${kind}.${role}`) ? [{ type: `${kind}.${role}`, party, ...fields }] : [];
+  const showsContext = observer.hasHandlerFor(`context.${role}`) && dataText(before.context) !== dataText(after.context);
   const cause = [step.restarts ? ofParty('restart') : [], event ? ofMessage('got', event, party) : []];
   const changes = [
     before.name === after.name ? [] : ofParty('step', { before: before.name, after: after.name }),

@@ -3,15 +3,15 @@
  * each step that it has a handler for. This file also refuses an observer's handler that no step can trigger. A chart's `computed` lists the source
  * of actions whose sends are not known beforehand.
  */
-import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
+import { isHandledBy } from '../../../model/machine/handlers.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { Chart, RESTART, transitionsOf } from '../../../model/system/chart.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import {
   type Behaviour,
-  type Party,
+  type ModelledParty,
   type PartyOutput,
-  type Reaction,
+  type BehaviourReaction,
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
@@ -69,13 +69,13 @@ export function refuseUnknownEvents(observer: Observer, definition: SystemDefini
 type Occasion = Pick<ObservedStep, 'event' | 'restarts' | 'crashes'>;
 
 /** Wraps a party's behaviour, so that each reaction ends with calls to the observers. That includes the remainders (`torn`) of a step with a crash inside. */
-function observed({ id, role, behaviour }: Party, observers: readonly Observer[]): Behaviour {
+function observed({ id, role, behaviour }: ModelledParty, observers: readonly Observer[]): Behaviour {
   const inner = behaviour as Required<Behaviour>;
   const viewOf = (state: unknown, isDown = false): StateView => {
     const view = inner.view(state);
     return isDown ? view : (view.started?.() ?? view);
   };
-  const withObserverCalls = (state: unknown, reaction: Reaction<unknown>, occasion: Occasion): Reaction<unknown> => {
+  const withObserverCalls = (state: unknown, reaction: BehaviourReaction<unknown>, occasion: Occasion): BehaviourReaction<unknown> => {
     const step: ObservedStep = {
       ...occasion,
       party: id,
@@ -107,10 +107,10 @@ function observed({ id, role, behaviour }: Party, observers: readonly Observer[]
   };
 }
 
-export function withObservers(parties: readonly Party[], observers: readonly Observer[]): readonly Party[] {
+export function withObservers(parties: readonly ModelledParty[], observers: readonly Observer[]): readonly ModelledParty[] {
   if (observers.length === 0) return parties;
   return [
     ...parties.map((party) => ({ ...party, behaviour: observed(party, observers) })),
-    ...observers.map((each): Party => ({ id: each.id, role: each.id, behaviour: each, isObserver: true })),
+    ...observers.map((each): ModelledParty => ({ id: each.id, role: each.id, behaviour: each, isObserver: true })),
   ];
 }

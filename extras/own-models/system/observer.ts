@@ -3,23 +3,23 @@
  * `violated`, and must always leave the tag `pending`. This class checks its chart, derives those properties (`claims`), and runs it as a party.
  */
 import type { AnyStateMachine } from 'xstate';
-import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
+import { isHandledBy } from '../../../model/machine/handlers.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { Chart, pathOf, transitionsOf } from '../../../model/system/chart.ts';
 import { sealed } from '../../../model/system/data.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import {
   type Behaviour,
-  type Claim,
-  type Condition,
+  type ModelProperty,
+  type StateCondition,
   type PartyEvent,
-  type Reaction,
+  type BehaviourReaction,
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
 import { ContextFields } from './context-fields.ts';
 import { MachineBehaviour } from './machine-behaviour.ts';
-import type { State } from './machine-state.ts';
+import type { MachineState } from './machine-state.ts';
 import { unbundled } from './observed-events.ts';
 import { Sightings } from './sightings.ts';
 
@@ -39,7 +39,7 @@ function defectOf(chart: Chart): string | undefined {
 }
 
 /** `react` takes all events of one step at once, as `bundleOf` packs them. */
-export class Observer implements Behaviour<State> {
+export class Observer implements Behaviour<MachineState> {
   /** The observer's id is also its role. No role of the author has a space in its name, so they cannot collide. */
   readonly id: string;
   readonly chart: Chart;
@@ -76,14 +76,14 @@ export class Observer implements Behaviour<State> {
   }
 
   /** One property for each of the two tags that the machine uses. */
-  get claims(): readonly Claim[] {
+  get claims(): readonly ModelProperty[] {
     const { id, name, chart } = this;
     const { description } = chart.machine.root;
     const has =
-      (tag: string, isWanted: boolean): Condition =>
+      (tag: string, isWanted: boolean): StateCondition =>
       (world) =>
         world[id]?.[0]?.hasTag(tag) === isWanted;
-    const safety: Claim = {
+    const safety: ModelProperty = {
       id: name,
       rule: description ?? `the ${id} never reaches the tag "${VIOLATED}"`,
       kind: 'always',
@@ -91,7 +91,7 @@ export class Observer implements Behaviour<State> {
       observer: id,
       needsEvent: !this.onlyForbidsEvents,
     };
-    const progress: Claim = {
+    const progress: ModelProperty = {
       id: chart.tags.has(VIOLATED) ? `${name}-ends` : name,
       rule: description ?? `the ${id} always leaves the tag "${PENDING}"`,
       kind: 'leadsTo',
@@ -118,12 +118,12 @@ export class Observer implements Behaviour<State> {
     );
   }
 
-  start(): Reaction<State> {
+  start(): BehaviourReaction<MachineState> {
     return this.withoutOutputs(this.machine.start());
   }
 
-  react(first: State, step: PartyEvent): Reaction<State> | undefined {
-    const isPending = ({ snapshot }: State): boolean => snapshot.tags.has(PENDING);
+  react(first: MachineState, step: PartyEvent): BehaviourReaction<MachineState> | undefined {
+    const isPending = ({ snapshot }: MachineState): boolean => snapshot.tags.has(PENDING);
     let state = first;
     let hasLeftPending = false;
     for (const event of unbundled(step)) {
@@ -140,15 +140,15 @@ export class Observer implements Behaviour<State> {
     return state.key === first.key ? undefined : { state, outputs: [] };
   }
 
-  key({ key }: State): string {
+  key({ key }: MachineState): string {
     return key;
   }
 
-  view(state: State): StateView {
+  view(state: MachineState): StateView {
     return this.machine.view(state);
   }
 
-  renamed(state: State, names: ReadonlyMap<string, string>): State {
+  renamed(state: MachineState, names: ReadonlyMap<string, string>): MachineState {
     return this.machine.renamed(state, names);
   }
 
@@ -160,7 +160,7 @@ export class Observer implements Behaviour<State> {
     this.machine.forgetStates();
   }
 
-  private withoutOutputs(reaction: Reaction<State>): Reaction<State> {
+  private withoutOutputs(reaction: BehaviourReaction<MachineState>): BehaviourReaction<MachineState> {
     if (reaction.outputs.length > 0) throw new SystemRefused(`${this.id}: ${ONLY_WATCHES}`);
     return reaction;
   }

@@ -6,7 +6,7 @@ import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { type Chart, RESTART, transitionsOf } from '../../../model/system/chart.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
-import { type Ends, type Rest, type StateView, SystemRefused } from '../../../model/system/model.ts';
+import { type Ends, type RestingStatus, type StateView, SystemRefused } from '../../../model/system/model.ts';
 
 /** Returns the active states below a node, outermost first. `value` is XState's value of that node. */
 function activeBelow(node: AnyStateNode, value: unknown): readonly AnyStateNode[] {
@@ -50,7 +50,7 @@ class UsualEnds {
     this.faults = [...faults, RESTART];
   }
 
-  restOf(active: readonly AnyStateNode[]): Rest {
+  restOf(active: readonly AnyStateNode[]): RestingStatus {
     if (!this.hasStates) return 'unknown';
     if (![this.chart.machine.root, ...active].some((node) => this.leadsAway(node, active))) return 'finished';
     return this.isIdle(active) ? 'idle' : 'waiting';
@@ -101,7 +101,7 @@ export function endsOf(role: string, chart: Chart, ends: RoleDefinition['ends'],
   if (unknown !== undefined)
     throw new SystemRefused(`${role}: \`ends\` names the state "${unknown}": ${nearestText(unknown, states)}`);
   const usual = new UsualEnds(chart, faults);
-  const restOf = ({ value }: StateView): Rest => {
+  const restOf = ({ value }: StateView): RestingStatus => {
     const active = activeBelow(root, value);
     if (isFinal(root, active)) return 'finished';
     if (ends === undefined) return usual.restOf(active);

@@ -6,7 +6,7 @@
  */
 import { type AmbientSource, ambientProblem, watchingAmbient } from '../../../model/machine/ambient.ts';
 import { dataText, NotData } from '../../../model/system/data.ts';
-import { OrderMatters, type PartyOutput, type Reaction, SystemRefused } from '../../../model/system/model.ts';
+import { OrderMatters, type PartyOutput, type BehaviourReaction, SystemRefused } from '../../../model/system/model.ts';
 import { BY_IDENTITY } from './object-identity.ts';
 import type { Sightings } from './sightings.ts';
 
@@ -18,15 +18,15 @@ interface Keyed {
 export interface Computation<State> {
   /** Describes the step for messages, as in `worker in idle {jobs: 0}, on JOB`. */
   where(): string;
-  first(): Reaction<State> | undefined;
+  first(): BehaviourReaction<State> | undefined;
   /** Computes the reaction by XState alone, without the short cut. */
-  again(): Reaction<State> | undefined;
+  again(): BehaviourReaction<State> | undefined;
   /** Returns in how many other orders the Sets and keys of the context and the event are tried. Call it after `first`. */
   orders(): number;
   /** `order` counts from 1. */
-  reordered(order: number): Reaction<State> | undefined;
+  reordered(order: number): BehaviourReaction<State> | undefined;
   /** Computes it with the objects that the machine itself has made, in place of copies. It is undefined if the context has no objects. */
-  readonly withOriginals: (() => Reaction<State> | undefined) | undefined;
+  readonly withOriginals: (() => BehaviourReaction<State> | undefined) | undefined;
 }
 
 /** The first 100 reactions are repeated 8 times each, and after that every 64th is repeated once. */
@@ -37,7 +37,7 @@ const IDENTITY_TESTS = { first: 2_000, thenEvery: 16 };
 const THOROUGH_TRIALS = { first: 50, thenEvery: 256 };
 
 /** Equal reactions have equal texts. The order of messages counts only for one receiver. */
-export function reactionText(reaction: Reaction<Keyed> | undefined): string {
+export function reactionText(reaction: BehaviourReaction<Keyed> | undefined): string {
   if (reaction === undefined) return '';
   const to = (output: PartyOutput): string =>
     output.type === 'send' ? output.to : 'timer' in output ? ` ${output.timer}` : '';
@@ -46,11 +46,11 @@ export function reactionText(reaction: Reaction<Keyed> | undefined): string {
   return `${reaction.state.key}${dataText(outputs)}${torn.join('\n')}`;
 }
 
-const onlyChangesState = (reaction: Reaction<Keyed> | undefined): boolean =>
+const onlyChangesState = (reaction: BehaviourReaction<Keyed> | undefined): boolean =>
   reaction?.outputs.length === 0 && reaction.torn === undefined;
 
 /** Returns a test for equality with this reaction. It builds texts, which are slow, only for reactions that have outputs. */
-function equalTo(reaction: Reaction<Keyed> | undefined): (other: Reaction<Keyed> | undefined) => boolean {
+function equalTo(reaction: BehaviourReaction<Keyed> | undefined): (other: BehaviourReaction<Keyed> | undefined) => boolean {
   let text: string | undefined;
   return (other) => {
     if (other === reaction) return true;
@@ -70,7 +70,7 @@ export class ReactionChecks {
   }
 
   /** Returns the reaction if it passes the checks. An error names the state and the event. */
-  checked<State extends Keyed>(computation: Computation<State>): Reaction<State> | undefined {
+  checked<State extends Keyed>(computation: Computation<State>): BehaviourReaction<State> | undefined {
     const isEarly = ++this.computed <= REPEATS.first;
     const repeats = isEarly ? REPEATS.times : Number(this.computed % REPEATS.thenEvery === 0);
     const testsIdentity = this.computed <= IDENTITY_TESTS.first || this.computed % IDENTITY_TESTS.thenEvery === 0;
@@ -81,7 +81,7 @@ export class ReactionChecks {
       const orders = computation.orders();
       if (repeats + orders + read.length === 0 && withOriginals === undefined) return reaction;
       const isSame = equalTo(reaction);
-      const differs = (times: number, again: (time: number) => Reaction<State> | undefined): boolean => {
+      const differs = (times: number, again: (time: number) => BehaviourReaction<State> | undefined): boolean => {
         for (let time = 1; time <= times; time++) if (!isSame(again(time))) return true;
         return false;
       };

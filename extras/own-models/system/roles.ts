@@ -5,21 +5,21 @@
  */
 
 import type { AnyStateNode } from 'xstate';
-import type { CompositeFacts, DraftRole } from '../../../model/composite/open-part.ts';
+import type { CompositeFacts, DraftRole } from '../../../model/composite/generic-part.ts';
 import { watchingAmbient } from '../../../model/machine/ambient.ts';
-import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
+import { isHandledBy } from '../../../model/machine/handlers.ts';
 import { isMarked, orMark, type Unreachable, unknownMark } from '../../../model/machine/unreachable.ts';
 import { misspeltName, nearestText } from '../../../model/nearest-name.ts';
 import { Chart, pathOf, RESTART } from '../../../model/system/chart.ts';
 import { dataText, eventText, sealed } from '../../../model/system/data.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import {
-  type Fault,
-  type Happening,
+  type ModelFault,
+  type InternalEvent,
   type IdleHandler,
   idsOf,
-  type Member,
-  type Party,
+  type SymmetryUnit,
+  type ModelledParty,
   type PartyCondition,
   type PartyEvent,
   SystemRefused,
@@ -37,19 +37,19 @@ import { notingReads, readsOthersText } from './when-reads.ts';
 export interface Cast {
   readonly sightings: readonly Sightings[];
   readonly idleHandlers: () => readonly IdleHandler[];
-  readonly parties: readonly Party[];
-  readonly happenings: readonly Happening[];
+  readonly parties: readonly ModelledParty[];
+  readonly happenings: readonly InternalEvent[];
   /** The faults that were passed in, followed by those of the roles. */
-  readonly faults: readonly Fault[];
-  readonly symmetric: readonly (readonly Member[])[];
+  readonly faults: readonly ModelFault[];
+  readonly symmetric: readonly (readonly SymmetryUnit[])[];
 }
 
-export interface Surroundings {
+export interface CastOptions {
   readonly crashes?: SystemDefinition['faults'];
   /** The roles that are built elsewhere, with the ids of their parties. They may send anything. */
   readonly others?: Readonly<Record<string, readonly string[]>>;
   /** The faults that already have their indexes. */
-  readonly faults?: readonly Fault[];
+  readonly faults?: readonly ModelFault[];
   /** A mutant lacks a piece on purpose, so its handlers and messages need not fit together. */
   readonly isMutant?: boolean;
   readonly keepsOrder?: boolean;
@@ -61,15 +61,15 @@ export interface Surroundings {
 type Roles = Readonly<Record<string, DraftRole>>;
 
 /** Throws `SystemRefused` for a mistake in the roles. */
-export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
+export function castOf(roles: Roles, surroundings: CastOptions = {}): Cast {
   const { crashes = {}, others = {}, isMutant = false, keepsOrder = false, unreachable, composite } = surroundings;
   const charts = new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
   const book = new AddressBook(roles, others, isMutant ? new Map() : charts);
   const faults = [...(surroundings.faults ?? [])];
   const sightings: Sightings[] = [];
   const handlers: RoleHandlers[] = [];
-  const parties: Party[] = [];
-  const happenings: Happening[] = [];
+  const parties: ModelledParty[] = [];
+  const happenings: InternalEvent[] = [];
   for (const kind of ['crash', 'stop'] as const)
     for (const role of Object.keys(crashes[kind] ?? {}))
       if (!charts.has(role))
@@ -103,7 +103,7 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
         `a guard of ${role} reads the error of a promise, and only errors with the values that the guards name were tried: list them in \`invokes: { NAME: { errors: […] } }\` of the role`,
         'values-sampled',
       );
-    const own: readonly Omit<Happening, 'party'>[] = [
+    const own: readonly Omit<InternalEvent, 'party'>[] = [
       ...(definition.spontaneous ?? []).map(internalEvent),
       ...(definition.faults ?? []).map(internalEvent).map((each) => ({ ...each, fault: fault(`${each.name} at ${role}`) })),
       ...(['crash', 'stop'] as const).flatMap((what) => {
@@ -191,7 +191,7 @@ function behaviourOf(
 function readListedEvent(
   given: object,
   keepsOrder = false,
-): Pick<Happening, 'name' | 'when'> & { readonly what: PartyEvent } {
+): Pick<InternalEvent, 'name' | 'when'> & { readonly what: PartyEvent } {
   const { event, when } = ('type' in given ? { event: given } : given) as { event: PartyEvent; when?: PartyCondition };
   return { name: eventText(event), what: sealed(event, keepsOrder), ...(when && { when }) };
 }
@@ -202,7 +202,7 @@ class AddressBook {
   private readonly ids: ReadonlyMap<string, readonly string[]>;
   private readonly charts: ReadonlyMap<string, Chart>;
 
-  constructor(roles: Roles, others: NonNullable<Surroundings['others']>, charts: ReadonlyMap<string, Chart>) {
+  constructor(roles: Roles, others: NonNullable<CastOptions['others']>, charts: ReadonlyMap<string, Chart>) {
     const own = Object.entries(roles).map(([role, definition]) => [role, idsOf(role, definition)] as const);
     this.ids = new Map([...Object.entries(others), ...own]);
     this.charts = charts;
@@ -219,7 +219,7 @@ class AddressBook {
     if (role === undefined)
       return `${message} is sent to "${address}": ${nearestText(String(address), [...this.ids].flat(2))}`;
     const chart = this.charts.get(role);
-    if (chart === undefined || chart.hears(message)) return undefined;
+    if (chart === undefined || chart.hasHandlerFor(message)) return undefined;
     return `"${message}" is sent to ${role}, where no state has a handler for it: ${nearestText(message, chart.handlers.keys())}`;
   }
 
@@ -266,12 +266,12 @@ function mismatchedName(
   for (const { to, message } of chart.sends) {
     const misfit = to === undefined ? undefined : book.misfit(to, message);
     if (misfit !== undefined) return misfit;
-    if (to === undefined && !book.hasUnknownSenders && !all.some((each) => each.hears(message))) {
+    if (to === undefined && !book.hasUnknownSenders && !all.some((each) => each.hasHandlerFor(message))) {
       const handled = all.flatMap(({ handlers }) => [...handlers.keys()]);
       return `it sends "${message}", for which no role has a handler: ${nearestText(message, handled)}`;
     }
   }
-  const unheard = ownEventsOf(definition, chart).find((type) => !chart.hears(type));
+  const unheard = ownEventsOf(definition, chart).find((type) => !chart.hasHandlerFor(type));
   if (unheard !== undefined)
     return `no state has a handler for "${unheard}": ${nearestText(unheard, chart.handlers.keys())}`;
   const { coming, handlers } = unsentHandlers(role, definition, charts, book);

@@ -6,8 +6,8 @@
 
 import type { AnyStateNode } from 'xstate';
 import type { AmbientSource } from '../../../model/machine/ambient.ts';
-import { type ModelRemark, type ModelRemarkName, remarksNamed } from '../../../model/model-remark.ts';
-import type { Model, Network } from '../../../model/system/model.ts';
+import { type ModelNote, type ModelNoteName, notesNamed } from '../../../model/model-note.ts';
+import type { Model, ModelNetwork } from '../../../model/system/model.ts';
 import type { ContextFields } from './context-fields.ts';
 import { type CrashingRole, crashWarnings } from './crash-warnings.ts';
 
@@ -18,14 +18,14 @@ const ONLY_THE_NEWEST =
 export function caveatsOf(
   all: readonly Sightings[],
   properties: object,
-  { order, repeats, redelivers }: Pick<Network, 'order' | 'repeats' | 'redelivers'>,
+  { order, repeats, redelivers }: Pick<ModelNetwork, 'order' | 'repeats' | 'redelivers'>,
 ): Required<Pick<Model, 'warnings' | 'blindSpot'>> {
   const source = Object.values(properties)
     .flatMap((each) => Object(each).conditions)
     .join();
   const ofNetwork = order === 'fifo' && repeats && redelivers !== true ? [ONLY_THE_NEWEST] : [];
   return {
-    warnings: () => [...all.flatMap((each) => each.warnings(source)), ...remarksNamed('older-duplicates', ofNetwork)],
+    warnings: () => [...all.flatMap((each) => each.warnings(source)), ...notesNamed('older-duplicates', ofNetwork)],
     blindSpot: (isPartial = false) =>
       all.flatMap((each) => [...each.fields.neverAssigned(), ...each.blindSpots(source, isPartial)])[0],
   };
@@ -35,7 +35,7 @@ export class Sightings {
   readonly fields: ContextFields;
   readonly plainActions = new Set<string>();
   /** The warnings that are complete sentences already, each with its name. */
-  readonly remarks = new Map<string, ModelRemarkName>();
+  readonly remarks = new Map<string, ModelNoteName>();
   /** It is undefined if the role's parties neither crash nor stop. */
   crashing: CrashingRole | undefined;
   /** The clock or the sources of chance that steps have read, without any sign that their results depend on them. */
@@ -59,7 +59,7 @@ export class Sightings {
   }
 
   /** `source` is the code of the properties. */
-  warnings(source: string): readonly ModelRemark[] {
+  warnings(source: string): readonly ModelNote[] {
     const { role, plainActions, writesAndSends, widestSend } = this;
     const skipped = `${role} has plain actions, which were not run: ${[...plainActions].sort().join(', ')}`;
     const whole = `${role} writes and sends in one step (${writesAndSends}), and no crash fell between the two: say \`atomic: false\` to try that, or \`atomic: true\` if it has an outbox`;
@@ -69,7 +69,7 @@ export class Sightings {
       .map(
         (source) => `${role} reads ${source}, and its steps came out the same with the other values that were tried`,
       );
-    const named = (name: ModelRemarkName, texts: readonly string[]) => remarksNamed(name, texts, role);
+    const named = (name: ModelNoteName, texts: readonly string[]) => notesNamed(name, texts, role);
     return [
       ...named('crash-inside-step', widestSend === 0 ? [] : [sampled]),
       ...named('plain-actions', plainActions.size === 0 ? [] : [skipped]),

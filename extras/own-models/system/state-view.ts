@@ -6,7 +6,7 @@
 import type { AnyMachineSnapshot } from 'xstate';
 import { placeOfKey } from '../../../model/machine/statechart.ts';
 import { surplusArguments } from '../../../model/machine/surplus.ts';
-import type { ModelRemarkName } from '../../../model/model-remark.ts';
+import type { ModelNoteName } from '../../../model/model-note.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import type { StateView } from '../../../model/system/model.ts';
 import type { MachineParty } from './action-outputs.ts';
@@ -15,7 +15,7 @@ import type { MachineParty } from './action-outputs.ts';
 export function anyOf<Asked>(
   name: string,
   holds: (asked: Asked) => boolean,
-  remarks?: Map<string, ModelRemarkName>,
+  remarks?: Map<string, ModelNoteName>,
 ): (asked: Asked) => boolean {
   return (first: Asked, ...rest: readonly Asked[]) => {
     /** A number names no state or tag. It is the index that `Array.from` adds. */

@@ -3,7 +3,7 @@
  * raw results costs far less than building a state and its key from each. *Sealed* data is deeply copied and frozen.
  */
 import { dataText, isSameData, sealed } from '../../../model/system/data.ts';
-import type { Played, PlayedStep } from './played-machine.ts';
+import type { RecordedAction, RecordedMachineStep } from './recording-machine.ts';
 
 /** The result of the short cut: the step has only assigned these fields. */
 export interface Assignment {
@@ -11,7 +11,7 @@ export interface Assignment {
 }
 
 /** It is undefined if the event is ignored. */
-export type StepResult = Assignment | PlayedStep | undefined;
+export type StepResult = Assignment | RecordedMachineStep | undefined;
 
 /** True means that the result leads to the same reaction, apart from the order of Sets and keys. False proves nothing. */
 export type ResultTest = (other: StepResult) => boolean;
@@ -36,11 +36,11 @@ export function sameAs(result: StepResult, context: object): ResultTest {
     isSameData(historyValue, other.snapshot.historyValue) &&
     isSameData(context, other.snapshot.context) &&
     actions?.length === other.actions.length &&
-    actions.every((action, index) => isSameAction(action, other.actions[index] as Played));
+    actions.every((action, index) => isSameAction(action, other.actions[index] as RecordedAction));
 }
 
 /** Returns undefined if an action has parameters that are no data, as a plain action may. */
-function sealedActions(actions: readonly Played[]): readonly Played[] | undefined {
+function sealedActions(actions: readonly RecordedAction[]): readonly RecordedAction[] | undefined {
   try {
     dataText(actions.map(({ params }) => params));
   } catch {
@@ -50,7 +50,7 @@ function sealedActions(actions: readonly Played[]): readonly Played[] | undefine
 }
 
 /** XState binds the code of its own actions anew each time, so their code is not compared. */
-function isSameAction({ type, params, exec }: Played, other: Played): boolean {
+function isSameAction({ type, params, exec }: RecordedAction, other: RecordedAction): boolean {
   const hasSameCode = exec === other.exec || type.startsWith('xstate.');
   return type === other.type && hasSameCode && isSameData(params, other.params);
 }

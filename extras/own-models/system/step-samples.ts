@@ -1,11 +1,11 @@
 /** Keeps a few of a party's steps, which are repeated at the end of a search. Another result then shows that the machine keeps state outside its context. */
-import type { PartyEvent, Reaction } from '../../../model/system/model.ts';
-import type { State } from './machine-state.ts';
+import type { PartyEvent, BehaviourReaction } from '../../../model/system/model.ts';
+import type { MachineState } from './machine-state.ts';
 
 interface Sample {
-  readonly state: State;
+  readonly state: MachineState;
   readonly event: PartyEvent;
-  readonly reaction: Reaction<State> | undefined;
+  readonly reaction: BehaviourReaction<MachineState> | undefined;
 }
 
 /** The samples by state value, without the context, and then by the type of the event. */
@@ -16,7 +16,7 @@ export class StepSamples {
   private readonly ignored: Samples = new Map();
 
   /** Keeps the first step that takes an event in a state, and the first that ignores it. */
-  note(state: State, event: PartyEvent, reaction: Sample['reaction']): void {
+  note(state: MachineState, event: PartyEvent, reaction: Sample['reaction']): void {
     if (state.isUnstarted) return;
     const samples = reaction === undefined ? this.ignored : this.taken;
     const byType = samples.get(state.value) ?? samples.set(state.value, new Map()).get(state.value);

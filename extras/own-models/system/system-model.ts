@@ -8,12 +8,12 @@ import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { refusedWith } from '../../../model/json/schema-problems.ts';
 import { warningsIn } from '../../../model/machine/surplus.ts';
 import { literalsIn } from '../../../model/machine/written-parts.ts';
-import { remarksNamed } from '../../../model/model-remark.ts';
-import { claimsOf } from '../../../model/system/claims.ts';
+import { notesNamed } from '../../../model/model-note.ts';
+import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { definitionSchema, MAX_PARTIES } from '../../../model/system/definition-schema.ts';
 import {
-  type Condition,
+  type StateCondition,
   type Model,
   OrderMatters,
   repeatsOf,
@@ -60,7 +60,7 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
     if (length + observers.length > MAX_PARTIES)
       return refused('/observers', `parties and observers are more than ${MAX_PARTIES}`, 'leave some out');
     if (!isMutant) for (const observer of observers) refuseUnknownEvents(observer, definition);
-    const claims = [...claimsOf(properties, time !== undefined), ...observers.flatMap((each) => each.claims)];
+    const claims = [...modelPropertiesOf(properties, time !== undefined), ...observers.flatMap((each) => each.claims)];
     const twice = claims.find(({ id }, place) => claims.findIndex((each) => each.id === id) < place);
     if (twice !== undefined) return refused('/observers', `two properties are called "${twice.id}"`, 'rename one');
     const remarks = warningsIn(definition);
@@ -77,13 +77,13 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
         isCapacityAssumed: network.capacity === undefined,
         partitions: faults.partition ?? 0,
       },
-      ...(within && { within: within as unknown as Condition }),
+      ...(within && { within: within as unknown as StateCondition }),
       claims,
       ...(time && { time: { latency: time.latency, drift: time.drift ?? 0 } }),
       ...(ordered !== true && {
         remade: (keepsOrder) => remade({ ...definition, ...(keepsOrder && { ordered: true }) }, name, isMutant),
       }),
-      warnings: () => [...remarksNamed('surplus-argument', remarks.warnings), ...warnings()],
+      warnings: () => [...notesNamed('surplus-argument', remarks.warnings), ...warnings()],
       literals: () => literalsOf(definition),
       withEventsOf: (handlers) => {
         const model = systemModel(handlers.reduce(withEventOf, definition), name);

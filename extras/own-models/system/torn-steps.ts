@@ -6,7 +6,7 @@
 
 import type { PartyOutput } from '../../../model/system/model.ts';
 import { AFTER, type MachineParty, outputsOf } from './action-outputs.ts';
-import { ABANDONED, ASSIGNED, INVOKED, type Played } from './played-machine.ts';
+import { ABANDONED, ASSIGNED, INVOKED, type RecordedAction } from './recording-machine.ts';
 
 export interface Prefix {
   readonly context: object;
@@ -22,7 +22,7 @@ const MAX_FOR_ANY_RECEIVERS = 10;
 const MAX_IN_STORED_SCHEDULES = 6;
 
 /** XState starts and stops the timers of `after` and the invoked promises by actions of its own. */
-const isImplied = ({ type, params }: Played): boolean =>
+const isImplied = ({ type, params }: RecordedAction): boolean =>
   type === INVOKED || type === ABANDONED || String(params?.id ?? params?.sendId).startsWith(AFTER);
 
 type Sends = readonly PartyOutput[];
@@ -40,7 +40,7 @@ function partsOf(sends: Sends, { seen }: MachineParty): readonly Sends[] {
 }
 
 /** Returns what has been done if a step ends after some of its actions. `first` is the context before the step. */
-export function prefixesOf(first: object, actions: readonly Played[], party: MachineParty): readonly Prefix[] {
+export function prefixesOf(first: object, actions: readonly RecordedAction[], party: MachineParty): readonly Prefix[] {
   let last: Prefix = { context: first, outputs: [], hasActed: false };
   const [all, behind]: [Prefix[], Prefix[]] = [[last], []];
   for (const action of actions.filter((each) => !isImplied(each))) {

@@ -2,7 +2,7 @@
  * Detects a `when` that reads the state of another party, which no message has told it. That suits a failure detector, and is a mistake elsewhere, so
  * it gets a warning.
  */
-import type { PartyCondition, PartyView, Self, World } from '../../../model/system/model.ts';
+import type { PartyCondition, PartyView, Self, GlobalStateView } from '../../../model/system/model.ts';
 
 /** Returns the same condition, which also calls `note` with the role of each other party that it reads. `role` is that of its own party. */
 export function notingReads(when: PartyCondition, role: string, note: (other: string) => void): PartyCondition {
@@ -14,7 +14,7 @@ export function notingReads(when: PartyCondition, role: string, note: (other: st
         return Reflect.get(target, key);
       },
     });
-  const watched = (world: World, ownIndex?: number): World =>
+  const watched = (world: GlobalStateView, ownIndex?: number): GlobalStateView =>
     new Proxy(world, {
       get(target, key): unknown {
         const parties = Reflect.get(target, key);
@@ -24,7 +24,7 @@ export function notingReads(when: PartyCondition, role: string, note: (other: st
       },
     });
   /** The engine passes `self` only to a condition with two parameters, so the wrapper must keep the number of parameters. */
-  if (when.length === 1) return (world: World, ...rest: [Self]) => when(watched(world), ...rest);
+  if (when.length === 1) return (world: GlobalStateView, ...rest: [Self]) => when(watched(world), ...rest);
   return (world, self) => when(watched(world, self.index), self);
 }
 

@@ -8,7 +8,7 @@ import { Kit } from '../../../conformance/kit/sink/kit.ts';
 import {
   ALERT_AFTER_MS,
   GRACE_MS,
-  type Outside,
+  type KitDependencies,
   type Sink,
   type SinkOptions,
   TIMEOUT_MS,
@@ -47,7 +47,7 @@ function inTime<T>(answer: T | Promise<T>, timeoutMs: number): Promise<T> {
   });
 }
 
-function outsideOf(options: OwnOptions, log: Callee, alert: Outside['alert']): Outside {
+function outsideOf(options: OwnOptions, log: Callee, alert: KitDependencies['alert']): KitDependencies {
   const { sinkId, hooks, journal, warn = () => {}, graceMs = GRACE_MS, timeoutMs = TIMEOUT_MS } = options;
   return {
     ...{
@@ -113,7 +113,7 @@ export async function openSinkUnderTest(options: OwnOptions, role: 'sink' | 'sys
     call: async (method, params) => log?.call(method, params),
     close: async () => void (await Promise.all([log?.close?.(), world?.close?.()])),
   };
-  const alert: Outside['alert'] = async (told) => {
+  const alert: KitDependencies['alert'] = async (told) => {
     await options.alert?.(told);
     if (role === 'sink') await world?.call('alert', told);
   };

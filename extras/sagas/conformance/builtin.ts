@@ -4,7 +4,7 @@ import { mutantRows, mutator, withMutants } from '../../../conformance/harness/m
 import type { CreateTarget } from '../../../conformance/harness/process/targets/in-process.ts';
 import { type Parsed, refused } from '../../../model/input.ts';
 import { MUTANTS } from './mutants/orchestrator.ts';
-import { Journal } from './reference/journal.ts';
+import { OrchestratorJournal } from './reference/journal.ts';
 import { Orchestrator } from './reference/reference-orchestrator.ts';
 
 export type SagaMutant = keyof typeof MUTANTS;
@@ -15,6 +15,6 @@ export function builtinOrchestrator(name: string): Parsed<CreateTarget> {
   if (base !== 'reference') return refused('', `there is no built-in orchestrator "${base}"`, 'use builtin:reference');
   return withMutants(MUTANTS, typed, 'the built-in orchestrator', (...names): CreateTarget => {
     const mutate = mutator<Orchestrator, SagaMutant>(MUTANTS, names);
-    return async ({ dataDir }) => mutate(new Orchestrator(new Journal(dataDir)));
+    return async ({ dataDir }) => mutate(new Orchestrator(new OrchestratorJournal(dataDir)));
   });
 }

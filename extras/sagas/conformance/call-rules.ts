@@ -8,9 +8,9 @@ import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Ledger, StepLedger } from './ledger.ts';
 import { idReason, lateInverseReason } from './reasons/calls.ts';
 import { lateReason } from './reasons/ends.ts';
-import { callOf, type History, seqsOf } from './reasons/history.ts';
+import { callOf, type SagaTraceHistory, seqsOf } from './reasons/history.ts';
 import { leftReason } from './reasons/violations.ts';
-import type { Stage } from './stage.ts';
+import type { SagaRunContext } from './run-context.ts';
 
 /** A saga may end this long after its deadline. */
 export const DEADLINE_GRACE_MS = 1_000;
@@ -20,12 +20,12 @@ const EARLY_MS = 3;
 export type Body = Readonly<Record<string, unknown>>;
 
 export class CallRules {
-  private readonly context: Stage;
+  private readonly context: SagaRunContext;
   private readonly ledger: Ledger;
   private readonly input: Body;
-  private readonly history: History;
+  private readonly history: SagaTraceHistory;
 
-  constructor(context: Stage, ledger: Ledger, input: Body, history: History) {
+  constructor(context: SagaRunContext, ledger: Ledger, input: Body, history: SagaTraceHistory) {
     this.history = history;
     this.context = context;
     this.ledger = ledger;
@@ -38,7 +38,7 @@ export class CallRules {
     const { name } = of;
     this.checkTries(of, 'do', name);
     if (of.isSkipped)
-      context.find(
+      context.reportViolation(
         'CONTRACT-ORDER',
         `${name} is called, and input.${of.step.when} is not true`,
         reason('saga/skipped-step-called', { step: name }),
@@ -46,17 +46,17 @@ export class CallRules {
     const isDone = (before?: StepLedger) => before === undefined || before.do.isAccepted || before.effects.length > 0;
     const early = of.builtOn.filter((before) => !isDone(ledger.of(before)));
     if (early.length > 0 && of.effects.length === 0)
-      context.find(
+      context.reportViolation(
         'CONTRACT-ORDER',
         `${name} is called, and ${early.join(' and ')} has not taken effect`,
         reason('saga/called-too-soon', { step: name, base: early.join(' and ') }),
       );
     if (context.now() > deadline + DEADLINE_GRACE_MS * context.timeoutFactor)
-      context.find('SAGA-71', `${name} is called after the deadline of the saga`, lateReason(this.history));
+      context.reportViolation('SAGA-71', `${name} is called after the deadline of the saga`, lateReason(this.history));
     of.passed ??= { input: body.input };
     const isPassed = body.input !== undefined || of.passed.input !== undefined;
     if (isPassed && !(isDeepStrictEqual(body.input, this.input) && of.passed.input !== undefined))
-      context.find(
+      context.reportViolation(
         'CONTRACT-SERVICES',
         `the POSTs of ${name} do not all carry the input of the saga, unchanged`,
         reason('saga/input-changed', { step: name }, seqsOf(this.history.last('crashed'))),
@@ -74,35 +74,35 @@ export class CallRules {
     const inverse = callOf(name, true);
     this.checkTries(of, 'undo', inverse);
     if (of.isSkipped || of.isReadOnly)
-      context.find(
+      context.reportViolation(
         'SAGA-16',
         `${inverse} is called, and the step never has an effect`,
         reason('saga/undone-without-effect', { step: name }),
       );
-    else if (step.compensation === undefined) context.find('SAGA-17', `${inverse} is called, and the step has none`);
+    else if (step.compensation === undefined) context.reportViolation('SAGA-17', `${inverse} is called, and the step has none`);
     if (of.spentKeys.has(key))
-      context.find(
+      context.reportViolation(
         'SAGA-33',
         `${inverse} is called under the key of the one that has bounced`,
         reason('saga/key-of-the-bounce', { step: name }, seqsOf(this.history.last('crashed'))),
       );
     const age = context.now() - (of.undo.mayHaveActedAt ?? context.now()) - context.graceMs;
     if (age > (step.provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY))
-      context.find(
+      context.reportViolation(
         'SAGA-33',
         `${inverse} is repeated after its key is forgotten, and an earlier try may still act`,
         reason('saga/repeat-after-forgetting', { call: inverse }, seqsOf(this.history.last('crashed'))),
       );
     if (effects.length === 0) return;
     if (!effects.some((each) => each === id))
-      context.find(
+      context.reportViolation(
         'SAGA-34',
         `${inverse} names ${JSON.stringify(id) ?? 'no id'}, and the effect is "${effects.at(-1)}"`,
         idReason(this.history, of, id),
       );
     const late = context.now() - of.since - (step.compensation?.deadline_ms ?? Number.POSITIVE_INFINITY) - context.graceMs;
     if (late > 0)
-      context.find(
+      context.reportViolation(
         'SAGA-35',
         `${inverse} is called ${late} ms after the time in which it is of use`,
         lateInverseReason(this.history, of),
@@ -110,7 +110,7 @@ export class CallRules {
     const mayAct = (each: StepLedger) => each.do.isUnknown && !each.isClosed && !each.stands && !each.isReadOnly;
     for (const { of: later, verb } of ledger.pending)
       if (verb === 'do' && mayAct(later) && later.builtOn.includes(name))
-        context.find(
+        context.reportViolation(
           'SAGA-41',
           `${inverse} is called while ${later.name}, which builds on it, may still take effect`,
           leftReason(this.history, later),
@@ -123,7 +123,7 @@ export class CallRules {
     const { attempts, backoff_ms } = of.step.retries;
     const { inThisLife, failed } = of[verb];
     if (inThisLife === attempts)
-      context.find(
+      context.reportViolation(
         'SAGA-53',
         `${called} has more than its ${attempts} tries`,
         reason('saga/too-many-tries', { call: called, attempts }),
@@ -132,7 +132,7 @@ export class CallRules {
     if (failed === undefined) return;
     const pause = context.now() - failed.at;
     if (pause + (context.hasVirtualClock ? 1 : EARLY_MS) < backoff_ms / 2)
-      context.find(
+      context.reportViolation(
         'SAGA-53',
         `${called} is tried again after ${pause} ms, and the pause is to be ${backoff_ms} ms`,
         reason('saga/pause-too-short', { call: called }),
@@ -142,7 +142,7 @@ export class CallRules {
   private checkRetryAfter(of: StepLedger, verb: 'do' | 'read' | 'undo', called: string): void {
     const early = of[verb].notBefore - this.context.now();
     if (early > (this.context.hasVirtualClock ? 0 : EARLY_MS))
-      this.context.find(
+      this.context.reportViolation(
         'SAGA-53',
         `${called} is repeated ${early} ms before its Retry-After is over`,
         reason('saga/before-retry-after', { call: called }),

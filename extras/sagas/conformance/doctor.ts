@@ -4,7 +4,7 @@
  */
 import { type NoteStep, noteIntroduction } from '../../../conformance/harness/runner/doctor.ts';
 import { KNOWN_CAPABILITIES } from './contract/methods.ts';
-import { Play } from './play.ts';
+import { SagaCaseRun } from './case-run.ts';
 import type { SagaTrial } from './trial.ts';
 import { ORDER } from './workflows.ts';
 
@@ -20,7 +20,7 @@ export async function sagaDoctor(trial: SagaTrial, note: NoteStep): Promise<void
   const { orchestrator } = await trial.start();
   note('initialize', true, `${orchestrator.name} ${orchestrator.version}`);
   noteIntroduction(note, trial.incarnations, KNOWN_CAPABILITIES);
-  await new Play(trial, ONE_SAGA).run();
+  await new SagaCaseRun(trial, ONE_SAGA).run();
   note('saga.start', true, `answered, for the workflow ${ORDER.workflow}`);
   for (const { ledger, label, outcome } of trial.sagas) {
     const missing = ledger.steps.filter(({ stands }) => !stands).map(({ name }) => name);

@@ -5,9 +5,9 @@
  */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
 import { A_YEAR_MS, builtOn, type Workflow } from './contract/workflow.ts';
-import type { Fault, Planned } from './faults.ts';
-import { type Afterwards, MOST_SAGAS, type SagaPlan, type Scenario } from './scenario.ts';
-import { DAY_MS, deepestOf, type Range, takingAll, timed, workflowFor } from './shapes.ts';
+import type { SagaFaultName, Planned } from './faults.ts';
+import { type Afterwards, MOST_SAGAS, type SagaPlan, type SagaCaseScenario } from './scenario.ts';
+import { DAY_MS, deepestOf, type TargetRange, takingAll, timed, workflowFor } from './shapes.ts';
 
 /** A careless orchestrator takes the ids of a group for equal, if it reads them as numbers or paths, ignores case, or strips punctuation. */
 const IDS = [
@@ -23,7 +23,7 @@ const AMOUNTS = ['19.90', '0', '0.10', '9007199254740993', '1e3', 0, 0.1, 2 ** 4
 function drawDelayingFaults(dice: Dice, { steps }: Workflow, isUndone: boolean): Planned[] {
   const { step: name, provider } = dice.one(steps);
   const verb = isUndone && dice.chance(0.5) ? 'undo' : 'do';
-  const faults: Fault[] = ['error-before', 'error-before', 'reply-lost', 'late', 'down'];
+  const faults: SagaFaultName[] = ['error-before', 'error-before', 'reply-lost', 'late', 'down'];
   if (verb === 'undo' && provider.status !== 'none') faults.push('pending', 'pending', 'pending', 'refused');
   const first = { at: `${verb} ${name}#1`, fault: dice.one(faults) };
   const next = {
@@ -56,7 +56,7 @@ function planOf(dice: Dice, document: Workflow, place: number, count: number, is
 }
 
 /** Draws what happens after the sagas have ended: perhaps a bounce or an owner's decision, and then kills, waits and repeated starts. */
-export function afterwardsOf(dice: Dice, { hasDecisions }: Range, mayDecide: boolean): Afterwards[] {
+export function afterwardsOf(dice: Dice, { hasDecisions }: TargetRange, mayDecide: boolean): Afterwards[] {
   const reopenings: Afterwards[] = ['bounce'];
   if (hasDecisions && mayDecide) reopenings.push('accept', 'retry');
   const before = dice.one<Afterwards[]>([[], [], [], ['kill'], ['wait'], ['start']]);
@@ -74,8 +74,8 @@ export function afterwardsOf(dice: Dice, { hasDecisions }: Range, mayDecide: boo
   return [...first, ...again];
 }
 
-export function drawScenario(dice: Dice, range: Range): Scenario {
-  const { isDriven } = range;
+export function drawScenario(dice: Dice, range: TargetRange): SagaCaseScenario {
+  const { hasVirtualClock: isDriven } = range;
   const count = dice.weighted([1, 2, 4, MOST_SAGAS], (each) => ({ 1: 16, 2: 5, 4: 4 })[each] ?? 1.5);
   const withAdded = dice.chance(0.7);
   const unit = isDriven ? dice.magnitude(2, 3 * DAY_MS) : count > 3 ? 120 : dice.one([3, 3, 10, 10, 40, 400]);

@@ -3,9 +3,9 @@
  * keeps late requests until they are due. `services.ts` decides the responses, and calls this class for the effects. A parameter `of` is the ledger
  * of a step.
  */
-import { Calls, type Ledger, type Pending, type StepLedger } from './ledger.ts';
-import type { SagaPlan, Scenario } from './scenario.ts';
-import type { Stage } from './stage.ts';
+import { StepCallRecord, type Ledger, type Pending, type StepLedger } from './ledger.ts';
+import type { SagaPlan, SagaCaseScenario } from './scenario.ts';
+import type { SagaRunContext } from './run-context.ts';
 import { NOTES, type SagaWitness } from './witness.ts';
 
 /** By default, a late request takes effect at the third GET of its step. */
@@ -21,18 +21,18 @@ const EFFECT_IDS = {
   odd: (_: string, count: number) => ` "A/b"\\ é€,:%2F|'${count} `,
 } as const;
 
-export class Effects {
-  private readonly context: Stage;
+export class ServiceEffects {
+  private readonly context: SagaRunContext;
   private readonly ledger: Ledger;
   private readonly witness: SagaWitness;
-  private readonly scenario: Scenario;
+  private readonly scenario: SagaCaseScenario;
   private readonly expires: SagaPlan['expires'];
   /** Counts the changes of effects, so that the harness can see progress. */
   changes = 0;
   /** While this is set, no late request comes due. */
   isHeldBack: boolean;
 
-  constructor(context: Stage, ledger: Ledger, witness: SagaWitness, scenario: Scenario, plan: SagaPlan) {
+  constructor(context: SagaRunContext, ledger: Ledger, witness: SagaWitness, scenario: SagaCaseScenario, plan: SagaPlan) {
     this.context = context;
     this.ledger = ledger;
     this.witness = witness;
@@ -103,7 +103,7 @@ export class Effects {
   /** Takes a confirmed inverse back, so that the effect is applied again. */
   bounce(of: StepLedger): void {
     of.reversed = 0;
-    of.undo = new Calls();
+    of.undo = new StepCallRecord();
     for (const key of of.inverseKeys) of.spentKeys.add(key);
     this.changed(of);
     this.witness.bounced(of.name);

@@ -5,7 +5,7 @@
  * docs/extras/sagas/orchestrator-contract.md.
  */
 import type { SagaEnd } from '../../../model/saga/observations.ts';
-import type { Calls, Ledger, StepLedger } from './ledger.ts';
+import type { StepCallRecord, Ledger, StepLedger } from './ledger.ts';
 
 /** The contract always allows a pause of this length. */
 export const LONGEST_PAUSE_MS = 5_000;
@@ -22,7 +22,7 @@ interface Moment {
 }
 
 /** Returns why the end has no reason, or undefined if it has one. */
-export function needless(state: SagaEnd, moment: Moment): string | undefined {
+export function whyEndIsNeedless(state: SagaEnd, moment: Moment): string | undefined {
   const { ledger } = moment;
   const isAccepted = ledger.steps.some((each) => each.isAccepted);
   if (state === 'partially_resolved' && !isAccepted) return 'no owner has accepted anything';
@@ -43,13 +43,13 @@ function isNear({ ledger, now }: Moment, since: number, ms: number): boolean {
 }
 
 /** Returns the earliest time that the orchestrator may take for its first try. After a kill, its journal may have a try that never arrived. */
-const firstTry = ({ ledger, begunAt }: Moment, { firstAt }: Calls): number =>
+const firstTry = ({ ledger, begunAt }: Moment, { firstAt }: StepCallRecord): number =>
   ledger.kills > 0 ? begunAt : (firstAt ?? begunAt);
 
-const isUsedUp = ({ ledger }: Moment, { step }: StepLedger, { count }: Calls): boolean =>
+const isUsedUp = ({ ledger }: Moment, { step }: StepLedger, { count }: StepCallRecord): boolean =>
   count + ledger.kills >= step.retries.attempts;
 
-function isForgotten(moment: Moment, { step }: StepLedger, calls: Calls): boolean {
+function isForgotten(moment: Moment, { step }: StepLedger, calls: StepCallRecord): boolean {
   const lifetime = step.provider.forgets_keys_after_ms;
   return lifetime !== undefined && isNear(moment, firstTry(moment, calls), lifetime);
 }

@@ -54,10 +54,10 @@ const ROWS = {
   'kill-at-reply': shared('kill-at-reply', 0.5),
   'reply-cut': shared('reply-cut', 0.4),
 } as const satisfies Readonly<Record<string, ServiceFault>>;
-export type Fault = keyof typeof ROWS;
-export const FAULTS: Readonly<Record<Fault, ServiceFault>> = ROWS;
+export type SagaFaultName = keyof typeof ROWS;
+export const FAULTS: Readonly<Record<SagaFaultName, ServiceFault>> = ROWS;
 
-const NAMES = Object.keys(FAULTS) as [Fault, ...Fault[]];
+const NAMES = Object.keys(FAULTS) as [SagaFaultName, ...SagaFaultName[]];
 
 /** Recognizes a busy key, and any error status but 503. Some schedules leave these out, so that the other faults meet more often. */
 export const isUnusualAnswer = ({ reply }: ServiceFault): boolean =>
@@ -68,7 +68,7 @@ export type Verb = 'do' | 'read' | 'undo' | 'started' | 'waits';
 
 const POSTED = NAMES.filter((name) => name !== 'kill');
 
-export const FAULTS_AT: Readonly<Record<Verb, readonly Fault[]>> = {
+export const FAULTS_AT: Readonly<Record<Verb, readonly SagaFaultName[]>> = {
   do: POSTED.filter((name) => name !== 'pending' && name !== 'never-done'),
   undo: POSTED,
   read: [
@@ -109,7 +109,7 @@ export class FaultPlan {
   }
 
   /** Counts a call, and returns its fault. `offered` are the faults that are possible there. */
-  at(verb: Verb, step: string, offered: readonly Fault[]): Fault | undefined {
+  at(verb: Verb, step: string, offered: readonly SagaFaultName[]): SagaFaultName | undefined {
     const call = `${verb} ${step}`.trim();
     const isCall = verb !== 'started' && verb !== 'waits';
     const ids = [call, ...(isCall ? [`${verb} *`, '* *'] : [])].map((name) => {
@@ -118,7 +118,7 @@ export class FaultPlan {
       return `${name}#${count}`;
     });
     /** A generated scenario is drawn before its calls are known, so it may plan a fault that is not possible there. */
-    const isPossible = (fault: Fault) => this.injector === undefined || offered.includes(fault);
+    const isPossible = (fault: SagaFaultName) => this.injector === undefined || offered.includes(fault);
     const planned = [...this.left].find(({ at, fault }) => ids.includes(at) && isPossible(fault));
     if (planned === undefined)
       return offered.length === 0 ? undefined : this.injector?.at(`${this.saga} ${call}`, offered);

@@ -4,15 +4,15 @@
  * from `dice` decides what a seed means. A shape such as `[[], [0]]` lists, for each step, the steps that it builds on.
  */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
-import { A_YEAR_MS, builtOn, type Step, type Workflow } from './contract/workflow.ts';
+import { A_YEAR_MS, builtOn, type ContractStep, type Workflow } from './contract/workflow.ts';
 import { afterwardsOf } from './draw.ts';
-import { FAULTS, FAULTS_AT, type Fault, isUnusualAnswer, type Planned, type Verb } from './faults.ts';
-import { type Afterwards, MOST_PLANNED, type SagaPlan, type Scenario } from './scenario.ts';
-import { DAY_MS, deepestOf, type Range, takingAll, timed, workflowFor } from './shapes.ts';
+import { FAULTS, FAULTS_AT, type SagaFaultName, isUnusualAnswer, type Planned, type Verb } from './faults.ts';
+import { type Afterwards, MOST_PLANNED, type SagaPlan, type SagaCaseScenario } from './scenario.ts';
+import { DAY_MS, deepestOf, type TargetRange, takingAll, timed, workflowFor } from './shapes.ts';
 
 interface Focus {
   readonly dice: Dice;
-  readonly range: Range;
+  readonly range: TargetRange;
   /** If true, the scenario may also use busy and forgotten keys, and error statuses other than 503. */
   readonly withAdded: boolean;
   /** The pause between two tries, in ms. */
@@ -32,10 +32,10 @@ const FORKS = [
 
 /** Draws the length of a limit in ms. In real time it must lie well beyond the time that a call takes. */
 const spanOf = ({ dice, range, unit }: Focus): number =>
-  Math.max(range.isDriven ? 1 : 150, Math.ceil(unit * dice.one(SPANS)));
+  Math.max(range.hasVirtualClock ? 1 : 150, Math.ceil(unit * dice.one(SPANS)));
 
 /** Changes each step of a workflow, unless the user has given that workflow. */
-const changed = ({ range }: Focus, document: Workflow, change: (step: Step) => Partial<Step>): Workflow =>
+const changed = ({ range }: Focus, document: Workflow, change: (step: ContractStep) => Partial<ContractStep>): Workflow =>
   range.isGiven ? document : { ...document, steps: document.steps.map((each) => ({ ...each, ...change(each) })) };
 
 /** Draws a workflow whose services let a saga come to its end. `place` is the saga's index, which keeps its services apart from those of others. */
@@ -49,12 +49,12 @@ function plainWorkflow(focus: Focus, shape: readonly (readonly number[])[], plac
 }
 
 /** Gives one step's service other traits, and limits that a few tries reach. */
-function tightened(focus: Focus, document: Workflow, chosen: Step): Workflow {
+function tightened(focus: Focus, document: Workflow, chosen: ContractStep): Workflow {
   const { dice, withAdded } = focus;
   const forgets = withAdded && dice.chance(0.45) && { forgets_keys_after_ms: spanOf(focus) };
   const status = dice.one(['final', 'final', 'provisional', 'provisional', 'none'] as const);
   const { compensation, provider, retries } = chosen;
-  const change: Partial<Step> = {
+  const change: Partial<ContractStep> = {
     ...(chosen.class === 'tentative' && status === 'none' && { class: 'compensatable write' }),
     ...(compensation && dice.chance(0.25) && { compensation: { ...compensation, deadline_ms: spanOf(focus) } }),
     ...(forgets && { retries: { ...retries, attempts: dice.one([3, 5]) } }),
@@ -63,8 +63,8 @@ function tightened(focus: Focus, document: Workflow, chosen: Step): Workflow {
   return changed(focus, document, (each) => (each === chosen ? change : {}));
 }
 
-function faultAt({ dice, withAdded }: Focus, { provider }: Step, verb: Verb, isFirst: boolean): Fault {
-  const weightOf = (name: Fault): number => {
+function faultAt({ dice, withAdded }: Focus, { provider }: ContractStep, verb: Verb, isFirst: boolean): SagaFaultName {
+  const weightOf = (name: SagaFaultName): number => {
     const fault = FAULTS[name];
     if (fault.kills === true || (!withAdded && isUnusualAnswer(fault))) return 0;
     /** These two leave nothing for a further fault to meet, so they are rare as the first. */
@@ -76,13 +76,13 @@ function faultAt({ dice, withAdded }: Focus, { provider }: Step, verb: Verb, isF
   return dice.weighted(FAULTS_AT[verb].filter(weightOf), weightOf);
 }
 
-function killAt(dice: Dice, { step }: Step, verbs: readonly Verb[], counts: readonly number[]): Planned {
+function killAt(dice: Dice, { step }: ContractStep, verbs: readonly Verb[], counts: readonly number[]): Planned {
   const verb = dice.one(verbs);
   const fault = dice.one(FAULTS_AT[verb].filter((name) => FAULTS[name].kills));
   return { at: `${verb} ${step}#${dice.one(counts)}`, fault };
 }
 
-function killsAt(dice: Dice, step: Step, verbs: readonly Posted[], kills: number): Planned[] {
+function killsAt(dice: Dice, step: ContractStep, verbs: readonly Posted[], kills: number): Planned[] {
   if (kills < 2 || dice.chance(0.4))
     return Array.from({ length: kills }, () =>
       killAt(dice, step, [...verbs, ...verbs, 'read', 'waits', 'waits'], [1, 1, 2, 2, 3]),
@@ -93,7 +93,7 @@ function killsAt(dice: Dice, step: Step, verbs: readonly Posted[], kills: number
 }
 
 /** Draws faults for the first calls of one step. `verbs` are the POSTs that get faults. A kill replaces any other fault at its call. */
-function faultsInARow(focus: Focus, step: Step, verbs: readonly Posted[], kills: number): Planned[] {
+function faultsInARow(focus: Focus, step: ContractStep, verbs: readonly Posted[], kills: number): Planned[] {
   const { dice } = focus;
   const first = (verb: Verb, count: number): Planned[] =>
     [1, 2, 3]
@@ -116,13 +116,13 @@ const planOf = (document: Workflow, isUndone: boolean, faults: Planned[], place 
 });
 
 /** Draws a step other than the deepest, which is the one that is refused. A workflow of one step gives that step. */
-function undoneStep(dice: Dice, document: Workflow): Step {
+function undoneStep(dice: Dice, document: Workflow): ContractStep {
   const before = document.steps.filter((each) => each !== deepestOf(document));
   return dice.one(before.length > 0 ? before : document.steps);
 }
 
 /** Each saga gets faults in a row at one step. A kill hits all open sagas, so there are fewer sagas if there are kills. */
-function atOneStep(focus: Focus): Scenario {
+function atOneStep(focus: Focus): SagaCaseScenario {
   const { dice, range } = focus;
   const kills = dice.one([0, 0, 0, 1, 1, 1, 2, 2]);
   const drawn = Array.from({ length: kills > 0 ? dice.one([1, 1, 2]) : 4 }, (_, place) => {
@@ -144,16 +144,16 @@ function atOneStep(focus: Focus): Scenario {
     sagas: drawn.map(({ plan }) => plan),
     afterwards: dice.chance(0.3) ? afterwardsOf(dice, range, !forgets) : [],
     readsJournal: range.hasJournal && dice.chance(0.15),
-    ...(kills > 0 && dice.chance(range.isDriven || forgets ? 0.6 : 0.2) && { downMs: spanOf(focus) }),
+    ...(kills > 0 && dice.chance(range.hasVirtualClock || forgets ? 0.6 : 0.2) && { downMs: spanOf(focus) }),
     ...(dice.chance(0.3) && { lateBy: { reads: dice.one([0, 1, 4, 6]), ms: 0 } }),
   };
 }
 
 /** A step or an inverse fails permanently while one in another branch is still open. */
-function inTwoBranches(focus: Focus): Scenario {
+function inTwoBranches(focus: Focus): SagaCaseScenario {
   const { dice } = focus;
   const plain = plainWorkflow(focus, dice.one(FORKS));
-  const isApart = (one: Step, other: Step) => one !== other && !builtOn(plain, one).includes(other.step);
+  const isApart = (one: ContractStep, other: ContractStep) => one !== other && !builtOn(plain, one).includes(other.step);
   const pairs = plain.steps.flatMap((open) =>
     plain.steps.filter((other) => isApart(open, other) && isApart(other, open)).map((failing) => ({ open, failing })),
   );
@@ -163,7 +163,7 @@ function inTwoBranches(focus: Focus): Scenario {
     /** Steps that build on others are favoured, since those others are undone later, when the failure is known. */
     const { open, failing } = dice.weighted(pairs, (pair) => 1 + 6 * builtOn(plain, pair.open).length);
     const verb = dice.one<Posted>(['do', 'undo', 'undo']);
-    const lingering: Fault[] =
+    const lingering: SagaFaultName[] =
       verb === 'do' ? ['late', 'request-lost', 'reply-lost', 'reply-slow'] : ['pending', 'pending', 'pending', 'late'];
     const faults = [
       { at: `${verb} ${open.step}#1`, fault: dice.one([...lingering, 'error-before'] as const) },
@@ -178,11 +178,11 @@ function inTwoBranches(focus: Focus): Scenario {
 }
 
 /** A hold is still there or has expired when the last step is done, and its status request meets faults and kills. */
-function withHold(focus: Focus): Scenario {
+function withHold(focus: Focus): SagaCaseScenario {
   const { dice } = focus;
   const plain = plainWorkflow(focus, dice.one([PAIR, [...PAIR, [1]]]));
   const [hold, last] = [undoneStep(dice, plain), deepestOf(plain)];
-  const isHold = (each: Step) => each === hold && hold.compensation !== undefined;
+  const isHold = (each: ContractStep) => each === hold && hold.compensation !== undefined;
   const document = changed(focus, plain, (each) => (isHold(each) ? { class: 'tentative' } : {}));
   const mayExpire = document.steps.some((each) => each.step === hold.step && each.class === 'tentative');
   if (!mayExpire || hold.provider.status === 'none' || !builtOn(plain, last).includes(hold.step))
@@ -195,11 +195,11 @@ function withHold(focus: Focus): Scenario {
 }
 
 /** A saga that has ended is opened again, soon or after its deadline, and meets faults and kills once more. */
-function reopened(focus: Focus): Scenario {
+function reopened(focus: Focus): SagaCaseScenario {
   const { dice, range } = focus;
   const plain = plainWorkflow({ ...focus, unit: Math.min(focus.unit, 60_000) }, [...PAIR, [1]]);
   const retried = changed(focus, plain, ({ retries }) => ({ retries: { ...retries, attempts: 5 } }));
-  const document = range.isGiven ? plain : { ...retried, deadline_ms: range.isDriven ? DAY_MS : 3_000 };
+  const document = range.isGiven ? plain : { ...retried, deadline_ms: range.hasVirtualClock ? DAY_MS : 3_000 };
   const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
   const reopenings: Afterwards[] = ['bounce'];
   if (range.hasDecisions && !forgets) reopenings.push('accept', 'retry');
@@ -215,7 +215,7 @@ function reopened(focus: Focus): Scenario {
 }
 
 /** Every step and every inverse meets the same faults, so that a counter or a key that they wrongly share shows. */
-function atEveryStep(focus: Focus): Scenario {
+function atEveryStep(focus: Focus): SagaCaseScenario {
   const { dice } = focus;
   const plain = plainWorkflow(focus, dice.one([[...PAIR, [1]], ...FORKS]));
   const first = undoneStep(dice, plain);
@@ -244,14 +244,14 @@ function atEveryStep(focus: Focus): Scenario {
 }
 
 /** A call runs out of tries, or its status requests fail for long. Then comes a kill, the owner's decision, or much time. */
-function atALimit(focus: Focus): Scenario {
+function atALimit(focus: Focus): SagaCaseScenario {
   const { dice, range } = focus;
   const plain = plainWorkflow(focus, [...PAIR, [1]]);
   const chosen = undoneStep(dice, plain);
   const document = dice.chance(0.5) ? tightened(focus, plain, chosen) : plain;
   const step = document.steps[plain.steps.indexOf(chosen)] ?? chosen;
   const verb = dice.one<Posted>(['do', 'undo']);
-  const isAsking = range.isDriven && dice.chance(0.3);
+  const isAsking = range.hasVirtualClock && dice.chance(0.3);
   const tries = isAsking ? 1 : Math.min(5, step.retries.attempts);
   const unclear = isAsking ? 0 : dice.int(-1, tries - 1);
   const faults = Array.from({ length: tries }, (_, index): Planned => {
@@ -292,8 +292,8 @@ const KINDS = [
   atALimit,
 ];
 
-export function drawFocused(dice: Dice, range: Range): Scenario {
+export function drawFocused(dice: Dice, range: TargetRange): SagaCaseScenario {
   const withAdded = dice.chance(0.85);
-  const unit = range.isDriven ? dice.magnitude(20, 3 * DAY_MS) : dice.one([10, 10, 40, 160]);
+  const unit = range.hasVirtualClock ? dice.magnitude(20, 3 * DAY_MS) : dice.one([10, 10, 40, 160]);
   return { ...dice.one(KINDS)({ dice, range, withAdded, unit }), withAdded };
 }

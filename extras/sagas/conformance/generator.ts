@@ -11,8 +11,8 @@ import { type Workflow, workflowSchema } from './contract/workflow.ts';
 import { drawScenario } from './draw.ts';
 import { FAULTS } from './faults.ts';
 import { drawFocused } from './focus.ts';
-import { type Scenario, scenarioSchema } from './scenario.ts';
-import { deepestOf, type Range, takingAll } from './shapes.ts';
+import { type SagaCaseScenario, scenarioSchema } from './scenario.ts';
+import { deepestOf, type TargetRange, takingAll } from './shapes.ts';
 import { ANY_SHAPE, changed, ORDER, SUITE_WORKFLOWS, service, suiteWorkflowsIn } from './workflows.ts';
 
 export const learntSchema = z.strictObject({
@@ -22,20 +22,20 @@ export const learntSchema = z.strictObject({
 });
 export type Learnt = z.infer<typeof learntSchema>;
 
-function rangeOf({ capabilities, given }: Learnt): Range {
+function rangeOf({ capabilities, given }: Learnt): TargetRange {
   const { workflows: declared, virtualClock, journal, decisions } = capabilities ?? {};
   const run = declared && SUITE_WORKFLOWS.filter(({ workflow }) => suiteWorkflowsIn(declared).includes(workflow));
   return {
     workflows: given === null ? run : [given],
     isGiven: given !== null,
-    isDriven: virtualClock === true,
+    hasVirtualClock: virtualClock === true,
     hasJournal: journal === true,
     hasDecisions: decisions === true,
   };
 }
 
 /** Returns the base scenario of a workflow. Its last step is refused, so that the search meets both steps and inverses. */
-function baseOf(document: Workflow, { isDriven: hasVirtualClock, hasJournal }: Range): Scenario {
+function baseOf(document: Workflow, { hasVirtualClock: hasVirtualClock, hasJournal }: TargetRange): SagaCaseScenario {
   const brief = ({ retries }: Workflow['steps'][number]) => ({
     ...retries,
     backoff_ms: Math.min(retries.backoff_ms, 20),
@@ -60,7 +60,7 @@ const MIXED = changed(
 );
 
 /** Lists the candidates for shrinking: fewer sagas, fewer actions afterwards, one option or fault less, and one step less. */
-function smaller(scenario: Scenario): readonly Scenario[] {
+function smaller(scenario: SagaCaseScenario): readonly SagaCaseScenario[] {
   const { sagas, workflows, afterwards = [] } = scenario;
   const half = Math.floor(sagas.length / 2);
   const without = <T>(all: readonly T[]) => all.map((_, place) => all.toSpliced(place, 1));
@@ -108,7 +108,7 @@ function smaller(scenario: Scenario): readonly Scenario[] {
   ];
 }
 
-function titleOf({ sagas, workflows, afterwards = [], downMs, hasLongIds }: Scenario): string {
+function titleOf({ sagas, workflows, afterwards = [], downMs, hasLongIds }: SagaCaseScenario): string {
   const [first] = sagas;
   const steps = workflows[first?.workflow ?? 0]?.steps.map(({ step }) => step).join(', ');
   const few = sagas.length <= 3 ? sagas : [];
@@ -126,7 +126,7 @@ function titleOf({ sagas, workflows, afterwards = [], downMs, hasLongIds }: Scen
   return `${parts.join('; ')}.`;
 }
 
-export const SAGA_GENERATOR: ScheduleGenerator<Scenario, SagaCase, Learnt> = {
+export const SAGA_GENERATOR: ScheduleGenerator<SagaCaseScenario, SagaCase, Learnt> = {
   scenario: scenarioSchema,
   faults: FAULTS,
   defaultRuns(learnt, hasVirtualClock) {

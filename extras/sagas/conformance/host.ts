@@ -13,7 +13,7 @@ import { ServicesServer } from './services-server.ts';
 /** The virtual clock starts at a real date, so that an orchestrator which keeps times in 32 bits goes wrong. */
 const EPOCH_MS = Date.UTC(2030, 0, 1);
 
-export class Host implements Reusable {
+export class OrchestratorHost implements Reusable {
   readonly dataDir: string;
   readonly server = new ServicesServer();
   readonly incarnations: Incarnations<SagaMethods>;
@@ -46,12 +46,12 @@ export class Host implements Reusable {
     );
   }
 
-  get isDriven(): boolean {
+  get hasVirtualClock(): boolean {
     return this.incarnations.wasStarted && this.incarnations.introduction.capabilities.virtualClock === true;
   }
 
   now(): number {
-    return this.isDriven ? this.virtualNow : wallTime();
+    return this.hasVirtualClock ? this.virtualNow : wallTime();
   }
 
   async end(): Promise<void> {

@@ -2,13 +2,13 @@
  * Records the truth about one saga at its simulated services, and what its orchestrator has been told. `services.ts` and `effects.ts` write it, and
  * the checks read it. Nothing else knows the real effects. A *life* is the time since the orchestrator's last restart.
  */
-import { builtOn, isSkipped, type Step, type Workflow } from './contract/workflow.ts';
+import { builtOn, isSkipped, type ContractStep, type Workflow } from './contract/workflow.ts';
 import type { ServiceFault } from './faults.ts';
 
 export type CallVerb = 'do' | 'read' | 'undo';
 
 /** Counts the calls of one kind about one step. An owner's decision and a bounce replace the record of the inverse with a new one. */
-export class Calls {
+export class StepCallRecord {
   count = 0;
   /** The number of calls since the last restart. */
   inThisLife = 0;
@@ -30,7 +30,7 @@ export class Calls {
 }
 
 export class StepLedger {
-  readonly step: Step;
+  readonly step: ContractStep;
   readonly name: string;
   readonly isSkipped: boolean;
   readonly isReadOnly: boolean;
@@ -59,11 +59,11 @@ export class StepLedger {
   unclearReads = 0;
   /** The number of GETs since the last POST or restart. */
   polls = 0;
-  do = new Calls();
-  read = new Calls();
-  undo = new Calls();
+  do = new StepCallRecord();
+  read = new StepCallRecord();
+  undo = new StepCallRecord();
 
-  constructor(step: Step, isLeftOut: boolean, before: readonly string[]) {
+  constructor(step: ContractStep, isLeftOut: boolean, before: readonly string[]) {
     this.step = step;
     this.name = step.step;
     this.isSkipped = isLeftOut;
@@ -116,7 +116,7 @@ export class Ledger {
     return this.steps.find((each) => each.name === name);
   }
 
-  get standing(): readonly string[] {
+  get appliedSteps(): readonly string[] {
     return this.steps.filter(({ stands }) => stands).map(({ name }) => name);
   }
 

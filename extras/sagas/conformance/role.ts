@@ -18,7 +18,7 @@ import { FAULTS } from './faults.ts';
 import { learntSchema, SAGA_GENERATOR } from './generator.ts';
 import { migratedLearnt } from './migration.ts';
 import { SagaTrial } from './trial.ts';
-import { playCase } from './verdict.ts';
+import { runSagaCase } from './verdict.ts';
 import { workflowLimitations } from './workflows.ts';
 
 /** Describes a starter that runs the suite's workflow on a workflow engine, such as Temporal. `needs` are its npm packages. */
@@ -52,7 +52,7 @@ export const SAGA = defineRole({
   generator: SAGA_GENERATOR,
   open: (options) => new SagaTrial(options),
   notApplicable: (each, trial) => notApplicable(onWorkflow(each, trial), trial),
-  run: (each, trial) => playCase(onWorkflow(each, trial), trial),
+  run: (each, trial) => runSagaCase(onWorkflow(each, trial), trial),
   doctor: sagaDoctor,
   learn: ({ capabilities, given }) => ({ capabilities, given: given ?? null }),
   summary({ capabilities, given }, { judged }) {

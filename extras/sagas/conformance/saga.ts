@@ -9,18 +9,18 @@ import type { SagaEnd } from '../../../model/saga/observations.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { CallRules } from './call-rules.ts';
 import type { Workflow } from './contract/workflow.ts';
-import { Effects } from './effects.ts';
+import { ServiceEffects } from './effects.ts';
 import { FaultPlan } from './faults.ts';
 import { Ledger } from './ledger.ts';
 import { changedEndReason } from './reasons/ends.ts';
-import { History } from './reasons/history.ts';
-import type { SagaPlan, Scenario } from './scenario.ts';
+import { SagaTraceHistory } from './reasons/history.ts';
+import type { SagaPlan, SagaCaseScenario } from './scenario.ts';
 import { type Served, Services } from './services.ts';
 import type { ServiceCall } from './services-server.ts';
-import type { Stage } from './stage.ts';
+import type { SagaRunContext } from './run-context.ts';
 import { SagaWitness } from './witness.ts';
 
-export interface Outcome {
+export interface ReportedEnd {
   readonly state: SagaEnd;
   readonly open: readonly string[];
   readonly at: number;
@@ -29,7 +29,7 @@ export interface Outcome {
 export interface SagaOptions {
   /** The name of the trial. */
   readonly name: string;
-  readonly scenario: Scenario;
+  readonly scenario: SagaCaseScenario;
   readonly plan: SagaPlan;
   readonly workflow: Workflow;
   readonly recorder: Recorder;
@@ -51,16 +51,16 @@ export class Saga {
   readonly workflow: Workflow;
   readonly begunAt: number;
   readonly ledger: Ledger;
-  readonly effects: Effects;
+  readonly effects: ServiceEffects;
   readonly services: Services;
   readonly witness: SagaWitness;
-  readonly history: History;
+  readonly history: SagaTraceHistory;
   readonly faults: FaultPlan;
-  private readonly context: Stage;
+  private readonly context: SagaRunContext;
   /** When the orchestrator first confirmed the start, or a decision. The deadline counts from here at the latest. */
   keptAt: number | undefined;
   /** The end that the orchestrator has reported, unless a decision or a bounce has come since. */
-  outcome: Outcome | undefined;
+  outcome: ReportedEnd | undefined;
   /** The clause that a change of that end would break: the general rule, or that of a repeated start or a restart since the end. */
   sinceTheEnd: 'CONTRACT-END' | 'CONTRACT-START' | 'SAGA-26' = 'CONTRACT-END';
   /** True if a kill has cut off one of the saga's calls, and none has come since. */
@@ -69,9 +69,9 @@ export class Saga {
   isGivenUp = false;
   posts = 0;
   /** If set, it reads the orchestrator's journal before a POST is served. */
-  look: ((step: string, key: string) => Promise<void>) | undefined;
+  readJournal: ((step: string, key: string) => Promise<void>) | undefined;
 
-  constructor(context: Stage, { name, scenario, plan, workflow, recorder, injector, holdMs }: SagaOptions) {
+  constructor(context: SagaRunContext, { name, scenario, plan, workflow, recorder, injector, holdMs }: SagaOptions) {
     const { input = {} } = plan;
     const tail = plan.id ?? `saga-${plan.name.slice(1)}`;
     const head = `${name}.`.slice(0, LONGEST_ID - tail.length);
@@ -85,13 +85,13 @@ export class Saga {
     const witness = new SagaWitness(this.label, recorder, () => context.now());
     this.ledger = ledger;
     this.witness = witness;
-    this.history = new History(witness.lines);
-    this.effects = new Effects(context, ledger, witness, scenario, plan);
+    this.history = new SagaTraceHistory(witness.lines);
+    this.effects = new ServiceEffects(context, ledger, witness, scenario, plan);
     this.faults = new FaultPlan(plan.name, plan.faults ?? [], injector);
     const [rules, withAdded] = [new CallRules(context, ledger, input, this.history), scenario.withAdded === true];
     const { effects, faults } = this;
     const { outage = LASTING_READS } = scenario;
-    this.services = new Services({ stage: context, ledger, effects, rules, witness, plan: faults, withAdded, outage, holdMs });
+    this.services = new Services({ context: context, ledger, effects, rules, witness, plan: faults, withAdded, outage, holdMs });
     for (const each of ledger.steps) each.isClosed = each.name === plan.refuses;
     witness.started(ledger, context.graceMs);
   }
@@ -102,8 +102,8 @@ export class Saga {
   }
 
   /** Reports that the orchestrator has broken a rule with this saga. */
-  find(clause: string, saw: string, reason?: Reason): void {
-    this.context.find(clause, saw, reason, this.label);
+  reportViolation(clause: string, saw: string, reason?: Reason): void {
+    this.context.reportViolation(clause, saw, reason, this.label);
   }
 
   /** Forgets the end, since a decision or a bounce has come. */
@@ -115,10 +115,10 @@ export class Saga {
   }
 
   async serve(call: ServiceCall): Promise<Served> {
-    const { life: killsBefore } = this.context;
+    const { killCount: killsBefore } = this.context;
     this.isCutOff = false;
     const served = await this.answer(call, killsBefore);
-    if (this.context.life !== killsBefore) this.isCutOff = true;
+    if (this.context.killCount !== killsBefore) this.isCutOff = true;
     return served;
   }
 
@@ -127,7 +127,7 @@ export class Saga {
     const [name = '', inverse, ...more] = path;
     const of = ledger.of(name);
     const refuse = (error: string): Served => {
-      context.find('CONTRACT-SERVICES', `${method} {url}/${path.join('/')}: ${error}`);
+      context.reportViolation('CONTRACT-SERVICES', `${method} {url}/${path.join('/')}: ${error}`);
       return { status: 400, body: { error } };
     };
     if (of === undefined || more.length > 0 || (inverse ?? 'inverse') !== 'inverse')
@@ -138,13 +138,13 @@ export class Saga {
     if (typeof key !== 'string' || !KEY.test(key))
       return refuse('an Idempotency-Key is 1 to 255 printable ASCII characters');
     if (outcome !== undefined && context.now() >= outcome.at + context.graceMs)
-      this.find(
+      this.reportViolation(
         this.sinceTheEnd,
         `${path.join('/')} is POSTed after the saga has ended as ${outcome.state}`,
         changedEndReason(this),
       );
-    await this.look?.(name, key);
-    if (context.life !== killsBefore) return null;
+    await this.readJournal?.(name, key);
+    if (context.killCount !== killsBefore) return null;
     this.posts++;
     return inverse === undefined ? services.do(of, key, body, this.deadline) : services.undo(of, key, body);
   }

@@ -68,4 +68,4 @@ export const scenarioSchema = z
   .refine(({ sagas }) => new Set(sagas.map((each) => each.name)).size === sagas.length, {
     message: 'two sagas have the same name',
   });
-export type Scenario = z.infer<typeof scenarioSchema>;
+export type SagaCaseScenario = z.infer<typeof scenarioSchema>;

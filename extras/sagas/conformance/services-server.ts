@@ -10,7 +10,7 @@ import { type Answered, OutlivingServer } from '../../../conformance/harness/pro
 import { yieldToEventLoop } from '../../../conformance/io/clock.ts';
 import { decoded, jsonIn } from '../../../model/lenient.ts';
 import type { Body } from './call-rules.ts';
-import type { Reply, Served } from './services.ts';
+import type { ServiceReply, Served } from './services.ts';
 
 export interface ServiceCall {
   readonly method: string;
@@ -48,7 +48,7 @@ export class ServicesServer extends OutlivingServer {
   }
 }
 
-function send(response: ServerResponse, { status, body, retryAfterMs, isCut, sent }: Reply): void {
+function send(response: ServerResponse, { status, body, retryAfterMs, isCut, sent }: ServiceReply): void {
   const text = typeof body === 'string' ? body : JSON.stringify(body);
   response.writeHead(status, {
     'content-type': typeof body === 'string' ? 'text/html' : 'application/json',

@@ -8,15 +8,15 @@ import { NO_FAULT } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Body, CallRules } from './call-rules.ts';
-import type { Effects } from './effects.ts';
-import { FAULTS, FAULTS_AT, type Fault, type FaultPlan, isUnusualAnswer, type ServiceFault } from './faults.ts';
+import type { ServiceEffects } from './effects.ts';
+import { FAULTS, FAULTS_AT, type SagaFaultName, type FaultPlan, isUnusualAnswer, type ServiceFault } from './faults.ts';
 import type { CallVerb, Ledger, StepLedger } from './ledger.ts';
-import { History } from './reasons/history.ts';
+import { SagaTraceHistory } from './reasons/history.ts';
 import { leftReason } from './reasons/violations.ts';
-import type { Stage } from './stage.ts';
+import type { SagaRunContext } from './run-context.ts';
 import { NOTES, type SagaWitness } from './witness.ts';
 
-export interface Reply {
+export interface ServiceReply {
   readonly status: number;
   /** A string is sent as HTML, like the error page of a proxy. */
   readonly body: object | string;
@@ -27,12 +27,12 @@ export interface Reply {
   readonly sent?: () => void;
 }
 /** Null means that no response comes. */
-export type Served = Reply | null;
+export type Served = ServiceReply | null;
 
 export interface ServicesOptions {
-  readonly stage: Stage;
+  readonly context: SagaRunContext;
   readonly ledger: Ledger;
-  readonly effects: Effects;
+  readonly effects: ServiceEffects;
   readonly rules: CallRules;
   readonly witness: SagaWitness;
   readonly plan: FaultPlan;
@@ -44,9 +44,9 @@ export interface ServicesOptions {
   readonly holdMs: number;
 }
 
-const REFUSED: Reply = { status: 409, body: { error: 'refused for good' } };
-const BUSY: Reply = { status: 409, body: { error: 'a request with this key is in progress', code: 'key_in_use' } };
-const ACCEPTED: Reply = { status: 200, body: {} };
+const REFUSED: ServiceReply = { status: 409, body: { error: 'refused for good' } };
+const BUSY: ServiceReply = { status: 409, body: { error: 'a request with this key is in progress', code: 'key_in_use' } };
+const ACCEPTED: ServiceReply = { status: 200, body: {} };
 const ERRORS: Readonly<Record<number, object | string>> = {
   429: { error: 'too many requests' },
   500: { error: 'internal error' },
@@ -63,7 +63,7 @@ const KEPT_AFTER_MS = 250;
 
 export class Services {
   private readonly options: ServicesOptions;
-  private readonly context: Stage;
+  private readonly context: SagaRunContext;
   private readonly ledger: Ledger;
   private lastCall = 0;
   /** The step whose failed inverse the orchestrator has certainly learnt of. No other inverse may begin after that (SAGA-43). */
@@ -74,7 +74,7 @@ export class Services {
 
   constructor(options: ServicesOptions) {
     this.options = options;
-    this.context = options.stage;
+    this.context = options.context;
     this.ledger = options.ledger;
   }
 
@@ -101,7 +101,7 @@ export class Services {
     const isKnown = effects.recalled(of, 'do', key) !== undefined;
     if (fault.effect === 'refusal' && of.effects.length === 0) of.isClosed = true;
     const isKeyInUse = effects.isRunning(of, 'do', key) && of.keys.get(key) === false;
-    let reply: Reply = BUSY;
+    let reply: ServiceReply = BUSY;
     if (!isKeyInUse && fault.effect === 'late') {
       if (!isKnown) effects.later(of, 'do', key, fault.reply === 'busy' ? 'running' : 'on its way');
     } else if (!isKeyInUse && fault.effect !== 'never') {
@@ -110,7 +110,7 @@ export class Services {
       reply = id === null ? REFUSED : { status: 200, body: { id } };
     }
     const served = await this.deliver('do', of, fault, reply);
-    if (served === null) witness.heardNothing(of);
+    if (served === null) witness.timedOut(of);
     else witness.answered(of, 'step.answered', outcomeOf(served), served.status);
     return served;
   }
@@ -120,16 +120,16 @@ export class Services {
     const { context, stuck, ledger } = this;
     rules.undo(of, key, body);
     if (stuck !== undefined && stuck !== of && of.undo.count === 0 && ledger.workflow.after_failed_inverse === 'stop')
-      context.find(
+      context.reportViolation(
         'SAGA-43',
         `the inverse of ${of.name} begins after that of ${stuck.name} has failed`,
-        leftReason(new History(witness.lines), stuck),
+        leftReason(new SagaTraceHistory(witness.lines), stuck),
       );
     const fault = this.countAndPickFault('undo', of, key);
     of.inverseKeys.add(key);
     witness.undoCalled(of, key);
     if (of.stands && effects.isInverseOfAnother(of, key))
-      context.find(
+      context.reportViolation(
         'SAGA-31',
         `the inverse of ${of.name} has a key that another saga has used, so the service reverses nothing`,
         reason('saga/inverse-key-of-another-saga', { step: of.name }),
@@ -150,7 +150,7 @@ export class Services {
     }
     const isLast = (fault.reply === 503 || fault.reply === 429) && of.undo.inThisLife >= of.step.retries.attempts;
     const fails = (isLast && !of.undo.isUnknown && !of.undo.isAccepted) || (reply === REFUSED && getsRealReply);
-    const { life: killsBefore } = context;
+    const { killCount: killsBefore } = context;
     const isClear = fails && (await this.letOthersBegin(of));
     const served = await this.deliver('undo', of, fault, reply, killsBefore);
     if (served === null) {
@@ -168,7 +168,7 @@ export class Services {
     const fault = this.countAndPickFault('read', of, '');
     const { status } = of.step.provider;
     const isFinal = status === 'final';
-    let reply: Reply = { status: 404, body: { final: isFinal } };
+    let reply: ServiceReply = { status: 404, body: { final: isFinal } };
     if (status === 'none' || of.isReadOnly) reply = { status: 501, body: { error: 'this service cannot say' } };
     else if (of.stands) reply = { status: 200, body: { state: 'committed', id: of.effects.at(-1) } };
     else if (of.effects.length > 0) reply = { status: 200, body: { state: 'reversed' } };
@@ -222,7 +222,7 @@ export class Services {
   }
 
   /** Returns the faults that the search may choose at this call. `lasts` says that a lasting fault already hits it. */
-  private offered(verb: CallVerb, of: StepLedger, lasts: boolean): readonly Fault[] {
+  private offered(verb: CallVerb, of: StepLedger, lasts: boolean): readonly SagaFaultName[] {
     const { remembers_keys, status } = of.step.provider;
     if (of.polls > SEARCHED_POLLS || (verb === 'read' && status === 'none')) return [];
     const hasKeys = verb === 'undo' || (remembers_keys && !of.isReadOnly);
@@ -245,8 +245,8 @@ export class Services {
     verb: CallVerb,
     of: StepLedger,
     fault: ServiceFault,
-    reply: Reply,
-    killsBefore = this.context.life,
+    reply: ServiceReply,
+    killsBefore = this.context.killCount,
   ): Promise<Served> {
     const { context, ledger } = this;
     const calls = of[verb];
@@ -254,7 +254,7 @@ export class Services {
     if (fault.delay === 'reply')
       await Promise.race([this.waitForQuiet(2 * this.options.holdMs), new Promise<void>((end) => this.atKill.push(end))]);
     if (fault.kills === true && fault.reply === 'none') context.kill();
-    const served = context.life === killsBefore ? this.replyOf(fault, reply, calls.count) : null;
+    const served = context.killCount === killsBefore ? this.replyOf(fault, reply, calls.count) : null;
     const outcome = served === null || served.isCut === true ? 'error' : outcomeOf(served);
     const isSettled = outcome === 'ok' || outcome === 'failed';
     calls.isAccepted ||= served?.status === 200;
@@ -263,7 +263,7 @@ export class Services {
     const isAwaited = verb === 'read' && (served?.status === 404 || (of.stands && of.undo.count > 0));
     ledger.isPausing = !isSettled || isAwaited;
     this.lastCall = preciseTime();
-    if (context.life !== killsBefore) return null;
+    if (context.killCount !== killsBefore) return null;
     calls.failed = isSettled ? undefined : { at, status: served?.status ?? 0 };
     if (served?.retryAfterMs !== undefined) {
       calls.notBefore = context.now() + served.retryAfterMs;
@@ -276,7 +276,7 @@ export class Services {
   }
 
   /** Under a virtual clock, a Retry-After is 12 seconds, or at times two hours if the saga has more than a day. In real time it is one second. */
-  private replyOf({ reply: how, kills }: ServiceFault, reply: Reply, count: number): Served {
+  private replyOf({ reply: how, kills }: ServiceFault, reply: ServiceReply, count: number): Served {
     if (how === 'busy') return BUSY;
     if (how === 'none') return null;
     if (how === 'true') return kills === true ? { ...reply, sent: () => this.context.kill() } : reply;
@@ -313,7 +313,7 @@ export class Services {
   }
 }
 
-function outcomeOf({ status, body }: Reply): 'ok' | 'failed' | 'busy' | 'throttled' | 'error' {
+function outcomeOf({ status, body }: ServiceReply): 'ok' | 'failed' | 'busy' | 'throttled' | 'error' {
   if (status === 429 || status === 503) return 'throttled';
   if (status === 409) return body === BUSY.body ? 'busy' : 'failed';
   return status >= 500 && status !== 501 ? 'error' : 'ok';

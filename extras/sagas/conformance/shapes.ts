@@ -3,16 +3,16 @@
  * source of choices, so changing the order of the draws changes what a seed means.
  */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
-import { A_YEAR_MS, builtOn, type Step, type Workflow } from './contract/workflow.ts';
+import { A_YEAR_MS, builtOn, type ContractStep, type Workflow } from './contract/workflow.ts';
 import { ANY_SHAPE, step, workflow } from './workflows.ts';
 
 /** What an orchestrator can run, and so what may be drawn for it. */
-export interface Range {
+export interface TargetRange {
   /** The only workflows that it runs, or undefined if it interprets any document. */
   readonly workflows: readonly Workflow[] | undefined;
   /** True for the user's own workflow, whose services must stay as its document says. */
   readonly isGiven: boolean;
-  readonly isDriven: boolean;
+  readonly hasVirtualClock: boolean;
   readonly hasJournal: boolean;
   readonly hasDecisions: boolean;
 }
@@ -46,11 +46,11 @@ function shapeOf(dice: Dice): readonly (readonly number[])[] {
 }
 
 /** Draws one of the workflows that the target runs, or else makes a new one of this shape. */
-export function workflowFor(dice: Dice, { workflows }: Range, shape = shapeOf(dice)): Workflow {
+export function workflowFor(dice: Dice, { workflows }: TargetRange, shape = shapeOf(dice)): Workflow {
   if (workflows !== undefined) return dice.one(workflows);
   const names = dice.shuffled([...NAMES, ...ODD_NAMES]);
   const services = dice.one([1, 2, NAMES.length]);
-  const steps = shape.map((after, place): Step => {
+  const steps = shape.map((after, place): ContractStep => {
     const before = after.map((each) => names[each] ?? '');
     const made = step(names[place] ?? '', `service-${place % services}`, before, dice.chance(0.04) ? null : 'refund');
     const plain = { ...made, forward: { ...Object(made.forward), operation: 'charge' } };
@@ -65,17 +65,17 @@ export function workflowFor(dice: Dice, { workflows }: Range, shape = shapeOf(di
  * Draws a workflow's times and the traits of its services. `unit` is the pause between tries, and `withAdded` allows services that forget keys. In
  * real time only short times are waited for; long ones show what overflows.
  */
-export function timed(dice: Dice, document: Workflow, range: Range, unit: number, withAdded: boolean): Workflow {
+export function timed(dice: Dice, document: Workflow, range: TargetRange, unit: number, withAdded: boolean): Workflow {
   const long = () => dice.one([60_000, 60_000, 8 * DAY_MS, 30 * DAY_MS, 90 * DAY_MS, A_YEAR_MS]);
   const span = (most: number) => Math.min(A_YEAR_MS, unit * dice.magnitude(2, most));
   const roomy = () => Math.max(long(), Math.min(A_YEAR_MS, unit * 2_000));
-  const traits = new Map<string, Step['provider']>();
-  const steps = document.steps.map((each): Step => {
+  const traits = new Map<string, ContractStep['provider']>();
+  const steps = document.steps.map((each): ContractStep => {
     if (range.isGiven)
-      return range.isDriven
+      return range.hasVirtualClock
         ? each
         : { ...each, retries: { ...each.retries, backoff_ms: Math.min(unit, each.retries.backoff_ms) } };
-    const forgets = withAdded && dice.chance(0.25) && { forgets_keys_after_ms: range.isDriven ? span(6) : 150 };
+    const forgets = withAdded && dice.chance(0.25) && { forgets_keys_after_ms: range.hasVirtualClock ? span(6) : 150 };
     const provider = traits.get(each.provider.name) ?? {
       ...each.provider,
       remembers_keys: dice.chance(0.6),
@@ -83,7 +83,7 @@ export function timed(dice: Dice, document: Workflow, range: Range, unit: number
       ...forgets,
     };
     traits.set(provider.name, provider);
-    const window = dice.chance(0.1) ? (range.isDriven ? span(8) : 250) : roomy();
+    const window = dice.chance(0.1) ? (range.hasVirtualClock ? span(8) : 250) : roomy();
     const isHold = each.compensation !== undefined && provider.status !== 'none' && dice.chance(0.12);
     return {
       ...each,
@@ -94,12 +94,12 @@ export function timed(dice: Dice, document: Workflow, range: Range, unit: number
     };
   });
   if (range.isGiven) return { ...document, steps };
-  const deadline_ms = range.isDriven ? (dice.chance(0.2) ? span(30) : roomy()) : dice.chance(0.04) ? 1_500 : long();
+  const deadline_ms = range.hasVirtualClock ? (dice.chance(0.2) ? span(30) : roomy()) : dice.chance(0.04) ? 1_500 : long();
   return { ...document, deadline_ms, steps };
 }
 
 /** Returns the step that builds on the most others. */
-export const deepestOf = (document: Workflow): Step =>
+export const deepestOf = (document: Workflow): ContractStep =>
   document.steps.reduce((one, other) =>
     builtOn(document, other).length > builtOn(document, one).length ? other : one,
   );

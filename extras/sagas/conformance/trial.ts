@@ -20,17 +20,17 @@ import type { Timeline } from '../../../properties/results/timeline.ts';
 import { clauseBroken } from './clauses.ts';
 import type { SagaMethods } from './contract/methods.ts';
 import { runnable, type Workflow } from './contract/workflow.ts';
-import { Host } from './host.ts';
+import { OrchestratorHost } from './host.ts';
 import { firstReason } from './reasons/first.ts';
 import type { Saga } from './saga.ts';
-import type { Stage } from './stage.ts';
-import { SAGA_TELLING } from './telling.ts';
+import type { SagaRunContext } from './run-context.ts';
+import { SAGA_TRACE_FORMAT } from './trace-format.ts';
 
 const MONITORS = {
   properties: SAGA_PROPERTY_NAMES,
   /** The trace is complete, since the services show every effect and every call. */
   judgement: { isComplete: true },
-  traceFormat: SAGA_TELLING,
+  traceFormat: SAGA_TRACE_FORMAT,
 };
 
 /** In real time, a call that was sent in time may arrive this much later. */
@@ -44,7 +44,7 @@ const MAX_KILLS = 6;
 const MOST_FINDINGS = 20;
 const FEW = 3;
 
-export interface Finding {
+export interface SagaFinding {
   readonly clause: string;
   readonly saw: string;
   /** The length of the trace when the violation was found. */
@@ -54,15 +54,15 @@ export interface Finding {
   readonly saga?: string | undefined;
 }
 
-export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
-  readonly host: Host;
+export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunContext {
+  readonly host: OrchestratorHost;
   readonly incarnations: Incarnations<SagaMethods>;
   readonly sagas: Saga[] = [];
-  readonly keys: Stage['keys'] = new Map();
+  readonly keys: SagaRunContext['keys'] = new Map();
   /** `verdict.ts` turns these into checks when the case ends. */
-  readonly findings: Finding[] = [];
+  readonly findings: SagaFinding[] = [];
   hasOutlivedKey = false;
-  life = 0;
+  killCount = 0;
   /** The calls to services that have no response yet. */
   readonly openCalls = new Set<object>();
   /** When a call last arrived or was answered. */
@@ -73,7 +73,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   /** How long the orchestrator stays down after the next kill. */
   downMs = 0;
   /** Is called after every call to a service, once that is served. */
-  heard: (saga: Saga) => void = () => {};
+  onCallServed: (saga: Saga) => void = () => {};
   /** True if every saga has ended without a violation, so that the process may serve another schedule. */
   isClean = false;
   /** While this is true, no fault is injected. */
@@ -82,7 +82,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   private startTime: number | undefined;
 
   constructor(options: TrialOptions) {
-    const host = options.reuse?.take(Host) ?? new Host(options);
+    const host = options.reuse?.take(OrchestratorHost) ?? new OrchestratorHost(options);
     super({ ...options, dataDir: () => host.dataDir }, MONITORS);
     this.host = host;
     this.incarnations = host.incarnations;
@@ -92,14 +92,14 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
       if (saga === undefined) return undefined;
       /** A saga that is given up, or outlasts a restart, may poll for months, and must not hide that the others are silent. */
       const note = () => {
-        if (!saga.isGivenUp && !(saga.effects.isHeldBack && this.life > 0)) this.lastCall = this.now();
+        if (!saga.isGivenUp && !(saga.effects.isHeldBack && this.killCount > 0)) this.lastCall = this.now();
       };
       this.openCalls.add(call);
       note();
       return saga.serve(call).finally(() => {
         this.openCalls.delete(call);
         note();
-        this.heard(saga);
+        this.onCallServed(saga);
       });
     };
   }
@@ -110,7 +110,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   }
 
   override get hasVirtualClock(): boolean {
-    return this.host.isDriven;
+    return this.host.hasVirtualClock;
   }
 
   /** The workflow that the user has given. */
@@ -119,7 +119,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   }
 
   get mayKill(): boolean {
-    return this.cannotCrash === null && this.life < MAX_KILLS;
+    return this.cannotCrash === null && this.killCount < MAX_KILLS;
   }
 
   get graceMs(): number {
@@ -143,7 +143,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     if (check.byMonitor !== true || !isPropertyId(check.clause)) super.check(check);
   }
 
-  find(clause: string, saw: string, reason?: Reason, saga?: string): void {
+  reportViolation(clause: string, saw: string, reason?: Reason, saga?: string): void {
     const isKnown = this.findings.some((each) => each.clause === clause && each.saw === saw);
     if (!isKnown && this.findings.length < MOST_FINDINGS)
       this.findings.push({ clause, saw, reason, saga, after: this.recorder.trace.length });
@@ -170,7 +170,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     const { trace, violations, properties, judgement } = this.recorder;
     const label = this.sagas.length > FEW && violations.length === 0 ? this.findings[0]?.saga : undefined;
     const about = label === undefined ? trace : trace.filter(({ composite }) => composite === label);
-    return trialTimeline({ trace: about, violations, properties, judgement }, SAGA_TELLING, this.failures);
+    return trialTimeline({ trace: about, violations, properties, judgement }, SAGA_TRACE_FORMAT, this.failures);
   }
 
   get hasFailed(): boolean {
@@ -180,7 +180,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   kill(): void {
     this.killFrom = undefined;
     if (this.cannotCrash !== null || !this.incarnations.pullPlug()) return;
-    this.life++;
+    this.killCount++;
     this.openCalls.clear();
     for (const saga of this.sagas) {
       saga.witness.crashed();
@@ -197,7 +197,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   }
 
   /** Restarts the orchestrator if it is down, as often as it is killed meanwhile, and repeats every `saga.start` that it has not confirmed. */
-  async up(): Promise<void> {
+  async ensureUp(): Promise<void> {
     while (this.isDown) {
       await this.incarnations.waitUntilDead();
       await this.host.server.drain();
@@ -224,10 +224,10 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     const answer = await this.incarnations.ask('saga.start', { saga: id, workflow, url, businessKey, input });
     if (answer.kind === 'answered') saga.keptAt ??= this.now();
     if (answer.kind !== 'error') return;
-    if (saga.keptAt !== undefined) return this.find('CONTRACT-START', `a repeated start fails: ${answer.message}`);
+    if (saga.keptAt !== undefined) return this.reportViolation('CONTRACT-START', `a repeated start fails: ${answer.message}`);
     const failed = `saga.start failed: ${answer.message}`;
     /** Once the orchestrator has started other sagas, or if the id is unusual, an error is a violation and not only a problem of the adapter. */
-    if (this.life > 0 || this.sagas.length > 1 || id !== label) this.find('CONTRACT-START', failed);
+    if (this.killCount > 0 || this.sagas.length > 1 || id !== label) this.reportViolation('CONTRACT-START', failed);
     throw new CouldNotRun('adapter', failed);
   }
 

@@ -5,11 +5,11 @@
 
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { SagaCase } from './cases/case.ts';
-import { Play } from './play.ts';
+import { SagaCaseRun } from './case-run.ts';
 import { seenAt } from './seen.ts';
-import type { Finding, SagaTrial } from './trial.ts';
+import type { SagaFinding, SagaTrial } from './trial.ts';
 
-interface Violated extends Finding {
+interface Violated extends SagaFinding {
   readonly property: string;
   readonly rule: string;
   /** The monitor's diagnosis. It is left out for keys and order, where `reasons/` knows more. */
@@ -22,8 +22,8 @@ const ENDS: readonly string[] = ['saga.closed', 'saga.escalated'];
 const mayBeDueToSlowness = ({ hasOutlivedKey }: SagaTrial, { property }: Violated): boolean =>
   property === 'SAGA-CLOSE' || hasOutlivedKey;
 
-export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> {
-  const caseRun = new Play(trial, each);
+export async function runSagaCase(each: SagaCase, trial: SagaTrial): Promise<void> {
+  const caseRun = new SagaCaseRun(trial, each);
   const error = await caseRun.run().then(
     () => undefined,
     (thrown: unknown) => thrown,
@@ -33,14 +33,14 @@ export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> 
   const isFound = findings.length > 0 || violated.length > 0;
   /** A wrong effect is wrong however slow the orchestrator is, unless it follows from a failure that slowness could explain. */
   const mayBeLate = findings.length > 0 || violated.some((one) => mayBeDueToSlowness(trial, one));
-  const isOwn = ({ clause }: Finding) => clause === each.otherwise;
+  const isOwn = ({ clause }: SagaFinding) => clause === each.otherwise;
   const reportedFirst = each.injector === undefined ? [...findings.filter(isOwn), ...violated] : violated;
-  for (const { clause, saw, after } of new Set<Finding>([...reportedFirst, ...findings]))
+  for (const { clause, saw, after } of new Set<SagaFinding>([...reportedFirst, ...findings]))
     trial.check({ clause, ok: false, saw, after, mayBeLate });
   for (const { property, rule, harm } of violated)
     trial.check({ clause: property, ok: false, saw: rule, reason: harm, mayBeLate });
   if (error !== undefined) throw error;
-  if (!isFound && each.injector === undefined) caseRun.mustHaveStruck();
+  if (!isFound && each.injector === undefined) caseRun.requirePlannedFaults();
   for (const clause of each.clauses)
     if (!trial.checks.some((made) => made.clause === clause)) trial.check({ clause, ok: true, saw: 'kept' });
   trial.isClean = !isFound && trial.sagas.every(({ isGivenUp }) => !isGivenUp);
@@ -68,7 +68,7 @@ function violatedIn(
         rule,
         clause,
         harm: property === 'SAGA-KEY' || property === 'SAGA-ORDER' ? undefined : reason,
-        saw: seenAt(completing, { property, rule }, saga.ledger.standing),
+        saw: seenAt(completing, { property, rule }, saga.ledger.appliedSteps),
       },
     ];
   });

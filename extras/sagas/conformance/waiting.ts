@@ -12,8 +12,8 @@ import { DEADLINE_GRACE_MS } from './call-rules.ts';
 import { LATE_BY, LATEST_MS } from './effects.ts';
 import { LONGEST_PAUSE_MS } from './ends.ts';
 import { changedEndReason, lateReason, stoppedReason } from './reasons/ends.ts';
-import type { Outcome, Saga } from './saga.ts';
-import type { Scenario } from './scenario.ts';
+import type { ReportedEnd, Saga } from './saga.ts';
+import type { SagaCaseScenario } from './scenario.ts';
 import type { SagaTrial } from './trial.ts';
 
 /** In real time, an orchestrator that has made no call for this share of the response timeout has stopped. */
@@ -33,10 +33,10 @@ const MAX_CALLS = { afterFailure: 1_000, otherwise: 50_000 } as const;
 
 export interface WaitingOptions {
   readonly trial: SagaTrial;
-  readonly scenario: Scenario;
+  readonly scenario: SagaCaseScenario;
   /** A generated schedule ends at its first violation. */
   readonly isGenerated: boolean;
-  readonly ended: (saga: Saga, outcome: Outcome) => void;
+  readonly ended: (saga: Saga, outcome: ReportedEnd) => void;
 }
 
 interface Awaited {
@@ -68,7 +68,7 @@ export class Waiting {
     this.options = options;
     this.trial = options.trial;
     this.polls = (options.scenario.lateBy ?? LATE_BY).reads + FURTHER_POLLS;
-    this.trial.heard = (saga) => {
+    this.trial.onCallServed = (saga) => {
       const awaited = this.awaited.get(saga);
       if (awaited !== undefined)
         awaited.askFrom = Math.min(preciseTime() + ASK_AFTER_MS, awaited.askedAt + ASK_AT_LATEST_MS);
@@ -88,7 +88,7 @@ export class Waiting {
     }
     for (let ms = 0; awaited.size > 0;) {
       if (trial.isDown) ms = 0;
-      await trial.up();
+      await trial.ensureUp();
       if (trial.hasVirtualClock) await this.advance(ms);
       if (preciseTime() >= (trial.killFrom ?? Number.POSITIVE_INFINITY)) trial.kill();
       if (trial.isDown) continue;
@@ -113,7 +113,7 @@ export class Waiting {
 
   /** Lets this much time pass, in which the orchestrator does what is due. */
   async pass(ms: number): Promise<void> {
-    await this.trial.up();
+    await this.trial.ensureUp();
     await (this.trial.hasVirtualClock ? this.advance(ms) : sleep(ms));
   }
 
@@ -155,7 +155,7 @@ export class Waiting {
       if (answer.kind === 'error') {
         const clause = saga.outcome === undefined ? 'SAGA-26' : saga.sinceTheEnd;
         if (saga.ledger.kills > 0 || saga.outcome !== undefined)
-          saga.find(
+          saga.reportViolation(
             clause,
             `it has lost the saga, and answers saga.result with an error: ${answer.message}`,
             reason('saga/lost', { sagas: trial.sagas.length }),
@@ -183,7 +183,7 @@ export class Waiting {
 
   private leave(saga: Saga): void {
     if (saga.ledger.calls > (this.awaited.get(saga)?.callsUnasked ?? Number.POSITIVE_INFINITY))
-      saga.find(
+      saga.reportViolation(
         'SAGA-26',
         'after a restart it calls nothing until it is asked for the saga',
         stoppedReason(saga, this.trial.sagas, true),
@@ -197,13 +197,13 @@ export class Waiting {
   private giveUpIfStuck(saga: Saga, each: Awaited, isImpatient: boolean): void {
     const { trial } = this;
     const { ledger } = saga;
-    const count = saga.posts + saga.effects.changes + trial.life;
+    const count = saga.posts + saga.effects.changes + trial.killCount;
     if (count !== each.progress.count) {
       each.progress = { count, at: trial.now(), calls: ledger.calls };
       this.idleRounds = 0;
     }
     if (this.isLate(saga)) {
-      saga.find(
+      saga.reportViolation(
         'SAGA-71',
         'it goes on after its deadline, and hands nothing to a person',
         stoppedReason(saga, trial.sagas) ?? lateReason(saga.history),
@@ -214,7 +214,7 @@ export class Waiting {
       this.giveUp(saga, false);
     } else if (this.isSilent) {
       if (saga.outcome !== undefined)
-        saga.find(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`, changedEndReason(saga));
+        saga.reportViolation(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`, changedEndReason(saga));
       this.giveUp(saga, true);
     } else if (!trial.hasVirtualClock && isImpatient && saga.deadline - trial.now() > NEAR_MS * trial.timeoutFactor) {
       const [idleMs, polls] = [trial.now() - each.progress.at, ledger.calls - each.progress.calls];
@@ -285,19 +285,19 @@ export class Waiting {
     const { trial } = this;
     const { host } = trial;
     const held = [...trial.openCalls];
-    const { life: killsBefore } = trial;
+    const { killCount: killsBefore } = trial;
     if (trial.isDown) return;
     host.virtualNow += ms;
     const answer = await trial.incarnations.ask('clock.advance', { ms });
-    if (answer.kind === 'crashed' || trial.life !== killsBefore) return;
+    if (answer.kind === 'crashed' || trial.killCount !== killsBefore) return;
     if (answer.kind === 'error') {
-      trial.find('CONTRACT-CAPABILITIES', `it claims virtualClock, and clock.advance fails: ${answer.message}`);
+      trial.reportViolation('CONTRACT-CAPABILITIES', `it claims virtualClock, and clock.advance fails: ${answer.message}`);
       throw new CouldNotRun('adapter', `clock.advance failed: ${answer.message}`);
     }
     const { now, next } = answer.result;
-    if (now !== host.virtualNow) trial.find('CONTRACT-CLOCK', `its clock is ${now - host.virtualNow} ms off`);
+    if (now !== host.virtualNow) trial.reportViolation('CONTRACT-CLOCK', `its clock is ${now - host.virtualNow} ms off`);
     if (held.some((call) => trial.openCalls.has(call)))
-      trial.find('CONTRACT-CLOCK', 'it answers clock.advance while a call of its own is open');
+      trial.reportViolation('CONTRACT-CLOCK', 'it answers clock.advance while a call of its own is open');
     this.nextTimerAt = next === undefined ? undefined : trial.now() + next - host.virtualNow;
   }
 }

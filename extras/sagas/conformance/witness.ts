@@ -6,11 +6,11 @@
 import type { Recorder } from '../../../conformance/harness/runner/recorder.ts';
 import type { Role } from '../../../model/names.ts';
 import type { Observation, ObservationBody } from '../../../model/observation.ts';
-import type { OpenOutcome, SagaEnd } from '../../../model/saga/observations.ts';
-import type { Entry } from './contract/methods.ts';
+import type { IndefiniteOutcome, SagaEnd } from '../../../model/saga/observations.ts';
+import type { SagaJournalEntry } from './contract/methods.ts';
 import type { Ledger, StepLedger } from './ledger.ts';
 
-type Outcome = 'ok' | 'failed' | OpenOutcome;
+type Outcome = 'ok' | 'failed' | IndefiniteOutcome;
 
 /** The names of the parties in a report. */
 const PARTIES: Readonly<Partial<Record<Role, string>>> = { coordinator: 'orchestrator', operator: 'owner' };
@@ -98,7 +98,7 @@ export class SagaWitness {
     this.recordOrNote('child', of, body, `answers ${httpStatus}`);
   }
 
-  heardNothing(of: StepLedger): void {
+  timedOut(of: StepLedger): void {
     this.recordOrNote('coordinator', of, { type: 'step.timed.out' }, 'does not answer');
   }
 
@@ -120,7 +120,7 @@ export class SagaWitness {
   }
 
   /** Records what is new in the orchestrator's journal, and whether an earlier entry has changed or gone. */
-  journal(entries: readonly Entry[]): void {
+  journal(entries: readonly SagaJournalEntry[]): void {
     const lines = entries.map(({ entry, step, key }) => JSON.stringify([entry, step, key]));
     const changed = this.entries.findIndex((line, index) => lines[index] !== line);
     if (changed >= 0) this.record('coordinator', entries[changed]?.step, { type: 'journal.lost' });
@@ -129,7 +129,7 @@ export class SagaWitness {
     this.entries.splice(0, this.entries.length, ...lines);
   }
 
-  ended(state: SagaEnd, { steps, standing }: Ledger): void {
+  ended(state: SagaEnd, { steps, appliedSteps: standing }: Ledger): void {
     if (state === 'escalated') {
       this.record('coordinator', undefined, { type: 'saga.escalated' });
       return;

@@ -2,17 +2,17 @@
  * The three workflow documents that the named cases run, and the helpers by which a case changes one. An orchestrator whose workflows are code
  * declares which of them it has.
  */
-import type { Step, Workflow } from './contract/workflow.ts';
+import type { ContractStep, Workflow } from './contract/workflow.ts';
 
 /** This deadline is long enough for an orchestrator that takes seconds to restart. */
 const LONG_MS = 60_000;
 
-type Changes = Readonly<Record<string, Partial<Step>>>;
+type Changes = Readonly<Record<string, Partial<ContractStep>>>;
 
 const USUAL = { remembers_keys: true, status: 'final' } as const;
 
 /** Makes a step that builds on the steps `after`. `inverse` names the operation that undoes it, or is null if none does. */
-export function step(name: string, provider: string, after: readonly string[], inverse: string | null): Step {
+export function step(name: string, provider: string, after: readonly string[], inverse: string | null): ContractStep {
   const forward = {
     operation: name,
     business_key: 'saga',
@@ -35,7 +35,7 @@ export function step(name: string, provider: string, after: readonly string[], i
   };
 }
 
-export function workflow(name: string, steps: readonly Step[]): Workflow {
+export function workflow(name: string, steps: readonly ContractStep[]): Workflow {
   return {
     format: 'composite-finality/workflow',
     version: 1,
@@ -117,14 +117,14 @@ export function slowed(document: Workflow, slower: number): Workflow {
 /** The order is a hold, which may expire. */
 export const HELD_ORDER = changed(ORDER, { order: { class: 'tentative' } });
 
-const stepOf = (document: Workflow, name: string): Step => {
+const stepOf = (document: Workflow, name: string): ContractStep => {
   const found = document.steps.find((each) => each.step === name);
   if (found === undefined) throw new RangeError(`the workflow ${document.workflow} has no step ${name}`);
   return found;
 };
 
 /** Returns a copy in which the service of one step has other traits. */
-export const service = (document: Workflow, name: string, traits: Partial<Step['provider']>): Workflow =>
+export const service = (document: Workflow, name: string, traits: Partial<ContractStep['provider']>): Workflow =>
   changed(document, { [name]: { provider: { ...stepOf(document, name).provider, ...traits } } });
 
 /** Returns a copy in which one step can be undone only for this long. */

@@ -1,6 +1,6 @@
 /** The lint for workflow documents, which `finality lint` calls. It checks a document without running it, and each rule has its own file. */
 import type { WorkflowDocument } from '../../../model/saga/workflow-document.ts';
-import type { Finding } from '../../../properties/lint/finding.ts';
+import type { LintFinding } from '../../../properties/lint/finding.ts';
 import { coordination } from './coordination.ts';
 import { dependencyGraph } from './dependency-graph.ts';
 import { emergencyAuthority } from './emergency-authority.ts';
@@ -66,14 +66,14 @@ export const WORKFLOW_RULES: readonly WorkflowRule[] = [
 ];
 
 /** Returns all findings: MUST before SHOULD, then in the order of the rules, and then of the document. */
-export function lintWorkflow(workflow: WorkflowDocument): readonly Finding[] {
+export function lintWorkflow(workflow: WorkflowDocument): readonly LintFinding[] {
   const findings = WORKFLOW_RULES.flatMap(({ id: rule, clauses, level, check }) =>
     check(workflow).map((fault) => ({ rule, clauses: fault.clauses ?? clauses, level, ...withoutClauses(fault) })),
   );
   return [...findings.filter(({ level }) => level === 'MUST'), ...findings.filter(({ level }) => level === 'SHOULD')];
 }
 
-const withoutClauses = ({ pointer, message, remedy }: Pick<Finding, 'pointer' | 'message' | 'remedy'>) => ({
+const withoutClauses = ({ pointer, message, remedy }: Pick<LintFinding, 'pointer' | 'message' | 'remedy'>) => ({
   pointer,
   message,
   remedy,

@@ -3,7 +3,7 @@
  * `pay/{amount}` does not tell sagas apart, whereas `pay/{saga}` is right. The rules guess from the words, so both only warn.
  */
 import type { WorkflowDocument } from '../../../model/saga/workflow-document.ts';
-import type { Fault } from '../../../properties/lint/finding.ts';
+import type { LintMistake } from '../../../properties/lint/finding.ts';
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
 type Words = readonly string[];
@@ -49,7 +49,7 @@ interface Key {
   readonly subject: string;
 }
 
-const perKey = (workflow: WorkflowDocument, judge: (key: Key) => Omit<Fault, 'pointer'> | false): readonly Fault[] =>
+const perKey = (workflow: WorkflowDocument, judge: (key: Key) => Omit<LintMistake, 'pointer'> | false): readonly LintMistake[] =>
   perStep(workflow, (step, index) =>
     (['forward', 'compensation'] as const).flatMap((action) => {
       const { idempotency_key: recipe, business_key: own = '', result = '' } = step[action] ?? {};

@@ -1,13 +1,13 @@
 /** The shape of a lint rule about a workflow document. A rule reads only the document. */
 import { pointerOf } from '../../../model/input.ts';
 import type { WorkflowDocument, WorkflowStep } from '../../../model/saga/workflow-document.ts';
-import type { Cited, Fault, Finding } from '../../../properties/lint/finding.ts';
+import type { Cited, LintMistake, LintFinding } from '../../../properties/lint/finding.ts';
 
 export interface WorkflowRule {
   readonly id: string;
-  readonly level: Finding['level'];
+  readonly level: LintFinding['level'];
   readonly clauses: readonly Cited[];
-  readonly check: (workflow: WorkflowDocument) => readonly Fault[];
+  readonly check: (workflow: WorkflowDocument) => readonly LintMistake[];
 }
 
 export const stepPointer = (index: number, ...rest: readonly string[]): string => pointerOf(['steps', index, ...rest]);
@@ -15,8 +15,8 @@ export const stepPointer = (index: number, ...rest: readonly string[]): string =
 /** Checks each step, and returns the mistakes in the order of the document. */
 export const perStep = (
   { steps }: WorkflowDocument,
-  judge: (step: WorkflowStep, index: number) => Fault | readonly Fault[] | undefined,
-): readonly Fault[] => steps.flatMap((step, index) => judge(step, index) ?? []);
+  judge: (step: WorkflowStep, index: number) => LintMistake | readonly LintMistake[] | undefined,
+): readonly LintMistake[] => steps.flatMap((step, index) => judge(step, index) ?? []);
 
 /** Returns every step that this one builds on, directly or through others. */
 export function ancestorsOf({ steps }: WorkflowDocument, name: string): ReadonlySet<string> {

@@ -1,7 +1,7 @@
 /** The messages between the orchestrator and the provider of a step. The network may lose, repeat and reorder them. */
 import { send as sendMessage } from '../../../model/machine/setup.ts';
-import type { Message } from '../../../model/outputs.ts';
-import { CLOSURES, type Closure, type OpenOutcome } from '../../../model/saga/observations.ts';
+import type { CompositeMessage } from '../../../model/outputs.ts';
+import { CLOSURES, type Closure, type IndefiniteOutcome } from '../../../model/saga/observations.ts';
 
 /** The idempotency keys of a step. `forward again` is the new key that a wrong orchestrator makes for a repeated call. */
 export const SAGA_KEYS = ['forward', 'forward again', 'inverse'] as const;
@@ -35,7 +35,7 @@ export type SagaMessage =
   /** `completed` means that a remote task has ended, which proves no effect. */
   | {
       readonly type: 'ANSWER';
-      readonly outcome: 'ok' | 'failed' | 'completed' | 'in part' | OpenOutcome | 'stored error';
+      readonly outcome: 'ok' | 'failed' | 'completed' | 'in part' | IndefiniteOutcome | 'stored error';
     }
   | { readonly type: 'INVERSE'; readonly outcome: 'ok' | 'failed' | 'error' | 'throttled' }
   | { readonly type: 'STATE'; readonly is: StepStatus; readonly lacks: Lack }
@@ -43,7 +43,7 @@ export type SagaMessage =
   | { readonly type: 'PROVED' };
 
 /** The cast is safe, because machines pass messages on without reading them; only the engine knows their type. */
-export const send = (message: SagaMessage) => sendMessage(message as unknown as Message);
+export const send = (message: SagaMessage) => sendMessage(message as unknown as CompositeMessage);
 
 /** Versions of the workflow: the one that a saga begins under, and one that is released meanwhile (SAGA-79). */
 export const FIRST_VERSION = '1';

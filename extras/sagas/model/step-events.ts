@@ -3,7 +3,7 @@
  * engines build their tables from it.
  */
 
-import { OPEN_OUTCOMES } from '../../../model/saga/observations.ts';
+import { INDEFINITE_OUTCOMES } from '../../../model/saga/observations.ts';
 import { LACKS, type SagaMessage, STEP_STATUSES } from './messages.ts';
 
 /** The plan's orders to one step, by its name, and the orders to all steps. `LEAVE` gives up a step that has no inverse. */
@@ -44,7 +44,7 @@ export const alphabetFor = (steps: readonly string[]): readonly StepEvent[] => [
     { type: `LEAVE.${step}` },
   ]),
   ...(['RESTART', 'ACCEPT', 'TRY_AGAIN'] as const).map((type): StepEvent => ({ type })),
-  ...(['ok', 'failed', 'completed', 'in part', ...OPEN_OUTCOMES, 'stored error'] as const).map(
+  ...(['ok', 'failed', 'completed', 'in part', ...INDEFINITE_OUTCOMES, 'stored error'] as const).map(
     (outcome): StepEvent => ({ type: 'ANSWER', outcome }),
   ),
   ...(['ok', 'failed', 'error', 'throttled'] as const).map((outcome): StepEvent => ({ type: 'INVERSE', outcome })),

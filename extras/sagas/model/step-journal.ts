@@ -10,7 +10,7 @@
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../../../model/machine/setup.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { OPEN_OUTCOMES } from '../../../model/saga/observations.ts';
+import { INDEFINITE_OUTCOMES } from '../../../model/saga/observations.ts';
 import type { SagaRules } from '../../../model/saga/rules.ts';
 import { FIRST_VERSION, lacks, NEXT_VERSION, type SagaKey, send } from './messages.ts';
 import { alphabetFor, type StepEvent } from './step-events.ts';
@@ -102,7 +102,7 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
       'show the answer': enqueueActions(({ event, enqueue }) => {
         if (event.type !== 'ANSWER' && event.type !== 'INVERSE') return;
         const type = event.type === 'ANSWER' ? 'step.answered' : 'inverse.answered';
-        const outcome = OPEN_OUTCOMES.find((each) => each === event.outcome);
+        const outcome = INDEFINITE_OUTCOMES.find((each) => each === event.outcome);
         enqueue(observe(outcome === undefined ? { type, outcome: 'error', stored: true } : { type, outcome }));
       }),
       'lose the keys': assign({ hasKey: false }),

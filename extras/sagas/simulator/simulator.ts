@@ -7,7 +7,7 @@
  */
 import { MachineRefused, type MachineTable } from '../../../model/machine/table.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import type { Message, Output } from '../../../model/outputs.ts';
+import type { CompositeMessage, Output } from '../../../model/outputs.ts';
 import type { ChildKind } from '../../../sims/model-checker/assembly.ts';
 import type { ObservationSource } from '../../../sims/model-checker/observer.ts';
 import { Facts } from '../../../sims/model-checker/state/facts.ts';
@@ -21,7 +21,7 @@ import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { PartyState } from '../../../sims/run/timeline/party-states.ts';
 import type { RunOutcome, Simulation } from '../../../sims/system.ts';
 import { MESSAGE_FAULTS, type TimedFaults, type TimedScenario } from './scenario.ts';
-import type { Happening, Part, Party, Tables, Timed } from './timed.ts';
+import type { SagaInternalEvent, SagaPart, SagaParty, SagaTables, Timed } from './timed.ts';
 
 /** How long a message takes, and how soon something happens by itself by default, in ms. */
 const LATENCY = 10;
@@ -39,7 +39,7 @@ const LOST: ObservationBody = { type: 'fault', fault: 'message lost' };
 const REPEATED: ObservationBody = { type: 'fault', fault: 'message repeated' };
 
 export class TimedSimulator implements Simulation {
-  readonly sites: readonly string[];
+  readonly choicePoints: readonly string[];
   readonly violatedAt: ArrayLike<number>;
   counters: Counters;
   recorder: Recorder | undefined;
@@ -49,20 +49,20 @@ export class TimedSimulator implements Simulation {
   private readonly scenario: TimedScenario;
   private readonly listener: OnlineMonitors;
   private readonly queue = new EventQueue();
-  private readonly tables: Tables;
+  private readonly tables: SagaTables;
   private readonly kinds: readonly ChildKind[];
-  private readonly parties: readonly Party[];
+  private readonly parties: readonly SagaParty[];
   private readonly states: Int32Array;
   private readonly facts: Facts;
   private readonly folds: readonly { readonly bit: number; readonly event: number }[];
   /** The internal events, by party, and then in the order of the assembly. */
-  private readonly internalEvents: readonly Happening[];
+  private readonly internalEvents: readonly SagaInternalEvent[];
   /** For each internal event, 1 while it is queued. */
   private readonly coming: Uint8Array;
   /** The timers, with one slot for each party and timer. */
   private readonly timers: Timers;
   private readonly orders = new Map<string, { readonly event: number; readonly legs: readonly number[] }>();
-  private readonly messages: Message[] = [];
+  private readonly messages: CompositeMessage[] = [];
   private readonly messageNumbers = new Map<string, number>();
   /** For each step, the bits of the facts' tests that it passes. Index 0 is not used. */
   private readonly classes: number[];
@@ -86,11 +86,11 @@ export class TimedSimulator implements Simulation {
     this.kinds = kinds;
     this.parties = [
       { part: 'head', place: -1, name: names.head },
-      ...names.children.map((name, place): Party => ({ part: 'leg', place, name: `${names.head} for ${name}` })),
-      ...names.children.map((name, place): Party => ({ part: 'child', place, name })),
+      ...names.children.map((name, place): SagaParty => ({ part: 'leg', place, name: `${names.head} for ${name}` })),
+      ...names.children.map((name, place): SagaParty => ({ part: 'child', place, name })),
       ...(assembly.operator === undefined ? [] : [{ part: 'operator', place: -1, name: names.operator } as const]),
     ];
-    this.sites = [...this.parties.flatMap(({ name }) => [name, `to ${name}`]), 'further fates'];
+    this.choicePoints = [...this.parties.flatMap(({ name }) => [name, `to ${name}`]), 'further fates'];
     this.states = new Int32Array(this.parties.length);
     this.facts = new Facts(
       assembly.facts,
@@ -130,7 +130,7 @@ export class TimedSimulator implements Simulation {
   }
 
   /** Returns the parties' states. A leg is no party of a report, and its changes are among the observations. */
-  standing(): readonly PartyState[] {
+  partyStates(): readonly PartyState[] {
     return this.parties.flatMap(({ part, name }, index) =>
       part === 'leg' ? [] : [{ party: name, table: this.tableOf(part), state: this.states[index] as number }],
     );
@@ -153,8 +153,8 @@ export class TimedSimulator implements Simulation {
     this.queueEnabledEvents();
   }
 
-  private internalEventsOf(party: number): readonly Happening[] {
-    const { part, place } = this.parties[party] as Party;
+  private internalEventsOf(party: number): readonly SagaInternalEvent[] {
+    const { part, place } = this.parties[party] as SagaParty;
     const { assembly, after, ignorable } = this.timed;
     const faultNames = assembly.spontaneous.filter(({ budget }) => budget !== undefined).map(({ name }) => name);
     return assembly.spontaneous
@@ -176,7 +176,7 @@ export class TimedSimulator implements Simulation {
 
   /** Queues each fault for some moment, or not at all. */
   private planFaults(): void {
-    for (const [index, { party, isMishap }] of this.internalEvents.entries()) {
+    for (const [index, { party, isFault: isMishap }] of this.internalEvents.entries()) {
       if (!isMishap || !this.drawsFault(party * 2, 'mishap')) continue;
       this.push(1 + this.choices.pick(party * 2, 8) * SPREAD + this.drawDelay(party * 2), INTERNAL_EVENT, party, index);
     }
@@ -185,25 +185,25 @@ export class TimedSimulator implements Simulation {
   /** Queues the internal events that have become possible. */
   private queueEnabledEvents(): void {
     for (let index = 0; index < this.internalEvents.length; index++) {
-      const each = this.internalEvents[index] as Happening;
-      if (each.isMishap || this.coming[index] === 1 || !this.canHappen(each)) continue;
+      const each = this.internalEvents[index] as SagaInternalEvent;
+      if (each.isFault || this.coming[index] === 1 || !this.canHappen(each)) continue;
       this.coming[index] = 1;
       this.push(each.after + this.drawDelay(each.party * 2), INTERNAL_EVENT, each.party, index);
     }
   }
 
-  private canHappen({ party, event, when }: Happening): boolean {
+  private canHappen({ party, event, when }: SagaInternalEvent): boolean {
     return event !== null && (when === 0 || (this.holding & when) !== 0) && !this.ignores(party, event);
   }
 
-  private tableOf(part: Part): MachineTable {
+  private tableOf(part: SagaPart): MachineTable {
     const table = this.tables[part];
     if (table === undefined) throw new RangeError(`no machine is the ${part}`);
     return table;
   }
 
   private ignores(party: number, event: number): boolean {
-    const table = this.tableOf((this.parties[party] as Party).part);
+    const table = this.tableOf((this.parties[party] as SagaParty).part);
     return table.ignored[table.row(this.states[party] as number, event)] === 1;
   }
 
@@ -214,7 +214,7 @@ export class TimedSimulator implements Simulation {
     const weight = this.scenario.faults[fault];
     const isDrawn = weight > 0 && this.choices.pick(choicePoint, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weight;
     /** A fault with a budget is only planned here, and is counted when it comes. */
-    if (isDrawn && fault !== 'mishap') this.counters.strike(MESSAGE_FAULTS.indexOf(fault));
+    if (isDrawn && fault !== 'mishap') this.counters.countInjection(MESSAGE_FAULTS.indexOf(fault));
     return isDrawn;
   }
 
@@ -229,18 +229,18 @@ export class TimedSimulator implements Simulation {
 
   private dispatch(kind: number, party: number, what: number): void {
     const { assembly } = this.timed;
-    const { name, part, place } = this.parties[party] as Party;
+    const { name, part, place } = this.parties[party] as SagaParty;
     if (kind === INTERNAL_EVENT) {
-      const each = this.internalEvents[what] as Happening;
-      if (!each.isMishap) this.coming[what] = 0;
+      const each = this.internalEvents[what] as SagaInternalEvent;
+      if (!each.isFault) this.coming[what] = 0;
       const isTaken = this.canHappen(each);
-      if (each.isMishap && (isTaken || each.isIgnorable)) this.counters.strike(each.fault);
+      if (each.isFault && (isTaken || each.isIgnorable)) this.counters.countInjection(each.fault);
       if (each.event === null || !isTaken) return;
       this.narrator?.stimulus(this.now, `${each.name} (${name})`);
       this.step(party, each.event);
       return;
     }
-    const message = this.messages[what] as Message;
+    const message = this.messages[what] as CompositeMessage;
     const outcomes =
       kind === TO_LEG
         ? assembly.eventsAtLeg(message)
@@ -256,7 +256,7 @@ export class TimedSimulator implements Simulation {
     if (all.length < 2 || !this.drawsFault(choicePoint, 'fate')) return all[0];
     const apart = all.filter(this.timed.isDrawnApart);
     const others = all.slice(1).filter((each) => !apart.includes(each));
-    const place = apart.length === 0 ? 0 : this.choices.pick(this.sites.length - 1, all.length - 1);
+    const place = apart.length === 0 ? 0 : this.choices.pick(this.choicePoints.length - 1, all.length - 1);
     return apart[place - others.length] ?? others[this.choices.pick(choicePoint, others.length)];
   }
 
@@ -264,7 +264,7 @@ export class TimedSimulator implements Simulation {
     if (!this.timers.fire(slot, start)) return;
     const { timers, observer } = this.timed.assembly;
     const [party, timer] = [Math.floor(slot / timers.length), slot % timers.length];
-    const { name, part, place } = this.parties[party] as Party;
+    const { name, part, place } = this.parties[party] as SagaParty;
     this.narrator?.stimulus(this.now, `timer ${timers[timer]} fires at ${name}`);
     this.observeForStep(observer.fired(place < 0 ? 'head' : 'child', timer), place);
     this.step(party, this.tableOf(part).event({ type: `TIMER.${timers[timer]}` }));
@@ -321,8 +321,8 @@ export class TimedSimulator implements Simulation {
   }
 
   private react(party: number, event: number): boolean {
-    const table = this.tableOf((this.parties[party] as Party).part);
-    const row = table.heard(this.states[party] as number, event);
+    const table = this.tableOf((this.parties[party] as SagaParty).part);
+    const row = table.receive(this.states[party] as number, event);
     if (table.ignored[row] === 1) return false;
     this.states[party] = table.next[row] as number;
     for (const output of table.outputs[row] as readonly Output[]) this.carryOut(party, output);
@@ -330,7 +330,7 @@ export class TimedSimulator implements Simulation {
   }
 
   private carryOut(party: number, output: Output): void {
-    const { part, place } = this.parties[party] as Party;
+    const { part, place } = this.parties[party] as SagaParty;
     switch (output.type) {
       case 'observe':
         this.observe(part, output.observation, place);
@@ -362,7 +362,7 @@ export class TimedSimulator implements Simulation {
     return found;
   }
 
-  private send(kind: number, place: number, message: Message): void {
+  private send(kind: number, place: number, message: CompositeMessage): void {
     const to = 1 + place + (kind === TO_CHILD ? this.timed.assembly.children : 0);
     const choicePoint = to * 2 + 1;
     if (this.drawsFault(choicePoint, 'loss')) {
@@ -376,7 +376,7 @@ export class TimedSimulator implements Simulation {
     this.push(LATENCY * 2 + this.drawDelay(choicePoint), kind, to, number);
   }
 
-  private numberOf(message: Message): number {
+  private numberOf(message: CompositeMessage): number {
     const key = JSON.stringify(message);
     const known = this.messageNumbers.get(key) ?? this.messages.push(message) - 1;
     this.messageNumbers.set(key, known);

@@ -3,14 +3,14 @@ import { MachineTable } from '../../../model/machine/table.ts';
 import type { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
 import type { Assembly } from '../../../sims/model-checker/assembly.ts';
 import type { Observer } from '../../../sims/model-checker/observer.ts';
-import type { Letters } from '../../../sims/run/observations/letters.ts';
+import type { ObservationIds } from '../../../sims/run/observations/observation-ids.ts';
 
 /** An assembly with everything that only a run in time needs. */
 export interface Timed {
   readonly assembly: Assembly & { readonly observer: Observer };
-  readonly tables: Tables;
+  readonly tables: SagaTables;
   readonly judge: JointMonitor;
-  readonly letters: Letters;
+  readonly letters: ObservationIds;
   /** The id of the observation that ends a run in which nothing more happens. */
   readonly end: number;
   readonly names: { readonly head: string; readonly children: readonly string[]; readonly operator: string };
@@ -24,23 +24,23 @@ export interface Timed {
   readonly isDrawnApart: (event: object) => boolean;
 }
 
-export type Part = 'head' | 'leg' | 'child' | 'operator';
+export type SagaPart = 'head' | 'leg' | 'child' | 'operator';
 
 /** `place` is the index of the party's step, or -1 for the head and the operator. */
-export interface Party {
-  readonly part: Part;
+export interface SagaParty {
+  readonly part: SagaPart;
   readonly place: number;
   readonly name: string;
 }
 
 /** An event that happens to one party without a message. */
-export interface Happening {
+export interface SagaInternalEvent {
   readonly party: number;
   /** The event's number in the party's table, or null if no machine receives one. */
   readonly event: number | null;
   /** The bit of the fact that must hold, or 0 if none must. */
   readonly when: number;
-  readonly isMishap: boolean;
+  readonly isFault: boolean;
   /** For a fault, its index among the faults that a run counts. */
   readonly fault: number;
   readonly isIgnorable: boolean;
@@ -49,9 +49,9 @@ export interface Happening {
 }
 
 /** The machines of an assembly as tables. Rows are computed once, so several simulators may share them. */
-export type Tables = Readonly<Record<Part, MachineTable | undefined>>;
+export type SagaTables = Readonly<Record<SagaPart, MachineTable | undefined>>;
 
-export const tablesOf = ({ head, leg, child, operator }: Assembly): Tables => ({
+export const tablesOf = ({ head, leg, child, operator }: Assembly): SagaTables => ({
   head: new MachineTable(head),
   leg: new MachineTable(leg),
   child: new MachineTable(child),

@@ -5,8 +5,8 @@
  * runs rely on the order of the outcomes in `eventsAtChild`.
  */
 
-import { ownMachinesOf } from '../../../model/family/family.ts';
-import type { Group, Message } from '../../../model/outputs.ts';
+import { editedTablesOf } from '../../../model/family/family.ts';
+import type { Group, CompositeMessage } from '../../../model/outputs.ts';
 import { type Assembly, type Count, type Fact, withoutLog } from '../../../sims/model-checker/assembly.ts';
 import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts';
 import type { Observer } from '../../../sims/model-checker/observer.ts';
@@ -28,7 +28,7 @@ import {
 import type { StepEvent } from '../model/step-events.ts';
 import type { SagaBounds } from './bounds.ts';
 import type { CompiledSaga } from './compiled-saga.ts';
-import { group, spontaneousIn, UNFINISHED } from './happenings.ts';
+import { group, spontaneousIn, UNFINISHED } from './internal-events.ts';
 
 export function sagaAssembly(
   draft: SagaDraft,
@@ -36,9 +36,9 @@ export function sagaAssembly(
   bounds: SagaBounds,
 ): Assembly & { readonly observer: Observer } {
   const { plan } = compiled;
-  const { timers, messages } = ownMachinesOf(draft, needsOfPlan(plan));
+  const { timers, messages } = editedTablesOf(draft, needsOfPlan(plan));
   const fired = timers.map(({ name, of }) =>
-    compiled.letter(
+    compiled.observationId(
       of === 'provider' ? 'child' : 'coordinator',
       { type: 'timer.fired', timer: name },
       of !== 'orchestrator',
@@ -143,7 +143,7 @@ const optional = (tag: string, over: readonly Group[]): readonly Count[] =>
   over.length === 0 ? [] : [count([tag], over)];
 
 /** Returns the further outcomes of a request at a provider that has faults. */
-function faultsOf(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
+function faultsOf(message: CompositeMessage, step: PlannedStep | undefined): readonly ProviderEvent[] {
   const sagaMessage = message as unknown as SagaMessage;
   if (sagaMessage.type !== 'CALL' && sagaMessage.type !== 'REVERSE') return [];
   const rejections = REJECTIONS.map((outcome): ProviderEvent => ({ type: `${sagaMessage.type}_REJECTED`, outcome }));
@@ -151,19 +151,19 @@ function faultsOf(message: Message, step: PlannedStep | undefined): readonly Pro
   return [...rejections, { ...sagaMessage, fate: FAULTY_INVERSE_FATE, lacks: lackOf(step?.closures ?? []) }];
 }
 
-function selfCompensationOf(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
+function selfCompensationOf(message: CompositeMessage, step: PlannedStep | undefined): readonly ProviderEvent[] {
   const sagaMessage = message as unknown as SagaMessage;
   if (sagaMessage.type !== 'CALL' || step?.closures.includes('contained') !== true) return [];
   return [{ ...sagaMessage, fate: SELF_COMPENSATION, lacks: lackOf(step.closures) }];
 }
 
-function bouncesOf(message: Message): readonly StepEvent[] {
+function bouncesOf(message: CompositeMessage): readonly StepEvent[] {
   const sagaMessage = message as unknown as SagaMessage;
   return sagaMessage.type === 'STATE' && sagaMessage.is === 'reversed' ? [{ ...sagaMessage, bouncesLater: true }] : [];
 }
 
 /** Returns the events as which a message may reach a provider, one for each outcome (`fate`). The first is the usual one. */
-function eventsAtProvider(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
+function eventsAtProvider(message: CompositeMessage, step: PlannedStep | undefined): readonly ProviderEvent[] {
   const sagaMessage = message as unknown as SagaMessage;
   switch (sagaMessage.type) {
     case 'CALL': {

@@ -35,7 +35,7 @@ export const SAGA_BOUNDS: SagaBounds = {
   bounces: 0,
 };
 
-export const NO_MISHAPS: SagaBounds = {
+export const NO_SAGA_FAULTS: SagaBounds = {
   restarts: 0,
   cancellations: 0,
   breakers: 0,
@@ -47,9 +47,9 @@ export const NO_MISHAPS: SagaBounds = {
   bounces: 0,
 };
 
-export const SAGA_MISHAPS = Object.keys(SAGA_BOUNDS) as readonly (keyof SagaBounds)[];
+export const SAGA_FAULT_NAMES = Object.keys(SAGA_BOUNDS) as readonly (keyof SagaBounds)[];
 /** All names that `--allow` takes. */
-export const ALLOWED_NAMES: readonly (keyof SagaBounds)[] = [...SAGA_MISHAPS, 'lapses'];
+export const ALLOWED_NAMES: readonly (keyof SagaBounds)[] = [...SAGA_FAULT_NAMES, 'lapses'];
 /** The largest budget of a fault. */
 export const MOST = 9;
 
@@ -61,8 +61,8 @@ export const letsHoldsExpire = ({ lapses = 0 }: SagaBounds): boolean => lapses >
  */
 export function sagaBoundsFrom(text: string): Parsed<SagaBounds> {
   if (text === 'usual') return parsed(SAGA_BOUNDS);
-  if (text === 'none') return parsed(NO_MISHAPS);
-  let bounds = NO_MISHAPS;
+  if (text === 'none') return parsed(NO_SAGA_FAULTS);
+  let bounds = NO_SAGA_FAULTS;
   for (const part of text.split(',')) {
     const [, given, times = '1'] = /^([a-z]+)(?:=([0-9]))?$/.exec(part) ?? [];
     const name = ALLOWED_NAMES.find((each) => each === given);

@@ -4,7 +4,7 @@
  */
 
 import type { ObservationBody } from '../../../model/observation.ts';
-import type { Letter } from '../../../properties/compiled/letter.ts';
+import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import type { Property } from '../../../properties/property.ts';
 import { Alphabet, type SubjectNames } from '../../../sims/run/observations/alphabet.ts';
 import { FIRST_VERSION } from '../model/messages.ts';
@@ -26,9 +26,9 @@ export class CompiledSaga extends Alphabet {
     const key = `${observationId} ${step}`;
     const known = this.named.get(key);
     if (known !== undefined) return known;
-    const { body, ...rest } = this.letters.all[observationId] as Letter;
+    const { body, ...rest } = this.observationIds.all[observationId] as AbstractObservation;
     const named = 'key' in body ? ({ ...body, key: `${step}/${String(body.key)}` } as ObservationBody) : body;
-    const number = this.letters.number({ ...rest, body: named, child: step });
+    const number = this.observationIds.number({ ...rest, body: named, child: step });
     this.named.set(key, number);
     return number;
   }
@@ -46,7 +46,7 @@ export class CompiledSaga extends Alphabet {
       stands: [...stands],
       without: [...without],
     }));
-    return this.letter('engine', {
+    return this.observationId('engine', {
       type: 'saga.started',
       version: FIRST_VERSION,
       steps,
@@ -56,10 +56,10 @@ export class CompiledSaga extends Alphabet {
   }
 
   ended(): number {
-    return this.letter('engine', { type: 'saga.ended', quiet: true });
+    return this.observationId('engine', { type: 'saga.ended', quiet: true });
   }
 
-  protected namesIn({ role, child }: Letter): SubjectNames {
+  protected namesIn({ role, child }: AbstractObservation): SubjectNames {
     const party = role === 'child' ? (child ?? role) : role === 'coordinator' ? 'orchestrator' : role;
     return { composite: this.plan.workflow, party, child };
   }

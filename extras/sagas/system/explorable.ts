@@ -1,7 +1,7 @@
 /** Prepares a saga for the replay of a failure that a search has found. The schema is that of the setting in its failure file. */
 import * as z from 'zod';
 import { type Explorable, explorableOf } from '../../../sims/model-checker/explorer/explorable.ts';
-import { ALLOWED_NAMES, MOST, NO_MISHAPS } from './bounds.ts';
+import { ALLOWED_NAMES, MOST, NO_SAGA_FAULTS } from './bounds.ts';
 import { planSchema, type SagaSystem } from './system.ts';
 import { SAFETY, searchableSaga } from './verification.ts';
 
@@ -14,6 +14,6 @@ export const sagaExplorable = (system: SagaSystem, { plan, bounds }: z.infer<typ
   explorableOf(
     system,
     plan.workflow,
-    searchableSaga(system.draftFor(plan), plan, { ...NO_MISHAPS, ...bounds }),
+    searchableSaga(system.draftFor(plan), plan, { ...NO_SAGA_FAULTS, ...bounds }),
     SAFETY,
   );

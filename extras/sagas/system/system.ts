@@ -24,7 +24,7 @@ import { type Timed, tablesOf } from '../simulator/timed.ts';
 import { sagaAssembly } from './assembly.ts';
 import { SAGA_BOUNDS } from './bounds.ts';
 import { CompiledSaga } from './compiled-saga.ts';
-import { IGNORABLE, SAGA_TIMES, spontaneousIn } from './happenings.ts';
+import { IGNORABLE, SAGA_TIMES, spontaneousIn } from './internal-events.ts';
 import { type SagaScenario, sagaScenarioSchema } from './scenario.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/saga-failure', version: 1 } as const;
@@ -99,7 +99,7 @@ export class SagaSystem
   simulation(plan: SagaPlan, scenario: SagaScenario): TimedSimulator {
     const { compiled, tables, faulty, assembly: plain } = this.compiled(plan);
     const assembly = scenario.providerFaults ? faulty : plain;
-    const { judge, letters } = compiled;
+    const { jointMonitor: judge, observationIds: letters } = compiled;
     const names = { head: 'orchestrator', children: plan.steps.map(({ step }) => step), operator: 'owner' };
     const end = compiled.ended();
     const durations = new Map(Object.entries(this.draft.written?.durations ?? {}));

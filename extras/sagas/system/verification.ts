@@ -15,9 +15,9 @@ import { type Limits, NO_CLOSURE } from '../../../sims/model-checker/verificatio
 import type { SagaDraft } from '../model/draft.ts';
 import type { SagaPlan } from '../model/plan.ts';
 import { sagaAssembly } from './assembly.ts';
-import { NO_MISHAPS, type SagaBounds } from './bounds.ts';
+import { NO_SAGA_FAULTS, type SagaBounds } from './bounds.ts';
 import { CompiledSaga } from './compiled-saga.ts';
-import { busyStepsBound } from './happenings.ts';
+import { busyStepsBound } from './internal-events.ts';
 import { SagaSystem } from './system.ts';
 
 /** SAGA-CLOSE says that every saga comes to an end, which needs a search for cycles. All other properties are about single steps. */
@@ -75,7 +75,7 @@ export function verifyingSaga(
     safety: SAFETY,
     liveness: closure ? CLOSE : [],
     closure: {
-      settings: [searchableSaga(draft, plan, NO_MISHAPS, busy)],
+      settings: [searchableSaga(draft, plan, NO_SAGA_FAULTS, busy)],
       where: 'without faults',
       mostStates: MOST_GRAPH_STATES,
     },

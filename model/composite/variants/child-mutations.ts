@@ -11,11 +11,11 @@ import { call, observe, send } from '../../machine/setup.ts';
 import type { Variant } from '../../machine/variant.ts';
 import { ATTEMPTS, FAILURES, POST, RELEASE } from '../child.ts';
 import { answerCompensation, endTimers, promise, repeatPromise, report } from '../child-answers.ts';
-import { NOTHING, type Situation, wasAttempt } from '../child-guards.ts';
+import { INITIAL_CHILD_CONTEXT, type ChildGuardArgs, wasAttempt } from '../child-guards.ts';
 import type { ChildRules } from '../rules.ts';
-import { isTold, reserveAndPromise, resumeTimers } from './child-readings.ts';
+import { isDecisionMessage, reserveAndPromise, resumeTimers } from './child-readings.ts';
 
-type Child = Variant<Situation>;
+type Child = Variant<ChildGuardArgs>;
 
 /** The code of a verification that has failed because the sink cannot reach its store of used handles. */
 const CONSUME_STORE_IS_DOWN = 'EF-081';
@@ -56,9 +56,9 @@ function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
     ({ event }) => event.type === 'PREPARE' && event.act === 'at_once' && rules.onPrepare === 'post',
     { target: 'EFFECTUATED', actions: [observe({ type: 'reserved' }), 'say posted', ...vote] },
   );
-  const isAccepted = ({ event }: Situation): boolean =>
+  const isAccepted = ({ event }: ChildGuardArgs): boolean =>
     event.type === 'PREPARE' && event.verification === 'ok' && event.act === 'accepted';
-  const isAgain = (guardArgs: Situation): boolean => isAccepted(guardArgs) && rules.onPrepareAfterRelease === 'reserve_again';
+  const isAgain = (guardArgs: ChildGuardArgs): boolean => isAccepted(guardArgs) && rules.onPrepareAfterRelease === 'reserve_again';
   branch('NEVER_PREPARED', 'PREPARE', unreserved);
   branch('NEVER_PREPARED', 'PREPARE', posts, BEFORE_ACCEPTING);
   branch(
@@ -117,7 +117,7 @@ function brokenPromises({ when, branch, handle }: Child, rules: ChildRules): voi
   const byHand = when('operator posts', ({ event }) => event.type === 'OPERATOR' && event.act === 'post', POST);
   handle('PREPARED', { REVOKED, OPERATOR: [byHand, RELEASE] }, 'EFFECT.changed');
   branch('PREPARED.waiting', 'REVOKED', { ...REVOKED }, AFTER_TRYING_ABORT);
-  const isLost = ({ context }: Situation): boolean => rules.reservation === 'lost_on_crash' && !context.lost;
+  const isLost = ({ context }: ChildGuardArgs): boolean => rules.reservation === 'lost_on_crash' && !context.lost;
   const actions = [observe({ type: 'dropped' }), 'lose the reservation', ...resumeTimers(rules)];
   branch('PREPARED.waiting', 'RESTART', when('a crash loses the reservation', isLost, { actions }));
   const forgotten = when('an interrupted post is forgotten', rules.onInterruptedPost === 'post_again');
@@ -128,19 +128,19 @@ function brokenPromises({ when, branch, handle }: Child, rules: ChildRules): voi
 function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRules): void {
   actions['note the second reservation'] = assign({ again: true });
   actions['forget the second reservation'] = assign({ again: false });
-  actions['forget the promise'] = assign(({ context }) => ({ ...NOTHING, again: context.again }));
-  const isRetry = ({ event }: Situation, type: string): boolean =>
+  actions['forget the promise'] = assign(({ context }) => ({ ...INITIAL_CHILD_CONTEXT, again: context.again }));
+  const isRetry = ({ event }: ChildGuardArgs, type: string): boolean =>
     event.type === type && 'retry' in event && event.retry === true;
-  const isNew = (guardArgs: Situation, type: string): boolean => isRetry(guardArgs, type) && rules.repeats === 'taken_for_new';
+  const isNew = (guardArgs: ChildGuardArgs, type: string): boolean => isRetry(guardArgs, type) && rules.repeats === 'taken_for_new';
   const posts = (...first: string[]): Branch => ({
     actions: [...first, observe({ type: 'posted' }), ...report('EFFECTUATED')],
   });
   const repeated = (does: string, value: ChildRules['onRepeatedCommit'], then: Branch): Branch =>
-    when(`a repeated COMMIT ${does}`, (guardArgs) => isTold(guardArgs, 'COMMIT') && rules.onRepeatedCommit === value, then);
+    when(`a repeated COMMIT ${does}`, (guardArgs) => isDecisionMessage(guardArgs, 'COMMIT') && rules.onRepeatedCommit === value, then);
   const reserves = when('a retry reserves again', (guardArgs) => isNew(guardArgs, 'PREPARE') && !guardArgs.context.again, {
     actions: ['note the second reservation', observe({ type: 'reserved' }), ...vote],
   });
-  const isSecond = (guardArgs: Situation): boolean => isTold(guardArgs, 'COMMIT') && isRetry(guardArgs, 'DECISION') && guardArgs.context.again;
+  const isSecond = (guardArgs: ChildGuardArgs): boolean => isDecisionMessage(guardArgs, 'COMMIT') && isRetry(guardArgs, 'DECISION') && guardArgs.context.again;
   branch('PREPARED', 'PREPARE', reserves);
   branch('EFFECTUATED', 'DECISION', [
     repeated('posts again', 'post_again', posts()),
@@ -151,7 +151,7 @@ function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRule
   const attempts = when('a retry is another attempt', (guardArgs) => isNew(guardArgs, 'ATTEMPT'), posts());
   branch('EFFECTUATED', 'ATTEMPT', attempts);
   for (const attempt of ATTEMPTS) {
-    const isAgain = (guardArgs: Situation): boolean => isNew(guardArgs, 'COMPENSATE') && wasAttempt(attempt, 'reversed')(guardArgs);
+    const isAgain = (guardArgs: ChildGuardArgs): boolean => isNew(guardArgs, 'COMPENSATE') && wasAttempt(attempt, 'reversed')(guardArgs);
     const posted = observe({ type: 'compensation.posted', attempt, through: 'fresh' });
     const reverses = when(`a retry of attempt ${attempt} reverses again`, isAgain, {
       actions: [posted, ...answerCompensation(attempt, 'EFFECTUATED')],

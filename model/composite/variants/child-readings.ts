@@ -9,10 +9,10 @@ import type { Variant } from '../../machine/variant.ts';
 import type { Decision } from '../../names.ts';
 import { burn, POST, RELEASE } from '../child.ts';
 import { endTimers, promise, repeatPromise, report } from '../child-answers.ts';
-import type { Situation } from '../child-guards.ts';
+import type { ChildGuardArgs } from '../child-guards.ts';
 import type { ChildRules } from '../rules.ts';
 
-type Child = Variant<Situation>;
+type Child = Variant<ChildGuardArgs>;
 
 /** The position of a branch that goes before the last one of its handler, which has no guard. */
 const BEFORE_DEFAULT = -1;
@@ -31,7 +31,7 @@ export const reserveAndPromise = (rules: ChildRules): Branch => ({
   target: 'PREPARED',
   actions: [observe({ type: 'reserved' }), ...promise, ...ifProviderVoids(rules, start('provider'))],
 });
-export const isTold = ({ event }: Situation, value: Decision): boolean =>
+export const isDecisionMessage = ({ event }: ChildGuardArgs, value: Decision): boolean =>
   event.type === 'DECISION' && event.value === value;
 
 /** The order matters, since a later function places its additions beside those of an earlier one. */
@@ -51,10 +51,10 @@ export function addReadings(child: Child, rules: ChildRules): void {
 function trustInMessages({ when, branch, handle }: Child, rules: ChildRules): void {
   const obeyed = DECISIONS.flatMap((value) => {
     const act = value === 'COMMIT' ? POST : RELEASE;
-    const isCertified = (guardArgs: Situation): boolean =>
-      isTold(guardArgs, value) && 'evidence' in guardArgs.event && guardArgs.event.evidence && rules.decisionTrust === 'certificate';
+    const isCertified = (guardArgs: ChildGuardArgs): boolean =>
+      isDecisionMessage(guardArgs, value) && 'evidence' in guardArgs.event && guardArgs.event.evidence && rules.decisionTrust === 'certificate';
     return [
-      when(`${value} is obeyed`, (guardArgs) => isTold(guardArgs, value) && rules.decisionTrust === 'relay', act),
+      when(`${value} is obeyed`, (guardArgs) => isDecisionMessage(guardArgs, value) && rules.decisionTrust === 'relay', act),
       when(`${value} is certified`, isCertified, {
         ...act,
         actions: [observe({ type: 'certificate.accepted', value })],
@@ -111,7 +111,7 @@ function decisionsBeforePrepare({ when, change }: Child, rules: ChildRules): voi
   const burnsUnproven = rules.abortTombstone === 'on' && rules.profile === 'mitigation_nocdl';
   change('NEVER_PREPARED', 'DECISION', (asking) => [
     ...DECISIONS.map((value) =>
-      when(`${value} burns the handle unproven`, (guardArgs) => isTold(guardArgs, value) && burnsUnproven, burn(value)),
+      when(`${value} burns the handle unproven`, (guardArgs) => isDecisionMessage(guardArgs, value) && burnsUnproven, burn(value)),
     ),
     when('tombstones are kept', rules.abortTombstone === 'on', asking),
     { actions: report('NEVER_PREPARED') },

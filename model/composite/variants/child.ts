@@ -7,13 +7,13 @@ import type { RoleMachine } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';
 import { referenceChild } from '../child.ts';
 import { CHILD_ALPHABET } from '../child-events.ts';
-import type { Situation } from '../child-guards.ts';
+import type { ChildGuardArgs } from '../child-guards.ts';
 import type { ChildRules } from '../rules.ts';
 import { addMutations } from './child-mutations.ts';
 import { addReadings } from './child-readings.ts';
 
 export function childMachine(rules: ChildRules, chart: AnyStateMachine = referenceChild()): RoleMachine {
-  const child = new Variant<Situation>(chart);
+  const child = new Variant<ChildGuardArgs>(chart);
   addReadings(child, rules);
   addMutations(child, rules);
   return { role: 'child', machine: child.machine(), alphabet: CHILD_ALPHABET };

@@ -2,7 +2,7 @@
  * This reducer sums up what an agent under test has said about one task, and what the task has really done. The harness acts as the
  * delegator, and learns the real effects from a probe. The properties in `agent.ts` are predicates on this account.
  */
-import { TERMINAL_STATUSES } from '../../../model/delegation/words.ts';
+import { TERMINAL_STATUSES } from '../../../model/delegation/vocabulary.ts';
 import type { Observation, ObservationOf, ObservationType } from '../../../model/observation.ts';
 
 type Effects = ObservationOf<'effects.seen'>['effects'];

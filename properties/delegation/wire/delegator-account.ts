@@ -215,7 +215,7 @@ function changesByCard(
     };
   if (counts === 'perhaps') return { ...ifUnusable, identity: 'doubtful' };
   /** `alone`: the agent has no other task, so the delegator has fetched the card for this one. */
-  const mustEscalate = alone === true && account.isOpen && account.owed.heard !== null && escalation === 'none';
+  const mustEscalate = alone === true && account.isOpen && account.owed.receivedStatus !== null && escalation === 'none';
   return { identity: 'lost', isDisturbed: true, escalation: mustEscalate ? 'sent' : escalation };
 }
 
@@ -246,12 +246,12 @@ function dueWhileBudgetIsHeld(account: DelegatorAccount): Due | null {
   const cannotFindTask = account.id === 'unknown' && account.isHidden;
   if (cannotFindTask) return null;
   if (identity !== 'valid') {
-    const needsStatement = account.isOpen && owed.heard !== null && !mayStop && !mayFree;
+    const needsStatement = account.isOpen && owed.receivedStatus !== null && !mayStop && !mayFree;
     return needsStatement && identity !== 'doubtful' ? escalationUnlessDone : null;
   }
   /** A task that the agent has forgotten never reports an end. Compensation is due only if it was canceled. */
   if (isForgotten && !(owed.isRevoked && owed.applies)) return null;
-  if (owed.heard === null && !isForgotten) return 'end';
+  if (owed.receivedStatus === null && !isForgotten) return 'end';
   if (!mustBeSettled(owed)) return 'release';
   const hasContradictoryStatements = mayFree && mayRefuse;
   if (mayStop || hasContradictoryStatements) return null;

@@ -20,7 +20,7 @@ export const GATE_HOLD = ofDelegator({
     if (observation.type !== 'budget.released') return undefined;
     /** GATE-RELEASE judges a task to which the gate applies. This rule covers the others, such as read-only tasks. */
     const isJudgedElsewhere = owed.applies;
-    const stillRuns = !owed.isRevoked && owed.heard === null && !isForgotten;
+    const stillRuns = !owed.isRevoked && owed.receivedStatus === null && !isForgotten;
     return isJudgedElsewhere || !stillRuns;
   },
 });
@@ -107,7 +107,7 @@ export const GATE_LIST = ofDelegator({
     /** `mayFree`: a valid statement has arrived, so the delegator may rightly have closed the obligation. */
     const mustBeOpen = isOpen && !mayFree;
     if (mustBeOpen) return obligation === 'open' || obligation === 'escalated';
-    const stillRuns = owed.heard === null && !owed.isRevoked && !isForgotten;
+    const stillRuns = owed.receivedStatus === null && !owed.isRevoked && !isForgotten;
     const isListed = obligation !== undefined;
     return stillRuns ? isListed : undefined;
   },

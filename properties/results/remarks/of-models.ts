@@ -1,8 +1,8 @@
 /** Puts remarks into the result of `verify` or `prove`. */
-import type { ModelRemark } from '../../../model/model-remark.ts';
+import type { ModelNote } from '../../../model/model-note.ts';
 import { type Remark, remark, textsOf } from './index.ts';
 
-export const remarkOfModel = ({ name, text, subject }: ModelRemark): Remark => remark(name, text, { subject });
+export const remarkOfModel = ({ name, text, subject }: ModelNote): Remark => remark(name, text, { subject });
 
 export interface EngineRemarks {
   readonly warnings?: readonly string[] | undefined;

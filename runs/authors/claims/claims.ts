@@ -9,7 +9,7 @@ import {
   CHANGED,
   type ClaimAnswer,
   isUnderHonestCoordinator,
-  type Side,
+  type ComparedSide,
 } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
 import { neverRanText } from '../../../reports/proof-checks.ts';
@@ -37,7 +37,7 @@ export interface ClaimPlan {
   searchesOfBaseline?(claim: Question): readonly ClaimSearch[];
 }
 
-type ClaimJudged = Answer<Side, ComparedViolation>;
+type ClaimJudged = Answer<ComparedSide, ComparedViolation>;
 
 /** Makes the checks for the claims about one kind of coordinator. */
 export class ClaimChecks {
@@ -62,11 +62,11 @@ export class ClaimChecks {
 
   /** `standings` is `proved` for a proof under more faults than an earlier one. */
   proof(
-    provableOf: (side: Side) => Provable,
+    provableOf: (side: ComparedSide) => Provable,
     scope: string,
     standings: readonly Standing[] = ['open', 'cut off'],
   ): ComparisonCheck {
-    const { role, run } = proofCheck<Side, ComparedViolation>(provableOf);
+    const { role, run } = proofCheck<ComparedSide, ComparedViolation>(provableOf);
     return {
       role,
       scope: () => scope,

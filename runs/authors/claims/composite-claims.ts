@@ -15,7 +15,7 @@ import type { Draft } from '../../../model/composite/draft.ts';
 import { withTables } from '../../../model/composite/tables-for-proof.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
-import { BASELINE, CHANGED, type Side } from '../../../properties/results/result.ts';
+import { BASELINE, CHANGED, type ComparedSide } from '../../../properties/results/result.ts';
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import type { Provable } from '../../../sims/prover/provable.ts';
 import { REFUTATION_STATES } from '../../../sims/prover/refutation.ts';
@@ -137,7 +137,7 @@ const EXERCISED_BY_A_POST = 'I3';
 export async function preventsEveryCommit(drafts: Pair<Draft>, options: CompositeOptions): Promise<boolean> {
   const setting = { name: 'a commit', judgedBy: 'steps', act: plainAct(options.children), bounds: FAULT_FREE } as const;
   const check = checkOfSearches('search', searchesIn(drafts, [setting], options));
-  const answerOf = async (side: Side) => (await judgeBy(side, check, [EXERCISED_BY_A_POST], options)).answers[0];
+  const answerOf = async (side: ComparedSide) => (await judgeBy(side, check, [EXERCISED_BY_A_POST], options)).answers[0];
   const now = await answerOf(CHANGED);
   if (now?.verdict !== 'undecided' || now.why !== 'never comes up') return false;
   return (await answerOf(BASELINE))?.verdict !== 'undecided';
@@ -205,7 +205,7 @@ function beyondTheBounds(
     const searches = searchesIn(drafts, settings, hasWholeLimit ? options : { ...options, mostStates });
     larger.push({ ...checks.larger(searches, covers), widens: isWider ? larger.at(-1) : undefined });
   }
-  const provableOf = (side: Side): Provable =>
+  const provableOf = (side: ComparedSide): Provable =>
     provableUnder(drafts[side], setsToProve(drafts[side], faultsOf(drafts[side], options)), options);
   const atomicLog = drafts[CHANGED].rules.coordinator === 'rogue' ? ', with an atomic log' : '';
   return [checks.proof(provableOf, `${proofScope(faultWords(options))}${atomicLog}`), ...larger];
@@ -217,7 +217,7 @@ function withAllFaults(
   options: CompositeOptions,
   checks: ClaimChecks,
 ): readonly ComparisonCheck[] {
-  const provableOf = (side: Side): Provable => provableUnder(drafts[side], everyFaultOf(drafts[side]), options);
+  const provableOf = (side: ComparedSide): Provable => provableUnder(drafts[side], everyFaultOf(drafts[side]), options);
   const proof = { ...checks.proof(provableOf, proofScope('all faults'), ['proved']), isForUntaken: true };
   const settings = refutationSettings(drafts[CHANGED], everyFaultOf(drafts[CHANGED]), focusOf(options));
   const searches = checks.larger(refutationsIn(drafts, settings, options), 'few children and any kind of fault');

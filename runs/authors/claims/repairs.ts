@@ -25,7 +25,7 @@ import {
   isUnderHonestCoordinator,
   type RepairsAnswer,
   type SeparatingSchedule,
-  type Side,
+  type ComparedSide,
 } from '../../../properties/results/result.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
@@ -144,7 +144,7 @@ class RepairCheck {
           { name, judgedBy: 'steps', act, bounds },
           this.options,
         );
-    const { answers } = await judgeBy<Side, ComparedViolation>(
+    const { answers } = await judgeBy<ComparedSide, ComparedViolation>(
       CHANGED,
       checkOfSearches('search', [search]),
       claims,

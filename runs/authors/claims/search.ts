@@ -1,8 +1,8 @@
 /** One search for violations of a few claims, whichever engine does it. */
 
-import type { Tables } from '../../../model/composite/changed-transitions.ts';
+import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import type { SeparatingSchedule, Side } from '../../../properties/results/result.ts';
+import type { SeparatingSchedule, ComparedSide } from '../../../properties/results/result.ts';
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
 import { type ComparedDraft, separatingSchedule } from '../comparison/separating-schedule.ts';
 import { type Check, type Control, type Findings, interruptibly } from '../judge/plan.ts';
@@ -21,7 +21,7 @@ export interface SearchFindings {
   readonly exercised: readonly string[];
   /** Why the search cannot pass the properties that it has not found violated. */
   readonly unfinished?: string | undefined;
-  readonly tables?: readonly Tables[];
+  readonly tables?: readonly TablesAfterRun[];
 }
 
 export interface ClaimSearch {
@@ -29,7 +29,7 @@ export interface ClaimSearch {
   checks(property: PropertyId): boolean;
   /** Whether every run of this search is also a run of the other search. This search is then left out after the other one has ended. */
   isWithin?(other: ClaimSearch): boolean;
-  run(side: Side, properties: readonly PropertyId[]): Promise<SearchFindings>;
+  run(side: ComparedSide, properties: readonly PropertyId[]): Promise<SearchFindings>;
 }
 
 export const TOO_MANY_STATES = 'it needs a higher --max-states';
@@ -43,7 +43,7 @@ export const specialisedSearch = (
   name: setting.name,
   checks: (property) => propertiesCheckedIn(setting).some(({ id }) => id === property),
   async run(side, only) {
-    const tables: Tables[] = [];
+    const tables: TablesAfterRun[] = [];
     const slices = searchingDraft(
       sides[side].draft,
       setting,
@@ -77,7 +77,7 @@ export interface ComparedViolation extends Pick<Violation, 'failsInBoth'> {
 }
 
 /** In a comparison, the judge knows each of the two drafts by its side. */
-export type ComparisonCheck = Check<Side, ComparedViolation>;
+export type ComparisonCheck = Check<ComparedSide, ComparedViolation>;
 
 /** Makes one check of some searches. A property that one of them breaks is left out of the later ones. */
 export function checkOfSearches(
@@ -86,13 +86,13 @@ export function checkOfSearches(
   onSearch?: (name: string) => void,
 ): Pick<ComparisonCheck, 'role' | 'run'> {
   async function run(
-    side: Side,
+    side: ComparedSide,
     properties: readonly string[],
     { stop }: Control,
   ): Promise<Findings<ComparedViolation>> {
     const counterexamples: ComparedViolation[] = [];
     const exercised: string[] = [];
-    const tables: Tables[] = [];
+    const tables: TablesAfterRun[] = [];
     const gaps = new Map<string, string>();
     const ended: ClaimSearch[] = [];
     const isOpen = (id: string): boolean => !counterexamples.some(({ property }) => property === id);

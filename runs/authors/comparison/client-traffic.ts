@@ -3,7 +3,7 @@
  * what the access has returned, so a printed run keeps only the messages that change a role.
  */
 
-import { LOG_CLIENT } from '../../../model/composite/open-part.ts';
+import { LOG_CLIENT } from '../../../model/composite/generic-part.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 

@@ -7,11 +7,11 @@
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
-import { otherSide, type Side } from '../../../properties/results/result.ts';
+import { otherSide, type ComparedSide } from '../../../properties/results/result.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
 import { type BlockResult, failingRunsOf } from '../../../sims/run/campaign/block-result.ts';
 import { runUntilViolated } from '../../../sims/run/campaign/run-blocks.ts';
-import { cutAt, runWithChoices } from '../../../sims/run/run.ts';
+import { traceUntilViolation, runWithChoices } from '../../../sims/run/run.ts';
 import { shortestFailureOf } from '../../../sims/run/shrinking/shortest-failures.ts';
 import { runTimeline } from '../../../sims/run/timeline/run-timeline.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
@@ -54,7 +54,7 @@ export class ComparedRuns implements ClaimSearch {
     return PROPERTIES.some((each) => each.id === id);
   }
 
-  async run(side: Side, ids: readonly PropertyId[]): Promise<SearchFindings> {
+  async run(side: ComparedSide, ids: readonly PropertyId[]): Promise<SearchFindings> {
     const { runs, exercised } = await this.totalsOf(side);
     this.runsBySide[side] = runs;
     const found = await Promise.all(ids.map((id) => this.violationOf(id, side)));
@@ -65,11 +65,11 @@ export class ComparedRuns implements ClaimSearch {
   }
 
   /** Undefined if the draft has had no runs. */
-  runsOf(side: Side): number | undefined {
+  runsOf(side: ComparedSide): number | undefined {
     return this.runsBySide[side];
   }
 
-  private totalsOf(side: Side): Promise<RunTotals> {
+  private totalsOf(side: ComparedSide): Promise<RunTotals> {
     const { runner, drafts, plan, stop } = this;
     const ids = PROPERTIES.map(({ id }) => id);
     const start = () =>
@@ -78,7 +78,7 @@ export class ComparedRuns implements ClaimSearch {
     return this.totalsBySide[side];
   }
 
-  private async violationOf(id: PropertyId, side: Side): Promise<Violation | undefined> {
+  private async violationOf(id: PropertyId, side: ComparedSide): Promise<Violation | undefined> {
     // Shrinking one run costs as much as all the runs, so only the first failing run is shrunk.
     const failing = failingRunsOf(await this.totalsOf(side), id).slice(0, 1);
     const system = new CompositeSystem(this.drafts[side]);
@@ -93,7 +93,7 @@ export class ComparedRuns implements ClaimSearch {
     const violating = {
       property: id,
       timeline: runTimeline(system, failingRun, violation),
-      trace: cutAt(failingRun, violation),
+      trace: traceUntilViolation(failingRun, violation),
     };
     const setting = `seeded runs, ${scenario.name}`;
     const shown = { property: id, rule, clauses, falls: side, setting, ...sideBySide(violating, otherRun) };

@@ -3,13 +3,13 @@
  * generic engine. The generic engine also checks any properties that a draft file defines itself.
  */
 
-import { changedTransitions, idleText } from '../../../model/composite/changed-transitions.ts';
+import { changedTransitions, unexercisedChangeText } from '../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { MACHINES, machineOf } from '../../../model/composite/machines.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
-import { BASELINE, CHANGED, type Side } from '../../../properties/results/result.ts';
+import { BASELINE, CHANGED, type ComparedSide } from '../../../properties/results/result.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { CompositeSystem, sent } from '../../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
@@ -84,12 +84,12 @@ function surveyOfTables(runner: JobRunner, drafts: Pair<Draft>, options: Compari
     runner,
     {
       sides: [new CompositeSystem(drafts[BASELINE]), new CompositeSystem(drafts[CHANGED])],
-      sent: (side: Side) => sent(withCompleteTables(drafts[side])),
+      sent: (side: ComparedSide) => sent(withCompleteTables(drafts[side])),
       settings: compositeSettings(drafts, options),
       changes,
       onResults(side, results) {
         if (side === CHANGED && changes.length > 0 && !results.some(({ hasReachedChange }) => hasReachedChange))
-          options.idle?.(idleText(changed, baseline, changes));
+          options.idle?.(unexercisedChangeText(changed, baseline, changes));
       },
     },
     options,

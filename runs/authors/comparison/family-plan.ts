@@ -5,8 +5,8 @@
 
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { FamilyDraft } from '../../../model/family/family.ts';
-import { judgementFor } from '../../../properties/property.ts';
-import type { Side } from '../../../properties/results/result.ts';
+import { monitorSettingsFor } from '../../../properties/property.ts';
+import type { ComparedSide } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
 import type { Provable } from '../../../sims/prover/provable.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
@@ -45,14 +45,14 @@ export function familyPlan(
   const properties = [...new Set(settings.flatMap(propertiesCheckedIn))];
   // These are the options of the monitors. They come from switches of the commit protocol, so a family has the
   // defaults.
-  const judgement = judgementFor(REFERENCE_SWITCHES);
+  const judgement = monitorSettingsFor(REFERENCE_SWITCHES);
   const sideOf = (draft: FamilyDraft): ComparedDraft => ({ draft, properties, judgement, isRequired: () => true });
   const sides = [sideOf(baseline), sideOf(changed)] as const;
   // No claim can pass if a mistake in the draft's file keeps one of its handlers from being checked.
   const doubt = (): string | undefined => changed.written?.unchecked?.[0];
   const searches = [...settings, ...settingsOfClaims].map((setting) => specialisedSearch(sides, setting, options));
   const made = new ClaimChecks(options);
-  const provableOf = provables && ((side: Side) => provables[side]);
+  const provableOf = provables && ((side: ComparedSide) => provables[side]);
   return {
     about: { drafts: [baseline.name, changed.name], children: NO_CHILDREN },
     claims: {

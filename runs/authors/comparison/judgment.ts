@@ -1,6 +1,6 @@
 /** The judgment of one draft of a comparison: what the judge answers on each property, whichever engines the draft needs. */
 
-import type { ComparedVerdict, Side } from '../../../properties/results/result.ts';
+import type { ComparedVerdict, ComparedSide } from '../../../properties/results/result.ts';
 import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
 import { type ClaimSearch, type ComparedViolation, type ComparisonCheck, checkOfSearches } from '../claims/search.ts';
 import type { KnownEvidence } from '../judge/evidence.ts';
@@ -16,14 +16,14 @@ export interface PropertyPlan {
   readonly properties: readonly string[];
   /** Those that a draft's file defines. */
   readonly own?: readonly string[];
-  isClaimed(side: Side, property: string): boolean;
+  isClaimed(side: ComparedSide, property: string): boolean;
   /** Why a property cannot pass, whatever the checks find. */
-  whyUnjudged?(side: Side, property: string): string | undefined;
+  whyUnjudged?(side: ComparedSide, property: string): string | undefined;
   readonly surveys: readonly Survey[];
   /** They judge the properties that need a clock, and mix the faults that a survey takes one kind at a time. */
-  readonly seededRuns?: (ClaimSearch & { runsOf?(side: Side): number | undefined }) | undefined;
+  readonly seededRuns?: (ClaimSearch & { runsOf?(side: ComparedSide): number | undefined }) | undefined;
   /** Absent if the prover does not take this kind of model. */
-  readonly provableOf?: ((side: Side) => Provable) | undefined;
+  readonly provableOf?: ((side: ComparedSide) => Provable) | undefined;
   /** The searches with more children, or other kinds of them, than the surveys have. A proof would have covered those. */
   readonly otherChildren?: readonly ClaimSearch[];
   /** The searches that combine or repeat the faults which a survey takes one kind at a time. A proof would have covered those too. */
@@ -56,12 +56,12 @@ export interface Effort {
   readonly repeatsSurveys: boolean;
 }
 
-export type ComparedEvidence = KnownEvidence<Side, ComparedViolation>;
-type SurveyCheck = Check<Side, ComparedViolation, SurveyFindings>;
+export type ComparedEvidence = KnownEvidence<ComparedSide, ComparedViolation>;
+type SurveyCheck = Check<ComparedSide, ComparedViolation, SurveyFindings>;
 
 /** `known` has what the claims have shown of this draft, so that nothing is proved twice, and no violation is forgotten. */
 export async function judgeDraft(
-  side: Side,
+  side: ComparedSide,
   plan: PropertyPlan,
   effort: Effort,
   known: ComparedEvidence,
@@ -83,7 +83,7 @@ export async function judgeDraft(
   const judged = await judge(side, { questions, checks, doubtAbout }, options, known);
   const findings = [...repeats, ...surveys].flatMap((check) => judged.findingsOf(check) ?? []);
 
-  function judgedProperty(answer: Answer<Side, ComparedViolation>): JudgedProperty {
+  function judgedProperty(answer: Answer<ComparedSide, ComparedViolation>): JudgedProperty {
     const { property } = answer.question;
     const isSurveyed = plan.surveys.some((survey) => survey.checks(property));
     const verdict = verdictOf(answer, {
@@ -140,7 +140,7 @@ const seededRunChecks = ({ seededRuns }: PropertyPlan): readonly ComparisonCheck
       ];
 
 function proofOfProperties(provable: Provable, { proves }: Effort, { show }: ComparisonOptions): ComparisonCheck {
-  const { role, run } = proofCheck<Side, ComparedViolation>(() => provable);
+  const { role, run } = proofCheck<ComparedSide, ComparedViolation>(() => provable);
   return {
     role,
     takes: ({ property }, standing) => (standing === 'open' || standing === 'cut off') && proves(property),
@@ -186,7 +186,7 @@ function whyNotAttempted(provable: Provable, id: string): string | undefined {
 }
 
 function verdictOf(
-  answer: Answer<Side, ComparedViolation>,
+  answer: Answer<ComparedSide, ComparedViolation>,
   { claimed, upTo, runs }: Pick<ComparedVerdict, 'claimed' | 'upTo' | 'runs'>,
 ): ComparedVerdict {
   const bare = { claimed, steps: null, upTo: null, runs: null };

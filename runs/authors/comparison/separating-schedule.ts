@@ -9,11 +9,11 @@ import type { Observation } from '../../../model/observation.ts';
 import { withCauses } from '../../../properties/derived-causes.ts';
 import type { Property } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
-import { otherSide, type SeparatingSchedule, type Side } from '../../../properties/results/result.ts';
+import { otherSide, type SeparatingSchedule, type ComparedSide } from '../../../properties/results/result.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import { divergenceOf } from '../../../sims/model-checker/counterexamples/divergence.ts';
 import { replayCommand } from '../../../sims/model-checker/counterexamples/failure.ts';
-import type { Path } from '../../../sims/model-checker/counterexamples/path.ts';
+import type { TracedPath } from '../../../sims/model-checker/counterexamples/path.ts';
 import type { CheckedSystem } from '../../../sims/model-checker/counterexamples/timeline.ts';
 import { savedPathOfSearch } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
@@ -31,7 +31,7 @@ export interface ComparedDraft extends CheckedSystem {
 
 export function separatingSchedule(
   { property: id, path, endless = [], end }: ViolatingPath,
-  failingSide: Side,
+  failingSide: ComparedSide,
   sides: Pair<ComparedDraft>,
   setting: NamedSetting,
 ): SeparatingSchedule {
@@ -59,7 +59,7 @@ export function separatingSchedule(
 /**
  * Returns the observations that both drafts share, followed by those of the first step that `other` takes differently.
  */
-function replayedTrace(path: Path, other: ComparedDraft, setting: NamedSetting): readonly Observation[] {
+function replayedTrace(path: TracedPath, other: ComparedDraft, setting: NamedSetting): readonly Observation[] {
   const model = searchableIn(other.draft, setting);
   const space = new StateSpace(model.assembly(propertiesCheckedIn(setting)));
   const divergence = divergenceOf(space, path, model.nameOf);
@@ -75,7 +75,7 @@ const withoutMessageFields = (text: string): string => text.replace(/\bPREPARE\{
  * A report shows a timer only if it has caused a step. The model checker records no causes, so within a step each
  * observation gets the previous one as its cause. `seq` is the index of an observation in the trace.
  */
-function withCausesInSteps({ trace, steps }: Path): readonly Observation[] {
+function withCausesInSteps({ trace, steps }: TracedPath): readonly Observation[] {
   const laterInStep = new Set(steps.flatMap(({ observations }) => observations.slice(1).map(({ seq }) => seq)));
   return withCauses(trace).map((each) =>
     each.cause === undefined && laterInStep.has(each.seq) ? { ...each, cause: each.seq - 1 } : each,

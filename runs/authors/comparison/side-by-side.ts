@@ -2,10 +2,10 @@
 
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { Observation } from '../../../model/observation.ts';
-import { judgementFor } from '../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../properties/property.ts';
 import type { SeparatingSchedule } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import { type Step, timelineSteps } from '../../../properties/results/timeline-steps.ts';
+import { type PrintedStep, timelineSteps } from '../../../properties/results/timeline-steps.ts';
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import { clientTrafficIn, withFoldedTraffic } from './client-traffic.ts';
@@ -41,7 +41,7 @@ function contentOf(observation: Observation | undefined): string {
 const WITHOUT_VERDICTS = {
   property: undefined,
   properties: [],
-  judgement: judgementFor(REFERENCE_SWITCHES),
+  judgement: monitorSettingsFor(REFERENCE_SWITCHES),
   clock: 'steps',
 } as const;
 
@@ -66,7 +66,7 @@ function touchedAfter(
   return touchedBy([...here.slice(from), ...there.slice(from)]);
 }
 
-type Line = Pick<Step, 'text' | 'from' | 'to' | 'isMarked'> & Partial<Pick<Step, 'number'>>;
+type Line = Pick<PrintedStep, 'text' | 'from' | 'to' | 'isMarked'> & Partial<Pick<PrintedStep, 'number'>>;
 
 const remark = (text: string): Line => ({ text, from: 'engine', to: null, isMarked: false });
 const folded = (lines: readonly Line[]): readonly Line[] => withFoldedRepeats(lines, remark);

@@ -2,7 +2,7 @@
 
 import type { ChangedTransition } from '../../../model/composite/changed-transitions.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import type { Side } from '../../../properties/results/result.ts';
+import type { ComparedSide } from '../../../properties/results/result.ts';
 import { mapConcurrently } from '../../../sims/run/campaign/concurrency.ts';
 import type { SentDraft } from '../../../sims/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
@@ -29,17 +29,17 @@ export interface SurveyFindings extends Findings<ComparedViolation> {
 export interface Survey {
   checks(property: string): boolean;
   /** `ended` has the names of the settings that need no further search. */
-  run(side: Side, properties: readonly string[], ended: readonly string[]): Promise<SurveyFindings>;
+  run(side: ComparedSide, properties: readonly string[], ended: readonly string[]): Promise<SurveyFindings>;
 }
 
 export interface SpecialisedSurvey {
   readonly sides: Pair<ComparedDraft>;
   /** The draft in the form that a worker thread takes. */
-  sent(side: Side): SentDraft;
+  sent(side: ComparedSide): SentDraft;
   readonly settings: readonly NamedSetting[];
   /** The transitions in which the drafts differ. Each result says whether its search has taken one of them. */
   readonly changes?: readonly ChangedTransition[];
-  onResults?(side: Side, results: readonly SearchResult[]): void;
+  onResults?(side: ComparedSide, results: readonly SearchResult[]): void;
 }
 
 const isCheckedIn = (setting: NamedSetting, id: string): boolean =>
@@ -91,7 +91,7 @@ const depthsOfUnfinished = (searched: Searched, properties: readonly string[]): 
 function shortestViolation(
   searched: Searched,
   property: string,
-  side: Side,
+  side: ComparedSide,
   sides: Pair<ComparedDraft>,
 ): ComparedViolation | undefined {
   const [found] = searched

@@ -1,6 +1,6 @@
 /** What the judge is given, and what it answers. The README of this folder has the rules that lead from one to the other. */
 
-import type { Tables } from '../../../model/composite/changed-transitions.ts';
+import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import type { Progress, Slices } from '../../../sims/model-checker/slices.ts';
 import type { WrittenTransitions } from './written-transitions.ts';
 
@@ -26,7 +26,7 @@ export interface Findings<Shown extends Counterexample> {
   /** Why the check does not settle a property: the limit that a search has met, or what blocks a proof. */
   readonly gaps?: ReadonlyMap<string, string>;
   /** The machines' tables, which record the transitions that the check has taken. */
-  readonly tables?: readonly Tables[];
+  readonly tables?: readonly TablesAfterRun[];
 }
 
 /** One call of an engine, with its sizes, faults and limits. */

@@ -5,9 +5,9 @@
  * rows that were used, and a written transition lists the rows that it stands for.
  */
 
-import type { Tables } from '../../../model/composite/changed-transitions.ts';
+import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import { MACHINES } from '../../../model/composite/machines.ts';
-import { type Outlines, rowsHeardIn } from '../../../model/machine/outline.ts';
+import { type Outlines, rowsUsedIn } from '../../../model/machine/outline.ts';
 import { type OutlineChange, outlineChanges } from '../../../model/machine/outline-changes.ts';
 import { isMarked, orMark, type Unreachable } from '../../../model/machine/unreachable.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -55,9 +55,9 @@ export class WrittenTransitions {
     return new WrittenTransitions(outlineChanges({}, outlines), unreachable);
   }
 
-  note(tables: Tables): void {
+  note(tables: TablesAfterRun): void {
     if (this.remaining.length === 0) return;
-    const usedRows = new Set(MACHINES.flatMap((kind) => tables[kind] ?? []).flatMap(rowsHeardIn));
+    const usedRows = new Set(MACHINES.flatMap((kind) => tables[kind] ?? []).flatMap(rowsUsedIn));
     this.remaining = this.remaining.filter(({ rows = [] }) => !rows.some((row) => usedRows.has(row)));
   }
 

@@ -6,7 +6,7 @@
 import type { CompositeDocument } from '../../../model/composite/composite-document.ts';
 import type { Family, FamilyMutation } from '../../../model/family/family.ts';
 import type { Act } from '../../../sims/composite/act.ts';
-import type { Scenario } from '../../../sims/composite/scenario.ts';
+import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
 import type { AnyScenario } from '../../../sims/system.ts';
 
@@ -14,7 +14,7 @@ export interface Examples {
   /** The document of an example composite. Some mutations change this document instead of the model. */
   readonly document: CompositeDocument;
   /** The seeded runs of that composite. */
-  readonly plan: CampaignPlan<Act, Scenario>;
+  readonly plan: CampaignPlan<Act, CompositeScenario>;
   readonly families: readonly FamilyExamples[];
 }
 

@@ -6,11 +6,11 @@ import type { KillResult, MutantResult } from '../../../properties/results/resul
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import type { Act } from '../../../sims/composite/act.ts';
-import type { Scenario } from '../../../sims/composite/scenario.ts';
+import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
 import type { RunJobs } from '../../../sims/run/campaign/jobs.ts';
 import type { BlockOptions } from '../../../sims/run/campaign/run-blocks.ts';
-import { cutAt, runWithChoices } from '../../../sims/run/run.ts';
+import { traceUntilViolation, runWithChoices } from '../../../sims/run/run.ts';
 import type { FoundFailure } from '../../../sims/run/shrinking/shortest-failures.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { bySimulator } from './seeded-runs.ts';
@@ -27,7 +27,7 @@ export async function huntMutant(
   runner: RunJobs,
   mutant: Draft,
   original: Draft,
-  plan: CampaignPlan<Act, Scenario>,
+  plan: CampaignPlan<Act, CompositeScenario>,
   property: PropertyId,
   limit: number,
   options: BlockOptions = {},
@@ -41,7 +41,7 @@ export async function huntMutant(
   );
   const { row, found } = needsMoreRuns ? await bySimulator(runner, hunt, { ...options, limit }) : quick;
   const [{ outcome, run, failure: summary, cleanWithoutMutation }] = row.kills as [KillResult];
-  const timeline = found[0] && timelineOfKill(systems.mutant, found[0] as FoundFailure<Act, Scenario>);
+  const timeline = found[0] && timelineOfKill(systems.mutant, found[0] as FoundFailure<Act, CompositeScenario>);
   const failure = summary && { ...summary, ...(timeline && { timeline }) };
   const runs = run === null ? row.runs : run + 1;
   return {
@@ -51,7 +51,7 @@ export async function huntMutant(
 }
 
 /** Replays the failing run to get all its events for a diagram, including the timers, which a schedule leaves out. */
-function timelineOfKill(system: CompositeSystem, { failure }: FoundFailure<Act, Scenario>): Timeline | undefined {
+function timelineOfKill(system: CompositeSystem, { failure }: FoundFailure<Act, CompositeScenario>): Timeline | undefined {
   // The `tape` is the choice sequence of the run, and the `judgement` has the settings of the monitors.
   const run = runWithChoices(system, failure.act, failure.scenario, failure.tape);
   const violation = run.violations.find(({ property }) => property === failure.property);
@@ -59,5 +59,5 @@ function timelineOfKill(system: CompositeSystem, { failure }: FoundFailure<Act, 
   // One step may violate several properties. The diagram explains the first in the list, which begins with atomicity.
   const together = run.violations.filter(({ at }) => at === violation?.at).map(({ property }) => property);
   const property = properties.find(({ id }) => together.includes(id));
-  return violation && violationTimeline(cutAt(run, violation), { property, properties, judgement, clock: 'ms' });
+  return violation && violationTimeline(traceUntilViolation(run, violation), { property, properties, judgement, clock: 'ms' });
 }

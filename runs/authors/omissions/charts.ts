@@ -3,7 +3,7 @@
  * the commit protocol and the delegation gate.
  */
 
-import { BUILT, MACHINES, type MachineKind } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINES, type MachineKind } from '../../../model/composite/machines.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import {
   builtForDelegation,
@@ -60,7 +60,7 @@ export function compositeCharts(draftWith: DraftWith, plan: CompositePlan): Char
   const draft = draftWith('');
   const act: WatchedAct = {
     plan,
-    machines: Object.fromEntries(MACHINES.map((kind) => [kind, BUILT[kind](draft.rules)])),
+    machines: Object.fromEntries(MACHINES.map((kind) => [kind, MACHINE_BUILDERS[kind](draft.rules)])),
     watch(see) {
       const compiled = new CompiledDraft(draft, []);
       for (const kind of MACHINES) compiled.programs[kind].onStep = (row) => see(compiled[kind], row);

@@ -3,19 +3,19 @@
  * result is plain data, so that a worker thread can do the search and send the result back.
  */
 
-import { type ChangedTransition, cameUp, type Tables } from '../../../model/composite/changed-transitions.ts';
+import { type ChangedTransition, isAnyChangeExercised, type TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../../model/family/family.ts';
 import type { Property, PropertyId } from '../../../properties/property.ts';
 import type { Searchable } from '../../../sims/model-checker/assembly.ts';
 import { partyStatesAlong } from '../../../sims/model-checker/counterexamples/party-states.ts';
-import type { Path } from '../../../sims/model-checker/counterexamples/path.ts';
+import type { TracedPath } from '../../../sims/model-checker/counterexamples/path.ts';
 import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { checkingClosure, closureCounterexamples } from '../../../sims/model-checker/liveness/closure.ts';
 import { FAIR } from '../../../sims/model-checker/liveness/fairness.ts';
-import { PLAIN_SEARCH, type SearchOptions } from '../../../sims/model-checker/search/options.ts';
+import { PLAIN_SEARCH, type StateSearchOptions } from '../../../sims/model-checker/search/options.ts';
 import { exploring } from '../../../sims/model-checker/search/search.ts';
-import { finished, type Slices } from '../../../sims/model-checker/slices.ts';
+import { runToCompletion, type Slices } from '../../../sims/model-checker/slices.ts';
 import { NO_TIMERS } from '../../../sims/model-checker/state/timers.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { nameOfState } from '../../../sims/run/timeline/party-states.ts';
@@ -35,7 +35,7 @@ export interface SearchResult {
 
 export interface ViolatingPath {
   readonly property: PropertyId;
-  readonly path: Path;
+  readonly path: TracedPath;
   /** For a violation of liveness: what goes on for ever after the path, in words. */
   readonly endless?: readonly string[];
   /** For a violation of liveness: how the parties stand after the path. */
@@ -43,7 +43,7 @@ export interface ViolatingPath {
 }
 
 /** `skipsCovered` turns on a reduction, which skips the states that are new to no single monitor. */
-export interface DraftSearchOptions extends Pick<SearchOptions, 'skipsCovered'> {
+export interface DraftSearchOptions extends Pick<StateSearchOptions, 'skipsCovered'> {
   readonly mostStates: number;
   /** Only these properties are checked. By default, all properties of the setting are. */
   readonly only?: readonly PropertyId[];
@@ -54,10 +54,10 @@ export interface DraftSearchOptions extends Pick<SearchOptions, 'skipsCovered'> 
 }
 
 /** Receives the transition tables of the draft's machines after a search. They record which transitions were taken. */
-type TablesListener = (tables: Tables) => void;
+type TablesListener = (tables: TablesAfterRun) => void;
 
 export const searchDraft = (draft: Draft | FamilyDraft, setting: Setting, options: DraftSearchOptions): SearchResult =>
-  finished(searchingDraft(draft, setting, options));
+  runToCompletion(searchingDraft(draft, setting, options));
 
 /** Does the same as `searchDraft`, as a generator that yields between slices of work and can be stopped there. */
 export function* searchingDraft(
@@ -108,7 +108,7 @@ function* searchingSafety(
       property: found.id as PropertyId,
       path: withoutStates(pathToViolation(space, found, symmetry, searchable.nameOf)),
     })),
-    hasReachedChange: cameUp(changes, space.machines),
+    hasReachedChange: isAnyChangeExercised(changes, space.machines),
   };
 }
 
@@ -134,11 +134,11 @@ function* searchingLiveness(
       endless: [afterwards],
       end: endOf(path),
     })),
-    hasReachedChange: tables.some((each) => cameUp(changes, each)),
+    hasReachedChange: tables.some((each) => isAnyChangeExercised(changes, each)),
   };
 }
 
-function endOf({ states, steps }: Path): RunEnd | undefined {
+function endOf({ states, steps }: TracedPath): RunEnd | undefined {
   const last = states?.vectors.at(-1);
   if (states === undefined || last === undefined) return undefined;
   const parties = partyStatesAlong(states, steps, 0).at(-1)?.parties ?? [];
@@ -149,4 +149,4 @@ function endOf({ states, steps }: Path): RunEnd | undefined {
 }
 
 /** The states of a path refer to the transition tables, which cannot be sent to another thread. */
-const withoutStates = ({ states: _, ...path }: Path): Path => path;
+const withoutStates = ({ states: _, ...path }: TracedPath): TracedPath => path;

@@ -6,7 +6,7 @@
  * 3. The main search checks all other safety properties.
  * 4. Theorem 2, closure, is proved or checked on a graph.
  */
-import type { Tables } from '../../../model/composite/changed-transitions.ts';
+import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { property } from '../../../properties/registry.ts';
 import { type Act, groupOf } from '../../../sims/composite/act.ts';
@@ -28,7 +28,7 @@ import {
   checkingSmallSettings,
   countSpecialChildren,
   faultsOfSmallSettings,
-  smaller,
+  smallerAct,
 } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { eachUpTo } from '../../../sims/systems/composite/proved/faults.ts';
 import { problemsOf } from '../../../sims/systems/composite/proved/problems.ts';
@@ -41,7 +41,7 @@ import { type MainSearch, mainSearch, type OutcomeOfRuns, type Setting, withMoni
 export type CompositeCheck<More = object> = Check<Draft, ShownFailure, Findings<ShownFailure> & More>;
 
 export interface BoundedChecks {
-  readonly seededRuns: CompositeCheck<{ readonly runs: number; readonly compiled: Tables }>;
+  readonly seededRuns: CompositeCheck<{ readonly runs: number; readonly compiled: TablesAfterRun }>;
   readonly proofOfMonitors: CompositeCheck<ProofFindings>;
   readonly search: CompositeCheck<MainSearch>;
   readonly proofOfClosure: CompositeCheck<ProofFindings>;
@@ -131,7 +131,7 @@ function closureChecks(verified: Draft, setting: Setting): Pick<BoundedChecks, '
   const triesProof = options.searchAlone !== true && options.closure.kind === 'small';
   const proofOfClosure: BoundedChecks['proofOfClosure'] = {
     ...proofFor(
-      sizes.map((size) => smaller(act, size)),
+      sizes.map((size) => smallerAct(act, size)),
       faultsOfSmallSettings(verified),
     ),
     // The proof of liveness follows one required child that prepares, and it needs one child for each machine that children run.

@@ -1,6 +1,6 @@
 /** `finality verify` of a composite as a view of the judge: every schedule within the bounds must be searched. */
 
-import { startOf, withoutEffect } from '../../../model/composite/changed-transitions.ts';
+import { baselineDraftOf, warningIfChangeUnexercised } from '../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
@@ -8,7 +8,7 @@ import { engineRemarks, lostProofRemark } from '../../../properties/results/rema
 import type { VerificationResult } from '../../../properties/results/result.ts';
 import { closureText } from '../../../sims/model-checker/liveness/closure.ts';
 import { coverageOf } from '../../../sims/model-checker/search/coverage.ts';
-import { formsOf, searchFigures, type Verified } from '../../../sims/model-checker/verification-result.ts';
+import { splitFailures, searchFigures, type Verified } from '../../../sims/model-checker/verification-result.ts';
 import { blindSpots } from '../../../sims/systems/composite/model-checked/blind-spots.ts';
 import { namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import type { Estimate } from '../../../sims/systems/composite/model-checked/estimate.ts';
@@ -89,7 +89,7 @@ export async function verificationOfComposite(
   };
   const isOfRuns = (failure: ShownFailure): boolean =>
     judgment.findingsOf(seededRuns)?.counterexamples?.includes(failure) === true;
-  const { summaries, files, traces } = formsOf(
+  const { summaries, files, traces } = splitFailures(
     inOrder.filter(isShown).toSorted((a, b) => Number(isOfRuns(a)) - Number(isOfRuns(b))),
   );
   const closureSettings = options.closure.kind === 'small' ? smallSettingsText(draft, act) : 'within the same bounds';
@@ -119,7 +119,7 @@ export async function verificationOfComposite(
     traces,
     files,
     interrupted: control.stop(),
-    withoutEffect: withoutEffect(draft, startOf(draft), tables),
+    withoutEffect: warningIfChangeUnexercised(draft, baselineDraftOf(draft), tables),
   };
 }
 

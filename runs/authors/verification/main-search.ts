@@ -1,21 +1,21 @@
 /** The main search of `finality verify` checks the safety of a composite on every path within the bounds. */
 
 import type { Draft } from '../../../model/composite/draft.ts';
-import { judgementFor, type Property, type PropertyId } from '../../../properties/property.ts';
+import { monitorSettingsFor, type Property, type PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Searchable } from '../../../sims/model-checker/assembly.ts';
 import { failureOf, type ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
-import type { Path } from '../../../sims/model-checker/counterexamples/path.ts';
+import type { TracedPath } from '../../../sims/model-checker/counterexamples/path.ts';
 import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { LARGE_LEVEL } from '../../../sims/model-checker/search/options.ts';
-import type { SearchResult } from '../../../sims/model-checker/search/result.ts';
+import type { StateSearchResult } from '../../../sims/model-checker/search/result.ts';
 import { exploring } from '../../../sims/model-checker/search/search.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { findingShortestPaths } from '../../../sims/model-checker/verification.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { type Estimate, tooLarge } from '../../../sims/systems/composite/model-checked/estimate.ts';
+import { type Estimate, estimatingIfTooLarge } from '../../../sims/systems/composite/model-checked/estimate.ts';
 import { searchableComposite } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import type { VerificationOptions } from '../../../sims/systems/composite/model-checked/verification-options.ts';
 import { isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
@@ -28,7 +28,7 @@ export interface Setting {
 }
 
 export interface MainSearch {
-  readonly search: SearchResult;
+  readonly search: StateSearchResult;
   readonly space: StateSpace;
   /** Present if the search cannot fit into the memory, and so has not begun. */
   readonly estimate: Estimate | undefined;
@@ -48,7 +48,7 @@ export type OutcomeOfRuns = 'passed' | 'failed' | 'not run';
 export const withMonitors = (draft: Draft) => ({
   ...draft,
   properties: PROPERTIES,
-  judgement: judgementFor(draft.switches),
+  judgement: monitorSettingsFor(draft.switches),
 });
 
 export function* mainSearch(
@@ -59,7 +59,7 @@ export function* mainSearch(
 ): Slices<MainSearch> {
   const searchable = searchableComposite(draft, act, bounds);
   const space = new StateSpace(searchable.assembly(monitors), options);
-  const estimate = yield* tooLarge(draft, act, bounds, monitors, options);
+  const estimate = yield* estimatingIfTooLarge(draft, act, bounds, monitors, options);
   const claimed = monitors.filter((monitor) => isRequired(monitor, draft)).map(({ id }) => id);
   const explored = yield* exploring(space, {
     ...options,
@@ -87,8 +87,8 @@ function* findingCounterexamples(
   monitors: readonly Property[],
   options: VerificationOptions,
   space: StateSpace,
-  { violated, ended }: SearchResult,
-): Slices<ReadonlyMap<string, Path>> {
+  { violated, ended }: StateSearchResult,
+): Slices<ReadonlyMap<string, TracedPath>> {
   const paths = new Map(
     violated.map((violation) => [violation.id, pathToViolation(space, violation, options.symmetry, searchable.nameOf)]),
   );

@@ -4,7 +4,7 @@ import { engineRemarks } from '../../../properties/results/remarks/of-models.ts'
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
-import { formsOf, type Verified } from '../../../sims/model-checker/verification-result.ts';
+import { splitFailures, type Verified } from '../../../sims/model-checker/verification-result.ts';
 import type { CrossChecked } from '../../../sims/prover/cross-check.ts';
 import { judge } from '../judge/judge.ts';
 import {
@@ -124,7 +124,7 @@ function checkOfRuns<Model>(
 /** The runs are made only after a search without a failure, so all failures are theirs. */
 function withSeededRuns(searched: Verified, sample: CrossChecked | undefined): Verified {
   if (sample === undefined) return searched;
-  const { summaries, files, traces } = formsOf([...sample.violated.values()]);
+  const { summaries, files, traces } = splitFailures([...sample.violated.values()]);
   const excuse = `in ${sample.runs} seeded runs, though not in the search`;
   const properties = searched.result.properties.map((row) =>
     sample.violated.has(row.property) ? { ...row, required: true, excuse } : row,

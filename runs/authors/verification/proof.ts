@@ -4,7 +4,7 @@ import type { Property } from '../../../properties/property.ts';
 import { remarksField } from '../../../properties/results/remarks/index.ts';
 import type { ProofResult, ProvedProperty } from '../../../properties/results/result.ts';
 import type { FailureFile, FoundTrace } from '../../../sims/model-checker/counterexamples/failure.ts';
-import { formsOf } from '../../../sims/model-checker/verification-result.ts';
+import { splitFailures } from '../../../sims/model-checker/verification-result.ts';
 import type { Attempt } from '../../../sims/prover/attempt.ts';
 import { isAttempted, type Provable, settingsWithout } from '../../../sims/prover/provable.ts';
 import { judge } from '../judge/judge.ts';
@@ -86,7 +86,7 @@ export async function proofOfDraft(
     required: false,
     ...LEFT_TO_VERIFY,
   }));
-  const { summaries, files, traces } = formsOf(
+  const { summaries, files, traces } = splitFailures(
     properties.flatMap(({ id }) => {
       const answer = judgment.answerOn(id);
       return answer?.verdict === 'broken' ? [answer.counterexample] : [];

@@ -1,6 +1,6 @@
 /** Traces and journals, judged as they are read. */
 
-import { Journal } from '../../../extras/incidents/recovery/journal.ts';
+import { SagaJournal } from '../../../extras/incidents/recovery/journal.ts';
 import { type RecoveryQuestion, recoveryOf } from '../../../extras/incidents/recovery/recovery.ts';
 import { TraceCheck, type TraceCheckOptions } from '../../../extras/incidents/trace-checker/trace-check.ts';
 import { unitWarning } from '../../../model/files/times.ts';
@@ -36,7 +36,7 @@ export const recoveryOfFiles = (question: RecoveryQuestion): Promise<Recovery> =
 async function recoveryFrom(question: RecoveryQuestion): Promise<Recovery> {
   const names = question.files.map(shownName).join(', ');
   const heap = new HeapGuard(JOURNAL_SHARE);
-  const journal = new Journal(question.workflows);
+  const journal = new SagaJournal(question.workflows);
   for (const path of question.files) {
     const name = shownName(path);
     journal.begin(name);

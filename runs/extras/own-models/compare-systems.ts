@@ -1,6 +1,6 @@
 /** `compare` of two systems of one's own. They have no claims and no prover, so each is verified whole. */
 
-import type { OpenSystem } from '../../../extras/own-models/engine/system.ts';
+import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import type { ComparisonResult } from '../../../properties/results/result.ts';
 import { comparisonText, type Paint, withOptions } from '../../../reports/index.ts';
 import { withRemarkLines } from '../../../reports/text/comparison.ts';
@@ -37,7 +37,7 @@ export function ownComparison(
 }
 
 /** Undefined if neither is a system of one's own. */
-function comparedSystems(a: string, b: string, options: object): Pair<OpenSystem> | undefined {
+function comparedSystems(a: string, b: string, options: object): Pair<GenericSystem> | undefined {
   const [first, second] = [a, b].map((name) => {
     const own = systemDefinitionIn(name);
     return own && orThrow(name, openSystemOf(own, own.more));
@@ -54,7 +54,7 @@ function comparedSystems(a: string, b: string, options: object): Pair<OpenSystem
 }
 
 async function compareSystems(
-  systems: Pair<OpenSystem>,
+  systems: Pair<GenericSystem>,
   asked: number | undefined,
   options: CompareOptions,
 ): Promise<Comparison> {
@@ -86,7 +86,7 @@ async function compareSystems(
   return { ...finish(run, { kind: 'comparison', result, interrupted }, text, options), failures };
 }
 
-const nothingCompared = ([first, second]: Pair<OpenSystem>): ComparisonResult => ({
+const nothingCompared = ([first, second]: Pair<GenericSystem>): ComparisonResult => ({
   drafts: [first.name, second.name],
   children: 0,
   settings: [],

@@ -2,8 +2,8 @@
 
 import { walkAgain } from '../../../extras/own-models/engine/replayed-walk.ts';
 import { optionsOf, Space } from '../../../extras/own-models/engine/space.ts';
-import type { OpenSystem } from '../../../extras/own-models/engine/system.ts';
-import { type OpenVerificationOptions, verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
+import { type GenericVerificationOptions, verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
 import { possibleAt } from '../../../extras/own-models/engine/walk.ts';
 import { remarksField } from '../../../properties/results/remarks/index.ts';
 import type {
@@ -24,12 +24,12 @@ import { verificationBy } from '../../authors/verification/one-engine.ts';
 
 /** Undefined if it was interrupted. */
 export async function comparisonOfSystems(
-  systems: Pair<OpenSystem>,
-  options: OpenVerificationOptions,
+  systems: Pair<GenericSystem>,
+  options: GenericVerificationOptions,
   control: Control,
 ): Promise<ComparisonResult | undefined> {
-  const verified = (system: OpenSystem) =>
-    verificationBy(system, { properties: system.properties, search: (each) => verifyingOpen(each, options) }, control);
+  const verified = (system: GenericSystem) =>
+    verificationBy(system, { properties: system.properties, search: (each) => verifyingGeneric(each, options) }, control);
   const first = await verified(systems[0]);
   const second = first.interrupted ? first : await verified(systems[1]);
   if (second.interrupted) return undefined;
@@ -83,7 +83,7 @@ export function telling(
   id: string,
   falls: 0 | 1,
   { result, files }: Verified,
-  systems: Pair<OpenSystem>,
+  systems: Pair<GenericSystem>,
 ): readonly SeparatingSchedule[] {
   const failure = result.failures.find(({ property }) => property === id);
   const saved = files.find((file): file is SavedPath => file.property === id && 'schedule' in file);
@@ -97,7 +97,7 @@ export function telling(
 }
 
 /** What a system does with a schedule, up to the first step that it cannot take. */
-function replayedOn(system: OpenSystem, { schedule, setting, property }: SavedPath): Replayed {
+function replayedOn(system: GenericSystem, { schedule, setting, property }: SavedPath): Replayed {
   const space = new Space(system.compiled, optionsOf(setting));
   const { walk } = walkAgain(space, schedule);
   const stuck = schedule.findIndex(({ step }, index) => walk.steps[index]?.step.name !== step);

@@ -1,16 +1,16 @@
 /** The searches for the claims of a composite whose draft needs the generic engine. */
 
 import { systemOfSearch, withoutOwnProperties } from '../../../extras/own-models/drafts-with-roles/searches.ts';
-import { actUnder, OpenCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
-import { OPEN_SCENARIOS } from '../../../extras/own-models/engine/scenario.ts';
-import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import { actUnder, GenericCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
+import { GENERIC_SCENARIOS } from '../../../extras/own-models/engine/scenario.ts';
+import { verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
 import { BASELINE, CHANGED } from '../../../properties/results/result.ts';
 import { counting } from '../../../sims/model-checker/slices.ts';
 import { sampling } from '../../../sims/run/campaign/sample.ts';
 import { replayableFailure } from '../../../sims/run/failures/replayable-failure.ts';
-import { cutAt } from '../../../sims/run/run.ts';
+import { traceUntilViolation } from '../../../sims/run/run.ts';
 import { runTimeline } from '../../../sims/run/timeline/run-timeline.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
@@ -43,7 +43,7 @@ export function genericSearch(
   };
   const run: ClaimSearch['run'] = async (side, ids) => {
     const systemOf = (draft: Draft) => systemOfSearch(withoutOwnProperties(draft), search, ids.map(property));
-    const verified = await interruptibly(verifyingOpen(systemOf(drafts[side]), limits), options);
+    const verified = await interruptibly(verifyingGeneric(systemOf(drafts[side]), limits), options);
     const { failures, properties, bounded } = verified.result;
     const violations = failures.flatMap(({ property: id, steps }) =>
       telling(id, side, verified, [systemOf(drafts[BASELINE]), systemOf(drafts[CHANGED])]).map((told) => ({
@@ -74,10 +74,10 @@ export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): Cl
   checks: (id) => id !== NEEDS_CLOCK && PROPERTIES.some((each) => each.id === id),
   async run(side, ids) {
     const draft = drafts[side];
-    const system = new OpenCompositeSystem(draft);
+    const system = new GenericCompositeSystem(draft);
     const { properties } = system;
     const act = actUnder(plainAct(options.children), options.allowed);
-    const plan = { act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)), seed: '1' };
+    const plan = { act, scenarios: scenariosFor(draft, act, GENERIC_SCENARIOS.slice(1)), seed: '1' };
     const others = properties.map(({ id }) => id).filter((id) => !ids.includes(id));
     const { violated } = await interruptibly(
       counting('seeded runs', sampling(system, [{ plan, runs: RUNS }], others)),
@@ -85,7 +85,7 @@ export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): Cl
     );
     const violations = [...violated].map(([id, { run, violation, length }]) => {
       const { rule, clauses } = property(id);
-      const violating = { property: id, timeline: runTimeline(system, run, violation), trace: cutAt(run, violation) };
+      const violating = { property: id, timeline: runTimeline(system, run, violation), trace: traceUntilViolation(run, violation) };
       /** The choices of a run fit only the parties of its own draft. */
       const shown = sideBySide(violating, { trace: [], ending: 'was not given this run' });
       const setting = `seeded runs, ${run.scenario.name}`;

@@ -2,18 +2,18 @@
 
 import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
 import {
-  endScenes,
+  smallLivenessSettings,
   hasOwnFaults,
   monitorsOf,
   systemOfSearch,
 } from '../../../extras/own-models/drafts-with-roles/searches.ts';
-import { OpenCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
+import { GenericCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
 import { isSought, verdictIn } from '../../../extras/own-models/drafts-with-roles/verification.ts';
-import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import { verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
-import { BASELINE, CHANGED, otherSide, type Side } from '../../../properties/results/result.ts';
+import { BASELINE, CHANGED, otherSide, type ComparedSide } from '../../../properties/results/result.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
@@ -40,7 +40,7 @@ export function setupsOf(drafts: Pair<Draft>, options: ComparisonOptions, onlyOw
   const ownFaults = drafts.some(hasOwnFaults);
   const ends =
     allowed === undefined
-      ? endScenes(plainAct(Math.max(2, children)), drafts)
+      ? smallLivenessSettings(plainAct(Math.max(2, children)), drafts)
       : [{ name: 'with the allowed faults', act: plainAct(2), bounds: allowed, ownFaults }];
   return [
     ...settings.map(({ name, act, bounds }) => ({ name, search: { ...about, act, bounds } })),
@@ -65,10 +65,10 @@ function setupsBeyondCounts(drafts: Pair<Draft>): readonly Setup[] {
 
 /** `onlyOwn`: the built-in properties are left to the specialised engines. */
 export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): GenericSurvey {
-  const systems = drafts.map((draft) => new OpenCompositeSystem(draft));
-  const propertyIn = (side: Side, id: string): Property | undefined =>
+  const systems = drafts.map((draft) => new GenericCompositeSystem(draft));
+  const propertyIn = (side: ComparedSide, id: string): Property | undefined =>
     systems[side]?.properties.slice(onlyOwn ? PROPERTIES.length : 0).find((each) => each.id === id);
-  const isRequired = (side: Side, id: string): boolean | undefined => {
+  const isRequired = (side: ComparedSide, id: string): boolean | undefined => {
     const property = propertyIn(side, id);
     return property && systems[side]?.isRequired(property);
   };
@@ -135,7 +135,7 @@ function searchOf(
   const monitors = monitorsOf(draft, search).filter(({ id }) => ids.includes(id));
   const limits = { mostStates: options.mostStates, mostBytes: Number.POSITIVE_INFINITY, ample: AMPLE_STATES };
   const settings = { ...limits, symmetry: true, liveness: search.mode === 'ends' };
-  return interruptibly(verifyingOpen(systemOfSearch(draft, search, monitors), settings), options);
+  return interruptibly(verifyingGeneric(systemOfSearch(draft, search, monitors), settings), options);
 }
 
 /** What the searches say of a property together. Of several violations, it is the shortest one. */
@@ -158,7 +158,7 @@ type Finding = NonNullable<ReturnType<typeof findingOn>>;
 const whyOf = ({ verified, excuse }: Finding): string | undefined => verified.result.bounded ?? excuse ?? undefined;
 
 /** The steps of a role are steps of a schedule too, so the length of this one says nothing beside the other draft's. */
-function violationOf(finding: Finding, side: Side, drafts: Pair<Draft>): ComparedViolation {
+function violationOf(finding: Finding, side: ComparedSide, drafts: Pair<Draft>): ComparedViolation {
   const { property, steps, setup, verified } = finding;
   const systems = [
     systemOfSearch(drafts[BASELINE], setup.search),

@@ -1,10 +1,10 @@
 /** A system or a protocol that the user has written in code, and the drafts of composites that add roles or properties. */
 
 import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
-import { OpenCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
+import { GenericCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
 import { NO_DEADLOCK } from '../../../extras/own-models/engine/no-deadlock.ts';
-import { openScenariosNamed } from '../../../extras/own-models/engine/scenario.ts';
-import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
+import { genericScenariosNamed } from '../../../extras/own-models/engine/scenario.ts';
+import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import { vacuityWarnings } from '../../../extras/own-models/engine/vacuity.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { SystemRefused } from '../../../model/system/model.ts';
@@ -25,7 +25,7 @@ import { formOfSystem } from './system-form.ts';
 const MIN_RUNS_FOR_VACUITY = 1_000;
 
 function blindSpotsOfRuns(system: System, runs: number, hasFailures: boolean): readonly Remark[] {
-  if (!(system instanceof OpenSystem)) return [];
+  if (!(system instanceof GenericSystem)) return [];
   const { model, tables } = system.compiled;
   const ofModel = (model.warnings?.() ?? []).map(remarkOfModel);
   if (hasFailures) return ofModel;
@@ -52,7 +52,7 @@ export const OWN_KIND: ModelKind = {
   simulation(file, { faults, inline }) {
     const own = ownSystemFrom(file, inline?.document);
     const system = own as unknown as System;
-    const scenarios = orThrow('', openScenariosNamed(faults), EXIT.usage);
+    const scenarios = orThrow('', genericScenariosNamed(faults), EXIT.usage);
     if (!(own instanceof ProtocolSystem)) return { kind: 'system', system, act: {}, scenarios };
     return { kind: 'protocol', system, act: { participants: own.sent.protocol.participants }, scenarios };
   },
@@ -66,12 +66,12 @@ export const OWN_KIND: ModelKind = {
 
 export const GENERIC_ENGINE: GenericEngine = {
   simulation(file, asked, options) {
-    const named = orThrow('', openScenariosNamed(options.faults), EXIT.usage);
+    const named = orThrow('', genericScenariosNamed(options.faults), EXIT.usage);
     const { act, draft } = compositeFrom(file, asked, options);
-    const system = new OpenCompositeSystem(draft) as System;
+    const system = new GenericCompositeSystem(draft) as System;
     notice(`note: TB is not judged: ${NO_CLOCK}`);
     return { kind: 'open composite', system, act, scenarios: scenariosFor(draft, act, named) };
   },
-  system: (draft) => new OpenCompositeSystem(draft) as System,
+  system: (draft) => new GenericCompositeSystem(draft) as System,
   searches: async () => (await import('./searches.ts')).GENERIC_SEARCHES,
 };

@@ -1,7 +1,7 @@
 /** A file of code that is given as the subject of a command: a system or a protocol of one's own. */
 
 import { basename } from 'node:path';
-import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
+import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import { EACH_PIECE, type Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { systemPieces } from '../../../extras/own-models/system/pieces.ts';
@@ -53,7 +53,7 @@ function systemIn(
   return { file, digest: code.digest, definition: orThrow(file, readSystem(built)), more: omissions };
 }
 
-export function ownSystemFrom(name: string, value?: object, foundIn?: string): ProtocolSystem | OpenSystem {
+export function ownSystemFrom(name: string, value?: object, foundIn?: string): ProtocolSystem | GenericSystem {
   const own = ownFrom(name, value, foundIn);
   return own instanceof ProtocolSystem ? own : orThrow(name, openSystemOf(own, own.more));
 }
@@ -69,9 +69,9 @@ export function piecesFrom(file: string): {
   return { whole: new ProtocolSystem({ name: file, protocol }), incomplete };
 }
 
-export function openSystemOf(own: OwnDefinition, more: readonly string[] = []): Parsed<OpenSystem> {
+export function openSystemOf(own: OwnDefinition, more: readonly string[] = []): Parsed<GenericSystem> {
   const made = mutantOf(own, more);
-  return made.ok ? parsed(new OpenSystem({ ...made.value, digest: own.digest })) : made;
+  return made.ok ? parsed(new GenericSystem({ ...made.value, digest: own.digest })) : made;
 }
 
 export interface Made {

@@ -1,7 +1,7 @@
 /** Which property of a protocol or system of one's own notices that a piece of it is missing: every schedule is searched without it. */
 
-import type { OpenSystem } from '../../../extras/own-models/engine/system.ts';
-import { type OpenVerificationOptions, verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
+import { type GenericVerificationOptions, verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
 import { PARTS } from '../../../extras/own-models/protocol/model/parts.ts';
 import type { Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
@@ -109,13 +109,13 @@ const GROWTH = { times: 30, least: 30_000 };
 
 /** `without` may throw `SystemRefused`. `isPatient`: a mutant may have as many states as the options allow. */
 export function systemMutants(
-  whole: OpenSystem,
+  whole: GenericSystem,
   pieces: readonly string[],
-  without: (piece: string) => OpenSystem,
-  { isPatient, ...options }: OpenVerificationOptions & { readonly isPatient: boolean },
+  without: (piece: string) => GenericSystem,
+  { isPatient, ...options }: GenericVerificationOptions & { readonly isPatient: boolean },
 ): Mutants {
-  function* searched(system: OpenSystem, limit: number, ample?: number): Slices<Searched> {
-    const safe = yield* verifyingOpen(system, {
+  function* searched(system: GenericSystem, limit: number, ample?: number): Slices<Searched> {
+    const safe = yield* verifyingGeneric(system, {
       ...options,
       mostStates: limit,
       liveness: false,
@@ -123,7 +123,7 @@ export function systemMutants(
     });
     const doings = reactionsOf(system);
     const isLively = safe.result.bounded === null && system.properties.some(({ kind }) => kind === 'liveness');
-    return { ...(isLively ? yield* verifyingOpen(system, options) : safe), doings };
+    return { ...(isLively ? yield* verifyingGeneric(system, options) : safe), doings };
   }
   const mutants = pieces.map((piece) => ({
     piece,
@@ -146,7 +146,7 @@ export function systemMutants(
 }
 
 /** Every reaction that was computed. Two systems that react alike have met them in the same order. */
-function reactionsOf({ compiled: { tables } }: OpenSystem): string {
+function reactionsOf({ compiled: { tables } }: GenericSystem): string {
   const states = tables.parties.map(({ behaviour }, party) =>
     tables.states[party]?.all.map((each) => behaviour.key(each)),
   );

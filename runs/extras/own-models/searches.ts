@@ -2,12 +2,12 @@
 
 import { draftForProof, provableWithRoles } from '../../../extras/own-models/drafts-with-roles/provable.ts';
 import { systemOfSaved } from '../../../extras/own-models/drafts-with-roles/searches.ts';
-import { OpenCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
-import { verifyingOpenDraft } from '../../../extras/own-models/drafts-with-roles/verification.ts';
+import { GenericCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
+import { verifyingGenericDraft } from '../../../extras/own-models/drafts-with-roles/verification.ts';
 import { NO_DEADLOCK } from '../../../extras/own-models/engine/no-deadlock.ts';
-import { replayedOpenWalk } from '../../../extras/own-models/engine/replayed-walk.ts';
-import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
-import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import { replayGenericWalk } from '../../../extras/own-models/engine/replayed-walk.ts';
+import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
+import { verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
 import { protocolExplorable, protocolSettingSchema } from '../../../extras/own-models/protocol/explorable.ts';
 import { provableProtocol } from '../../../extras/own-models/protocol/provable.ts';
 import { judgeSpareHandlers } from '../../../extras/own-models/protocol/spare-handlers.ts';
@@ -47,7 +47,7 @@ import { writtenHandlersOf } from './written-handlers.ts';
 export const OWN_SEARCHES: Searches = {
   verifier({ file, inline }, options) {
     const own = ownSystemFrom(file, inline.document);
-    if (own instanceof OpenSystem) {
+    if (own instanceof GenericSystem) {
       refuseAllBut(options, "a system of one's own", ['symmetry', 'liveness', 'closure', 'deadlock', 'runs']);
       return (settings, limits) => openSearch(own, { ...settings, runs: options.runs ?? SYSTEM_RUNS }, limits);
     }
@@ -61,7 +61,7 @@ export const OWN_SEARCHES: Searches = {
 
 export const GENERIC_SEARCHES: GenericSearches = {
   verifying: (draft, act, bounds, options, specialised) =>
-    verifyingOpenDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }, specialised),
+    verifyingGenericDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }, specialised),
   walkable: openWalkable,
   draftForProof,
   comparison: {
@@ -78,7 +78,7 @@ export const GENERIC_SEARCHES: GenericSearches = {
 const withoutTraces = (verified: Verified): Verified => ({ ...verified, traces: [] });
 
 function openSearch(
-  system: OpenSystem,
+  system: GenericSystem,
   { symmetry, closure, deadlock = false, runs }: VerifySettings,
   limits: Limits,
 ): Search {
@@ -86,8 +86,8 @@ function openSearch(
     throw usageError(`--deadlock adds the property ${NO_DEADLOCK.id}: give the one in ${system.name} another name`);
   const settings = { symmetry, liveness: closure, ...limits };
   const crossCheckRuns = integerFrom('--runs', runs, 0, 1_000_000);
-  const search = (each: OpenSystem) =>
-    verifyingOpen(each, {
+  const search = (each: GenericSystem) =>
+    verifyingGeneric(each, {
       ...settings,
       crossCheckRuns,
       deadlock: deadlock ? 'fails' : 'warns',
@@ -161,11 +161,11 @@ function protocolProof({ file, inline }: Given, options: ProveOptions): AskedPro
 }
 
 function openWalkable(saved: SavedPath, system: System): Parsed<Walkable> {
-  const on = (open: OpenSystem): Parsed<Walkable> =>
-    parsed({ open: open as unknown as System, replayed: () => replayedOpenWalk(open, saved) });
-  if (system instanceof OpenSystem) return on(system);
+  const on = (open: GenericSystem): Parsed<Walkable> =>
+    parsed({ open: open as unknown as System, replayed: () => replayGenericWalk(open, saved) });
+  if (system instanceof GenericSystem) return on(system);
   // A comparison also runs a built-in baseline on the generic engine.
-  if (!(system instanceof OpenCompositeSystem || system instanceof CompositeSystem))
+  if (!(system instanceof GenericCompositeSystem || system instanceof CompositeSystem))
     return refused('/draft', `${system.name} is no system of one's own`, 'name the system of this file');
   const open = systemOfSaved(system.draft, saved.setting.composite);
   return open.ok ? on(open.value) : open;

@@ -1,6 +1,6 @@
 /** The normal form of the test in a system or a protocol of one's own. */
 
-import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
+import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import type { ClosedProtocol } from '../../../extras/own-models/protocol/model/closed-protocol.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import type { TestForm } from '../../../properties/results/test-form.ts';
@@ -17,7 +17,7 @@ function formOfProtocol(protocol: ClosedProtocol): TestForm {
 
 export function formOfSystem(system: object): TestForm | undefined {
   if (system instanceof ProtocolSystem) return formOfProtocol(system.sent.protocol);
-  return system instanceof OpenSystem
+  return system instanceof GenericSystem
     ? system.definition && formOfDefinition(system.definition, system.name)
     : undefined;
 }

@@ -6,7 +6,7 @@
 
 import { wasTaken } from '../../../extras/own-models/drafts-with-roles/steps.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
-import { BUILT, CHARTS, kindOfChart, type MachineKind } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, CHARTS, kindOfChart, type MachineKind } from '../../../model/composite/machines.ts';
 import { tablesForProof } from '../../../model/composite/tables-for-proof.ts';
 import { MachineRefused } from '../../../model/machine/machine-refused.ts';
 import { type OutlinedTransition, writtenTransitionsOf } from '../../../model/machine/outline.ts';
@@ -35,7 +35,7 @@ function writtenBranchesOf(draft: Draft): readonly Branch[] {
     const edited = open?.charts[chart];
     if (edited === undefined) return [];
     const kind = kindOfChart(chart);
-    return [...writtenTransitionsOf(edited.machine, BUILT[kind](rules).machine)].map(
+    return [...writtenTransitionsOf(edited.machine, MACHINE_BUILDERS[kind](rules).machine)].map(
       ([transition, outlined]): Branch => ({
         handler: `${kind} ${outlined.from} ${outlined.trigger}`,
         transition,

@@ -1,7 +1,7 @@
 /** The settings in which two drafts of sagas are compared. */
 
 import { expiringHoldsOf, type PlannedStep, type SagaPlan } from '../../../extras/sagas/model/plan.ts';
-import { ALLOWED_NAMES, NO_MISHAPS, SAGA_MISHAPS, type SagaBounds } from '../../../extras/sagas/system/bounds.ts';
+import { ALLOWED_NAMES, NO_SAGA_FAULTS, SAGA_FAULT_NAMES, type SagaBounds } from '../../../extras/sagas/system/bounds.ts';
 
 export interface SagaSetting {
   readonly name: string;
@@ -16,17 +16,17 @@ const closureOf = (plan: SagaPlan): SagaSetting => ({
   name: `${stepsOf(plan)}; closure`,
   judgedBy: 'closure',
   plan,
-  bounds: NO_MISHAPS,
+  bounds: NO_SAGA_FAULTS,
 });
 
 /** One kind of mishap at a time. */
 export const settingsOfWorkflow = (plan: SagaPlan): readonly SagaSetting[] => [
-  ...(expiringHoldsOf(plan).length > 0 ? ALLOWED_NAMES : SAGA_MISHAPS).map(
+  ...(expiringHoldsOf(plan).length > 0 ? ALLOWED_NAMES : SAGA_FAULT_NAMES).map(
     (mishap): SagaSetting => ({
       name: `${stepsOf(plan)}; ${mishap}`,
       judgedBy: 'steps',
       plan,
-      bounds: { ...NO_MISHAPS, [mishap]: 1 },
+      bounds: { ...NO_SAGA_FAULTS, [mishap]: 1 },
     }),
   ),
   closureOf(plan),
@@ -70,20 +70,20 @@ export const SETTINGS_OF_HOLDS: readonly SagaSetting[] = [
     name: `${stepsOf(HOLD_AND_STEP)}; a lapse and a restart`,
     judgedBy: 'steps',
     plan: HOLD_AND_STEP,
-    bounds: { ...NO_MISHAPS, lapses: 1, restarts: 1 },
+    bounds: { ...NO_SAGA_FAULTS, lapses: 1, restarts: 1 },
   },
   closureOf(HOLD_AND_STEP),
 ];
 
-const EVERY_MISHAP = Object.fromEntries(SAGA_MISHAPS.map((mishap) => [mishap, 1])) as unknown as SagaBounds;
+const EVERY_MISHAP = Object.fromEntries(SAGA_FAULT_NAMES.map((mishap) => [mishap, 1])) as unknown as SagaBounds;
 
 /** Each kind of step alone under every mishap, and two steps in a row with what turns them back. */
 export function usualSagaSettings(): readonly SagaSetting[] {
   const { steps } = EVERY_KIND_OF_STEP;
   const pair = { ...EVERY_KIND_OF_STEP, steps: steps.slice(0, 2) };
   const alone = steps.filter(({ after }) => after.length === 0).map((each) => ({ ...pair, steps: [each] }));
-  const turned = { ...NO_MISHAPS, cancellations: 1, restarts: 1 };
-  const bounced = { ...NO_MISHAPS, cancellations: 1, bounces: 1 };
+  const turned = { ...NO_SAGA_FAULTS, cancellations: 1, restarts: 1 };
+  const bounced = { ...NO_SAGA_FAULTS, cancellations: 1, bounces: 1 };
   return [
     ...alone.map(
       (plan): SagaSetting => ({
@@ -122,7 +122,7 @@ export function closureAfterFaults(
 ): { readonly settings: readonly SagaSetting[]; readonly faults: string } {
   const [restarts, cancellations] = [Math.min(allowed.restarts, 1), Math.min(allowed.cancellations, 1)];
   const faults = [...(cancellations > 0 ? ['a cancel'] : []), ...(restarts > 0 ? ['a restart'] : [])].join(' and ');
-  const bounds = { ...NO_MISHAPS, restarts, cancellations };
+  const bounds = { ...NO_SAGA_FAULTS, restarts, cancellations };
   const withFaults = (setting: SagaSetting): readonly SagaSetting[] =>
     setting.judgedBy === 'closure' && setting.plan.steps.length === 1
       ? [{ ...setting, name: `${setting.name} after ${faults}`, bounds }]

@@ -161,7 +161,7 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
     const hooks = await openHooks(target, {
       timeoutMs,
       printed,
-      wedged,
+      onUnresponsive: wedged,
       readFile: async (path) => {
         const file = await readFile(path);
         conceal = concealingRun({ ...given, described: file.written });

@@ -1,7 +1,7 @@
 /** The arbitraries for sagas and for systems of one's own. */
 
-import type { OpenScenario } from '../../../extras/own-models/engine/scenario.ts';
-import { OPEN } from '../../../extras/own-models/engine/system.ts';
+import type { GenericScenario } from '../../../extras/own-models/engine/scenario.ts';
+import { GENERIC_KIND } from '../../../extras/own-models/engine/system.ts';
 import type { TimedScenario } from '../../../extras/sagas/simulator/scenario.ts';
 import { SAGA } from '../../../extras/sagas/system/system.ts';
 import type { SagaPropertyName } from '../../../model/saga/property-names.ts';
@@ -32,6 +32,6 @@ export function sagaSchedules(
 export function systemSchedules(
   system: Input,
   options: Pick<ScheduleOptions, 'faults'> = {},
-): Schedules<string, OpenScenario> {
-  return schedulesOf(OPEN, system, options);
+): Schedules<string, GenericScenario> {
+  return schedulesOf(GENERIC_KIND, system, options);
 }

@@ -1,11 +1,11 @@
 /** Closes the machines of a draft or protocol definition to tables, which are data and can be sent to other threads. */
 
-import { type Acts, type ClosedForActs, closedForActs } from '../../../model/family/closing.ts';
+import { type Acts, type CompiledForActs, compileForActs } from '../../../model/family/compile-draft.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { TOO_DEEP } from '../../../model/machine/redraw.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import type { ModelRemark } from '../../../model/model-remark.ts';
+import type { ModelNote } from '../../../model/model-note.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
 import { familyOf, READERS } from '../../kinds/definitions.ts';
 import { type ClosedDraft, closedDraft, type DraftContext, type OpenDraft } from './composite-draft.ts';
@@ -21,8 +21,8 @@ export interface DraftText {
 
 /** What is data in a definition, and its machines as tables; a protocol of one's own; or what is wrong. */
 export type DraftAnswer =
-  | { readonly protocol: object; readonly warnings: readonly ModelRemark[] }
-  | ClosedForActs
+  | { readonly protocol: object; readonly warnings: readonly ModelNote[] }
+  | CompiledForActs
   | ClosedDraft
   | OpenDraft
   /** It has functions that the open engine needs, so the caller must run the file itself. */
@@ -39,7 +39,7 @@ export function closedDefinition(value: unknown, context: Context): DraftAnswer 
     return READERS.protocol(value, context.more);
   }
   const family = familyOf(Object(value).extends);
-  return family === undefined ? closedDraft(value, context) : closedForActs(family, value, context);
+  return family === undefined ? closedDraft(value, context) : compileForActs(family, value, context);
 }
 
 /** A protocol that lacks one of its charts is told so, and is not read as a draft. */

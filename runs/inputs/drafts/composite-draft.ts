@@ -2,24 +2,24 @@
 
 import type { Duration } from '../../../model/composite/draft.ts';
 import {
-  type Added,
+  type CompiledFileChanges,
   type DraftDefinition,
   draftOf,
   foldsOfDefinition,
   readDefinition,
 } from '../../../model/composite/draft-definition.ts';
-import { BUILT, CHARTS, kindOfChart, type OwnMachines } from '../../../model/composite/machines.ts';
-import { checkedNames } from '../../../model/composite/open-names.ts';
-import { addresses, type OpenPart } from '../../../model/composite/open-part.ts';
-import { ownCharts } from '../../../model/composite/own-charts.ts';
-import { type ClosedCharts, closeCharts } from '../../../model/composite/own-machines.ts';
-import { isSlipOfTag } from '../../../model/composite/own-outputs.ts';
+import { MACHINE_BUILDERS, CHARTS, kindOfChart, type EditedTables } from '../../../model/composite/machines.ts';
+import { checkedNames } from '../../../model/composite/generic-name-checks.ts';
+import { namesReceiver, type GenericPart } from '../../../model/composite/generic-part.ts';
+import { runChartEdits } from '../../../model/composite/edited-charts.ts';
+import { type CompiledCharts, compileCharts } from '../../../model/composite/edited-tables.ts';
+import { isMisspeltTag } from '../../../model/composite/output-checks.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
 import { surplusNotes } from '../../../model/machine/redraws.ts';
 import { refuseUnknownMark } from '../../../model/machine/unreachable.ts';
-import type { ModelRemark } from '../../../model/model-remark.ts';
+import type { ModelNote } from '../../../model/model-note.ts';
 import { TIMERS } from '../../../model/names.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
@@ -30,13 +30,13 @@ export interface ClosedDraft {
     DraftDefinition,
     'extends' | 'switches' | 'rules' | 'claims' | 'failOnWarnings' | 'acceptWarnings'
   >;
-  readonly machines: OwnMachines;
+  readonly machines: EditedTables;
   readonly outlines: Outlines;
-  readonly added: Added;
+  readonly added: CompiledFileChanges;
   /** What is named but has no effect. */
-  readonly notes: readonly ModelRemark[];
+  readonly notes: readonly ModelNote[];
   /** Only if the file has run in this process. */
-  readonly open?: OpenPart;
+  readonly open?: GenericPart;
 }
 
 /** The draft has functions that the open engine needs, so the caller must run the file itself. */
@@ -77,11 +77,11 @@ export function closedDraft(
   if (!without.ok) return without;
   const { rules } = without.value;
   const ofFile = draftOf(definition, {}, path);
-  const { charts, notes } = ownCharts(changes, rules, ofFile.ok ? ofFile.value.rules : rules, say);
+  const { charts, notes } = runChartEdits(changes, rules, ofFile.ok ? ofFile.value.rules : rules, say);
   const machines = Object.entries({ ...charts, ...roles }).map(([name, { machine }]) => [name, machine] as const);
   refuseUnknownMark(unreachable, machines);
   const isAddressing = CHARTS.some(
-    (name) => charts[name] !== undefined && addresses(charts[name], BUILT[kindOfChart(name)](rules)),
+    (name) => charts[name] !== undefined && namesReceiver(charts[name], MACHINE_BUILDERS[kindOfChart(name)](rules)),
   );
   const hasRoles = isAddressing || Object.keys(roles).length > 0;
   const ids = Object.keys(properties);
@@ -97,16 +97,16 @@ export function closedDraft(
     throw new NameRefused(taken, `the composite has a property ${taken} already`, 'give yours another name');
   const isOpen = hasRoles || ids.length > 0 || within !== undefined;
   if (isOpen && digest === undefined) return { isOpenDraft: true };
-  const open = { charts, roles, properties, network, faults, within, ...(ordered && { ordered }) } as OpenPart;
+  const open = { charts, roles, properties, network, faults, within, ...(ordered && { ordered }) } as GenericPart;
   const folds = foldsOfDefinition(definition);
-  const surroundings = { rules, folds, unreachable, say, readsTag: (tag: string) => isOpen && !isSlipOfTag(tag) };
+  const surroundings = { rules, folds, unreachable, say, readsTag: (tag: string) => isOpen && !isMisspeltTag(tag) };
   const isTuned = !hasRoles && within === undefined;
-  const closed: ClosedCharts = isTuned
-    ? closeCharts(charts, surroundings)
+  const closed: CompiledCharts = isTuned
+    ? compileCharts(charts, surroundings)
     : { machines: {}, ...checkedNames(open, surroundings, Object.keys(definition.timers ?? {})) };
   const timers = durationsOf(closed.timers, definition.timers ?? {});
   const { unchecked = [] } = closed;
-  const added: Added = {
+  const added: CompiledFileChanges = {
     ...(Object.keys(timers).length > 0 && { timers }),
     ...(folds.length > 0 && { folds }),
     ...(closed.starts !== undefined && { starts: closed.starts }),

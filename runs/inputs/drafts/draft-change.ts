@@ -2,7 +2,7 @@
 
 import type { Draft } from '../../../model/composite/draft.ts';
 import { faultsOfChange } from '../../../model/composite/faults-of-change.ts';
-import { BUILT, builtInMachine, CHARTS, type ChartName, kindOfChart } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, builtInMachine, CHARTS, type ChartName, kindOfChart } from '../../../model/composite/machines.ts';
 import { RULES } from '../../../model/composite/rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../model/composite/switches.ts';
 import { withTables } from '../../../model/composite/tables-for-proof.ts';
@@ -51,7 +51,7 @@ function outlineOfChart(draft: Draft, chart: ChartName, hasTables: boolean): rea
   const kind = kindOfChart(chart);
   if (hasTables) return editedIn(draft)[chart] ?? editedIn(draft)[kind] ?? outlineOf(builtInMachine(draft, kind));
   const { machine } = draft.open?.charts[chart] ?? draft.open?.charts[kind] ?? builtInMachine(draft, kind);
-  return wholeOutline(machine, BUILT[kind](draft.rules).machine);
+  return wholeOutline(machine, MACHINE_BUILDERS[kind](draft.rules).machine);
 }
 
 export function compositeChange(drafts: Pair<Draft>): DraftChange {

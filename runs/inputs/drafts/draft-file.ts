@@ -13,7 +13,7 @@ import { programTextOf } from '../../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import type { ModelRemark } from '../../../model/model-remark.ts';
+import type { ModelNote } from '../../../model/model-note.ts';
 import { isDocumentName, readBytes } from '../../files.ts';
 import { notice } from '../../notices.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, problemOf } from './closing.ts';
@@ -148,7 +148,7 @@ function withDetails(
     file,
     outlines,
     notes,
-  }: { readonly file: string; readonly outlines: Outlines; readonly notes: readonly ModelRemark[] },
+  }: { readonly file: string; readonly outlines: Outlines; readonly notes: readonly ModelNote[] },
 ): Parsed<Draft> {
   const namedSwitches = [...switchesNamedIn(definition.extends), ...Object.keys(definition.switches ?? {})];
   if (!draft.ok) return draft;

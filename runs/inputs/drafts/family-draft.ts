@@ -1,8 +1,8 @@
 /** A draft of the gate or of sagas, by its name, its file or its definition. */
 
-import type { Acts, ClosedForActs } from '../../../model/family/closing.ts';
+import type { Acts, CompiledForActs } from '../../../model/family/compile-draft.ts';
 import { familyDraftOf, readFamilyDefinition } from '../../../model/family/definition.ts';
-import { type Family, type FamilyDraft, ownMachinesOf } from '../../../model/family/family.ts';
+import { type Family, type FamilyDraft, editedTablesOf } from '../../../model/family/family.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { EditedMachine } from '../../../model/machine/unaffected.ts';
@@ -17,7 +17,7 @@ import { FILE_DETAILS, fileWarnings } from './file-details.ts';
 import { readCheckingMutation } from './idle-mutation.ts';
 
 /** Undefined if the file holds something else, such as a draft of composites. */
-function closedIn(name: string, acts?: Acts, definition?: object): Parsed<ClosedForActs | undefined> {
+function closedIn(name: string, acts?: Acts, definition?: object): Parsed<CompiledForActs | undefined> {
   const { path, more, bytes } = fileNamed(name);
   if (definition === undefined && bytes.ok && isDocumentName(path))
     return readDocument(bytes.value, { name: 'draft', kind: /^draft$/, maxBytes: LIMITS.draftBytes, read: switchesIn });
@@ -30,7 +30,7 @@ function closedIn(name: string, acts?: Acts, definition?: object): Parsed<Closed
   return answer.ok ? parsed('closed' in answer.value ? answer.value : undefined) : answer;
 }
 
-function switchesIn(value: unknown): Parsed<ClosedForActs | undefined> {
+function switchesIn(value: unknown): Parsed<CompiledForActs | undefined> {
   const family = familyOf(Object(value).extends);
   if (family === undefined) return parsed(undefined);
   const read = readFamilyDefinition(family, value, true);
@@ -70,7 +70,7 @@ export function familyDraftFrom<Draft extends FamilyDraft, Act>(
   };
   const editedMachinesOf = (draft: Draft): readonly EditedMachine[] =>
     acts.flatMap((act) =>
-      Object.entries(ownMachinesOf(draft, family.needs(act)).machines).flatMap(([machine, edited]) =>
+      Object.entries(editedTablesOf(draft, family.needs(act)).machines).flatMap(([machine, edited]) =>
         edited === undefined ? [] : [{ name: machine, edited, given: family.given(draft, act, machine) }],
       ),
     );

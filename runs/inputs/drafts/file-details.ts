@@ -6,7 +6,7 @@
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
 import type { Unreachable } from '../../../model/machine/unreachable.ts';
-import type { ModelRemark } from '../../../model/model-remark.ts';
+import type { ModelNote } from '../../../model/model-note.ts';
 import type { WarningFields } from '../../../model/warning-fields.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { nameInId, textsOf } from '../../../properties/results/remarks/index.ts';
@@ -25,7 +25,7 @@ type WarningOptionsOfFile = { readonly [Field in keyof WarningFields]?: WarningF
 /** Also publishes the remarks, so that every command shows them, and shows them before its work begins. */
 export function fileWarnings(
   file: string,
-  found: readonly ModelRemark[],
+  found: readonly ModelNote[],
   { failOnWarnings, acceptWarnings }: WarningFields = {},
 ): FileWarnings {
   const remarks = found.map((each) => remarkOfModel({ ...each, text: `${file}: ${each.text}` }));

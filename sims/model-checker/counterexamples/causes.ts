@@ -9,10 +9,10 @@ import { withoutMessages } from '../state/channel.ts';
 import type { LocalState } from '../state/state.ts';
 import { deliveryName } from '../successors/action.ts';
 import type { ActionLabel } from '../successors/successors.ts';
-import { type Path, type PathStates, traceToViolation } from './path.ts';
+import { type TracedPath, type PathStates, traceToViolation } from './path.ts';
 
 /** Returns the trace up to the violation. An observation's `cause` is the `seq` of an earlier observation. */
-export function traceWithCauses(path: Path, states: PathStates): readonly Observation[] {
+export function traceWithCauses(path: TracedPath, states: PathStates): readonly Observation[] {
   const causes = new Map<number, number>();
   /** For each delivery that has become possible, the last observation of the step that has sent its message. */
   const senders = new Map<string, number>();

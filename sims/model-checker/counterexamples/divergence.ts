@@ -7,7 +7,7 @@ import type { Searchable } from '../assembly.ts';
 import { keyOfVector, type StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import { successorsOf } from '../successors/successors.ts';
-import type { Path } from './path.ts';
+import type { TracedPath } from './path.ts';
 import { observationsOf } from './step-words.ts';
 
 export interface Divergence {
@@ -18,7 +18,7 @@ export interface Divergence {
 }
 
 /** `space` belongs to the other draft. Returns null if that draft can take all steps with the same observations. */
-export function divergenceOf(space: StateSpace, { steps }: Path, nameOf: Searchable['nameOf']): Divergence | null {
+export function divergenceOf(space: StateSpace, { steps }: TracedPath, nameOf: Searchable['nameOf']): Divergence | null {
   // Results of an action may look the same and lead to different states, so all of those states are followed.
   let states: readonly StateVector[] = [space.initial];
   for (const [index, step] of steps.entries()) {

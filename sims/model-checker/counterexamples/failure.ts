@@ -3,12 +3,12 @@
 import { draftWord } from '../../../model/shell-word.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { FailureSummary } from '../../../properties/results/result.ts';
-import { scheduleWithOutcomes, seenIn } from '../../../properties/sentences.ts';
-import type { Failure } from '../../run/failures/failure.ts';
+import { scheduleWithOutcomes, violationLines } from '../../../properties/sentences.ts';
+import type { SavedRunFailure } from '../../run/failures/failure.ts';
 import { type NamedDraft, traceLines } from '../../run/observations/trace-lines.ts';
 import type { Searchable } from '../assembly.ts';
 import { type SavedPath, savedPathOfSearch } from '../explorer/saved-path.ts';
-import { type Path, traceToViolation } from './path.ts';
+import { type TracedPath, traceToViolation } from './path.ts';
 import { type CheckedSystem, counterexampleTimeline } from './timeline.ts';
 
 /** The lines of the trace file for the failure with this id. */
@@ -18,7 +18,7 @@ export interface FoundTrace {
 }
 
 /** `finality replay` takes both forms: the steps of a search, and the choices of a seeded run. */
-export type FailureFile = SavedPath | Failure;
+export type FailureFile = SavedPath | SavedRunFailure;
 
 export interface ReportedFailure {
   readonly summary: FailureSummary;
@@ -35,7 +35,7 @@ export function failureOf(
   system: NamedDraft & CheckedSystem,
   searchable: Searchable,
   property: Property,
-  path: Path,
+  path: TracedPath,
   afterwards?: string,
 ): ReportedFailure {
   const file = savedPathOfSearch(system.name, searchable, property.id, path, afterwards !== undefined);
@@ -47,7 +47,7 @@ export function describePath(
   system: NamedDraft & CheckedSystem,
   id: string,
   property: Property,
-  path: Path,
+  path: TracedPath,
   afterwards?: string,
 ): Required<Omit<ReportedFailure, 'file'>> {
   const trace = traceToViolation(path);
@@ -61,7 +61,7 @@ export function describePath(
       draft: system.name,
       scenario: 'every schedule within the bounds',
       // `seen` has the sentences that name the violating observation, and the earlier one that it conflicts with.
-      seen: afterwards === undefined ? seenIn(property, trace) : [afterwards],
+      seen: afterwards === undefined ? violationLines(property, trace) : [afterwards],
       schedule: scheduleWithOutcomes(trace),
       steps: path.length,
       replay: replayCommand(id, system),
@@ -84,5 +84,5 @@ export function replayCommand(id: string, draft: NamedDraft & { readonly replaye
 }
 
 /** Returns one sentence for each registry step of a path, up to the violation. */
-export const scheduleLines = (path: Path): readonly string[] =>
+export const scheduleLines = (path: TracedPath): readonly string[] =>
   scheduleWithOutcomes(traceToViolation(path)).map(({ text }) => text);

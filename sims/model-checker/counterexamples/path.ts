@@ -13,7 +13,7 @@ export interface PathStep extends ActionLabel {
   readonly observations: readonly Observation[];
 }
 
-export interface Path {
+export interface TracedPath {
   readonly steps: readonly PathStep[];
   /** The prologue of each composite, and then the observations of all steps. An observation's `seq` is its index here. */
   readonly trace: readonly Observation[];
@@ -38,7 +38,7 @@ export function pathOfSteps(
   successors: readonly Successor[],
   nameOf: Searchable['nameOf'],
   violationIndex?: number,
-): Path {
+): TracedPath {
   const { observer } = space.assembly;
   // An assembly without monitors makes no observations, so its trace is empty.
   if (observer === undefined) {
@@ -60,4 +60,4 @@ export function pathOfSteps(
 }
 
 /** Returns the trace up to and including the violation. */
-export const traceToViolation = ({ trace, lastIndex }: Path): readonly Observation[] => trace.slice(0, lastIndex + 1);
+export const traceToViolation = ({ trace, lastIndex }: TracedPath): readonly Observation[] => trace.slice(0, lastIndex + 1);

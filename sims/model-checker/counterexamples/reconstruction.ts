@@ -7,20 +7,20 @@ import { hasProperty } from '../../../properties/property-set.ts';
 import type { Searchable } from '../assembly.ts';
 import { AT_END_OF_TRACE, type Observer, WITHIN_TRACE } from '../observer.ts';
 import { representativeOf, sortedOrderOf, usesSymmetry } from '../reductions/symmetry.ts';
-import type { Violation } from '../search/result.ts';
+import type { SearchViolation } from '../search/result.ts';
 import { areEqual } from '../state/int-arrays.ts';
 import { fieldOfChild, type StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import { type StepObservation, type Successor, successorsOf } from '../successors/successors.ts';
-import { type Path, pathOfSteps } from './path.ts';
+import { type TracedPath, pathOfSteps } from './path.ts';
 
 /** `askedForSymmetry` is the option `symmetry` of the search that has found the violation. */
 export function pathToViolation(
   space: StateSpace,
-  violation: Violation,
+  violation: SearchViolation,
   askedForSymmetry: boolean,
   nameOf: Searchable['nameOf'],
-): Path {
+): TracedPath {
   const { observer } = space.assembly;
   const symmetry = usesSymmetry(space.assembly, askedForSymmetry);
   const steps: Successor[] = [];

@@ -6,7 +6,7 @@
 import { isAddedMessage, type Observation } from '../../../model/observation.ts';
 import type { NextStep } from '../../../properties/results/exploration.ts';
 import { stepText } from '../../../properties/results/step-grammar.ts';
-import { stepInWords, toldOf } from '../../../properties/step-in-words.ts';
+import { stepInWords, essentialObservations } from '../../../properties/step-in-words.ts';
 import { storedWords } from '../../../properties/stored-words.ts';
 import type { ActionLabel, Successor } from '../successors/successors.ts';
 import type { PathStates, PathStep } from './path.ts';
@@ -40,7 +40,7 @@ export function stepWords(naming: Naming, step: Successor, traceSoFar?: readonly
 export function storedWordsOf(step: PathStep, nameOf: Naming['nameOf']): string {
   // Only the observations that matter to a reader are kept, and all of those belong to one party. Messages that a draft file adds are left
   // out.
-  const reported = toldOf(step.observations.filter((observation) => !isAddedMessage(observation)));
+  const reported = essentialObservations(step.observations.filter((observation) => !isAddedMessage(observation)));
   const [first] = reported;
   if (first === undefined || first.role === 'engine') return stepName(step, nameOf);
   return `${first.party}: ${[...new Set(reported.map(storedWords))].join(', ')}`;

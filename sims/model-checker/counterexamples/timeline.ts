@@ -6,23 +6,23 @@
 import type { Observation } from '../../../model/observation.ts';
 import { neverDecided } from '../../../properties/composite/reasons.ts';
 import { namedTimeline, type PartyNames } from '../../../properties/party-names.ts';
-import type { Judgement, Property } from '../../../properties/property.ts';
+import type { MonitorSettings, Property } from '../../../properties/property.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import { machinesOf } from '../../run/timeline/party-states.ts';
 import { traceWithCauses } from './causes.ts';
 import { partyStatesAlong } from './party-states.ts';
-import type { Path, PathStates } from './path.ts';
+import type { TracedPath, PathStates } from './path.ts';
 
 /** A timeline needs a system's properties, the settings of its monitors (`judgement`), and the names that its parties have in reports. */
 export interface CheckedSystem {
   readonly properties: readonly Property[];
-  readonly judgement: Judgement;
+  readonly judgement: MonitorSettings;
   readonly names?: PartyNames | undefined;
 }
 
 /** Returns the timeline of a path up to its `lastIndex`. `property` is the one that the path violates, if there is one. */
-export function pathTimeline(path: Path, states: PathStates, system: CheckedSystem, property?: Property): Timeline {
+export function pathTimeline(path: TracedPath, states: PathStates, system: CheckedSystem, property?: Property): Timeline {
   const { properties, judgement, names } = system;
   // Of two composites, the timeline shows the machines of the one that the last observation belongs to.
   const compositeNames = [...new Set(path.trace.map(({ composite }) => composite))];
@@ -43,7 +43,7 @@ export function pathTimeline(path: Path, states: PathStates, system: CheckedSyst
 
 /** Returns the timeline of a counterexample, in which the property is shown as violated even if it is a liveness property. */
 export function counterexampleTimeline(
-  path: Path,
+  path: TracedPath,
   states: PathStates,
   system: CheckedSystem,
   property: Property,
@@ -72,7 +72,7 @@ function withViolationMarked(events: readonly TimelineEvent[], propertyIndex: nu
  * Labels the arrows of a timeline. The first observation after a delivery gets the type of the delivered message, even if
  * it belongs to a later step. An observation of the log gets the operation and its value.
  */
-export function withMessageNames(timeline: Timeline, { steps }: Path): Timeline {
+export function withMessageNames(timeline: Timeline, { steps }: TracedPath): Timeline {
   const labels = new Map<number, string | undefined>();
   let deliveredType: string | undefined;
   for (const { name, observations } of steps) {

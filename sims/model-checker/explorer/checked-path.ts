@@ -4,12 +4,12 @@
  */
 import { CompositeJudge } from '../../../properties/judge.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import { type Path, pathOfSteps } from '../counterexamples/path.ts';
+import { type TracedPath, pathOfSteps } from '../counterexamples/path.ts';
 import type { Successor } from '../successors/successors.ts';
 import type { Explorable } from './explorable.ts';
 
 export interface CheckedPath {
-  readonly path: Path;
+  readonly path: TracedPath;
   /** The first violation of each property that the draft claims, in the order of the trace. */
   readonly violations: readonly { readonly property: PropertyId; readonly traceIndex: number }[];
 }
@@ -40,5 +40,5 @@ export function checkPath(
 }
 
 /** Returns the index of the step that has made the observation with this index in the trace. */
-export const stepIndexOf = ({ steps }: Path, traceIndex: number): number =>
+export const stepIndexOf = ({ steps }: TracedPath, traceIndex: number): number =>
   steps.findIndex(({ observations }) => (observations.at(-1)?.seq ?? -1) >= traceIndex);

@@ -6,8 +6,8 @@
  * The answer is `ahead` if one can, `lost` if none can, and `unknown` if the search has used up its budget.
  */
 import type { EventObject } from '../../../model/machine/setup.ts';
-import type { Message } from '../../../model/outputs.ts';
-import { halvesOf } from '../../../properties/other-half.ts';
+import type { CompositeMessage } from '../../../model/outputs.ts';
+import { observationsOfViolation } from '../../../properties/counterpart.ts';
 import { withNames } from '../../../properties/party-names.ts';
 import { hasProperty, NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
 import type { ExploredPlace, GoodEnd, NextStep, Underway } from '../../../properties/results/exploration.ts';
@@ -99,7 +99,7 @@ export class Explorer {
     const property = system.properties.find(({ id }) => id === first?.property);
     const upToViolation = first === undefined ? [] : trace.slice(0, first.traceIndex + 1);
     // The witnesses are the observation that completes the violation, and the earlier one that it conflicts with, if there is one.
-    const witnesses = halvesOf(property, upToViolation).map((observation) => trace.indexOf(observation));
+    const witnesses = observationsOfViolation(property, upToViolation).map((observation) => trace.indexOf(observation));
     const timeline = withMessageNames(pathTimeline(path, states, system), path);
     const searches = { context, successors: this.choices.successors, goodEnds: this.goodEnds };
     const noReturn = noReturnOfSteps(asMatchedSteps(context, steps), trace, searches);
@@ -167,5 +167,5 @@ function pendingIn(
 }
 
 /** Returns, for example, "DECISION ABORT" or "VOTE PREPARED". */
-const messageWords = ({ type, ...fields }: Message): string =>
+const messageWords = ({ type, ...fields }: CompositeMessage): string =>
   [type, ...Object.values(fields).filter((value) => typeof value !== 'boolean')].join(' ');

@@ -9,15 +9,15 @@ import type { Property, PropertyId } from '../../../properties/property.ts';
 import { NO_PROPERTIES } from '../../../properties/property-set.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { ReplayResult } from '../../../properties/results/result.ts';
-import { scheduleOf, seenIn } from '../../../properties/sentences.ts';
+import { scheduleOf, violationLines } from '../../../properties/sentences.ts';
 import { observationLine } from '../../run/failures/failure.ts';
 import { propertyOf } from '../../run/failures/summary.ts';
-import type { Path } from '../counterexamples/path.ts';
+import type { TracedPath } from '../counterexamples/path.ts';
 import type { Naming } from '../counterexamples/step-words.ts';
 import { counterexampleTimeline } from '../counterexamples/timeline.ts';
 import { type Closure, checkingClosure, closureCounterexamples } from '../liveness/closure.ts';
 import { isAnyFault } from '../no-return/context.ts';
-import { finished } from '../slices.ts';
+import { runToCompletion } from '../slices.ts';
 import { keyOfVector } from '../state/state-vector.ts';
 import { isTimerAction } from '../successors/action.ts';
 import type { StateSpace } from '../successors/state-space.ts';
@@ -80,7 +80,7 @@ function closureAfter(explorable: Explorable, property: Property, schedule: read
       pathCount = Math.max(pathCount, paths.length);
       return (paths[index] ?? paths[0])?.steps ?? [];
     };
-    const closure = finished(checkingClosure([searchable], property, MAX_STATES_AFTERWARDS, fairness, beginning));
+    const closure = runToCompletion(checkingClosure([searchable], property, MAX_STATES_AFTERWARDS, fairness, beginning));
     if (closure.verdict !== 'held' || index + 1 >= pathCount) return closure;
   }
 }
@@ -105,7 +105,7 @@ function continuedWithoutFaults({ context }: Explorable, retaken: readonly Succe
 
 /** The run of a replay. A run that never ends is shown up to its loop, and `afterwards` says what follows. */
 interface Replayed {
-  readonly path: Path;
+  readonly path: TracedPath;
   readonly violations: CheckedPath['violations'];
   readonly afterwards?: string;
   /** This is set if the replay says nothing about the draft. It names the step, what was expected there, and what was found. */
@@ -159,7 +159,7 @@ export function replaySavedPath(
       draft: system.name,
       recordedSteps: saved.steps,
       steps: failing.length === 0 ? null : registrySteps(failing).length,
-      seen: afterwards === undefined ? seenIn(property, failing) : [afterwards],
+      seen: afterwards === undefined ? violationLines(property, failing) : [afterwards],
       schedule: scheduleOf(failing),
       diverged: mismatch,
       alsoViolated: violations.filter((other) => other !== violation).map((other) => other.property),

@@ -4,11 +4,11 @@
  * (`stuck-states.ts`), and every fair path must reach one (`fair-cycles.ts`).
  */
 
-import type { Tables } from '../../../model/composite/changed-transitions.ts';
+import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
 import type { Assembly, Searchable } from '../assembly.ts';
-import { type Path, pathOfSteps } from '../counterexamples/path.ts';
+import { type TracedPath, pathOfSteps } from '../counterexamples/path.ts';
 import { stepName } from '../counterexamples/step-words.ts';
 import { hasTooManyBusyChildren } from '../reductions/busy-children.ts';
 import { counting, reporting, type Slices } from '../slices.ts';
@@ -34,13 +34,13 @@ export interface Closure {
   /** The act and the bounds that have decided the verdict. */
   readonly searchable: Searchable;
   /** The machines' tables from each graph. They record which events have come up. */
-  readonly tables: readonly Tables[];
+  readonly tables: readonly TablesAfterRun[];
   /** The number of states in all graphs, or as many as were found before the limit. */
   readonly states: number;
   /** A path to a state from which no closed state can be reached. */
-  readonly stuck: Path | null;
+  readonly stuck: TracedPath | null;
   /** A fair path that never closes: its beginning, and the names of the steps that then repeat for ever. */
-  readonly lasso: { readonly stem: Path; readonly loop: readonly string[] } | null;
+  readonly lasso: { readonly stem: TracedPath; readonly loop: readonly string[] } | null;
 }
 
 /** The verdict on several settings is the first of these that any of them has. */
@@ -181,7 +181,7 @@ export function closureText(closure: Closure | undefined, where: string): string
 export function closureCounterexamples({
   stuck,
   lasso,
-}: Closure): readonly { readonly path: Path; readonly afterwards: string }[] {
+}: Closure): readonly { readonly path: TracedPath; readonly afterwards: string }[] {
   if (lasso !== null) {
     const forEver = lasso.loop.length === 0 ? 'nothing happens any more' : lasso.loop.join('; ');
     return [{ path: lasso.stem, afterwards: `then, for ever: ${forEver}` }];

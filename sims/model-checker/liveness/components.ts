@@ -3,7 +3,7 @@
  * recursion, so the depth-first search keeps its own stack in typed arrays.
  */
 import { Pace, type Pausing } from '../pace.ts';
-import { finished } from '../slices.ts';
+import { runToCompletion } from '../slices.ts';
 
 /** `Digraph.successor` returns this for an edge that is to be ignored. */
 export const NO_NODE = -1;
@@ -117,6 +117,6 @@ export function componentsOf(
     degree: (node) => (successors[node] as number[]).length,
     successor: (node, edge) => (successors[node] as number[])[edge] as number,
   };
-  const components = finished(componentsIn(graph, new Pace()));
+  const components = runToCompletion(componentsIn(graph, new Pace()));
   return Array.from(components, (members) => [...members]).filter((members) => members.every(isIn));
 }

@@ -6,7 +6,7 @@
  *
  * A dead message enables no step that the remaining messages do not enable, so the reduction loses no violation.
  */
-import type { Message } from '../../../model/outputs.ts';
+import type { CompositeMessage } from '../../../model/outputs.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
 import { type Assembly, isEdited } from '../assembly.ts';
 import { type Channel, type MessageSet, NO_MESSAGES, withoutMessages } from '../state/channel.ts';
@@ -65,7 +65,7 @@ export class DeadMessages {
     const { machines } = this;
     const future = mayCrash ? this.legWithCrashes : this.legWithoutCrashes;
     const receivers = legs.filter((_, head) => machines.compositeOfHead(head) === machines.compositeOfKind(kind));
-    const eventsOf = (message: Message) =>
+    const eventsOf = (message: CompositeMessage) =>
       machines.assembly.eventsAtLeg(message).map((event) => machines.leg.event(event));
     const signatureAtAllLegs = (event: number): Signature => {
       const signatures = receivers.map((leg) => future.signatureOf(leg, event));
@@ -83,10 +83,10 @@ export class DeadMessages {
     if (known !== ABSENT) return known;
 
     const { machines } = this;
-    const eventsOf = (message: Message, isRevoked: boolean) =>
+    const eventsOf = (message: CompositeMessage, isRevoked: boolean) =>
       machines.eventsAtChild(message, kind, isRevoked).map((event) => machines.child.event(event));
     // The handle may be revoked later, and then the message arrives as other events.
-    const signaturesOf = (message: Message) =>
+    const signaturesOf = (message: CompositeMessage) =>
       [...eventsOf(message, VALID_HANDLE), ...eventsOf(message, REVOKED_HANDLE)].map((event) =>
         this.child.signatureOf(child, event),
       );
@@ -103,7 +103,7 @@ export class DeadMessages {
   private liveMessages(
     channel: Channel,
     messages: MessageSet,
-    signaturesOf: (message: Message) => readonly Signature[],
+    signaturesOf: (message: CompositeMessage) => readonly Signature[],
   ): MessageSet {
     // If a delivery consumes its message, then one message cannot stand in for a second one with the same effect.
     const keepsDuplicates = this.machines.assembly.delivery === 'once';

@@ -14,9 +14,9 @@ import { guardHolds, NO_GUARD } from '../successors/guard.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import { MAX_TRIGGERS_PER_STEP } from '../successors/triggers.ts';
 import { CompoundTable, NOT_A_RECIPIENT } from './compound-table.ts';
-import { EMPTY_TALLY, type Findings, type Tally } from './findings.ts';
+import { EMPTY_TALLY, type StepFindings, type Tally } from './findings.ts';
 import { NO_STATE } from './frontier.ts';
-import type { SearchOptions } from './options.ts';
+import type { StateSearchOptions } from './options.ts';
 import {
   droppedChangingSteps,
   droppedSteps,
@@ -39,7 +39,7 @@ export class Expansion {
   changingEdges = 0;
   private readonly space: StateSpace;
   private readonly visited: VisitedStates;
-  private readonly findings: Findings;
+  private readonly findings: StepFindings;
   private readonly symmetry: boolean;
   private readonly steps: StepTable;
   private readonly compounds: CompoundTable;
@@ -54,7 +54,7 @@ export class Expansion {
   /** A reaction to a trigger may branch, so each trigger within a step needs its own vector and facts. */
   private readonly scratch: { readonly branch: StateVector; readonly facts: Int32Array }[] = [];
 
-  constructor(space: StateSpace, { symmetry }: SearchOptions, visited: VisitedStates, findings: Findings) {
+  constructor(space: StateSpace, { symmetry }: StateSearchOptions, visited: VisitedStates, findings: StepFindings) {
     this.space = space;
     this.visited = visited;
     this.findings = findings;

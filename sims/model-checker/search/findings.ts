@@ -17,7 +17,7 @@ export interface Tally {
 
 export const EMPTY_TALLY: Tally = { length: 0, violations: new Map() };
 
-export class Findings {
+export class StepFindings {
   /** These two sets have one bit for each property. A property is `unjudged` if some step allows both verdicts. */
   exercised = NO_PROPERTIES;
   unjudged = NO_PROPERTIES;

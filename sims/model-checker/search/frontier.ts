@@ -6,7 +6,7 @@
  * of a level, and only then asks whether there is another level.
  */
 import { grown } from '../state/int-arrays.ts';
-import type { Order } from './options.ts';
+import type { SearchOrder } from './options.ts';
 
 export const NO_STATE = -1;
 
@@ -28,7 +28,7 @@ export interface Frontier {
   advance(): boolean;
 }
 
-export function frontierFor(order: Order): Frontier {
+export function frontierFor(order: SearchOrder): Frontier {
   if (order === 'breadth first') return new BreadthFirst();
   return order === 'depth first' ? new DepthFirst() : new ShortestFirst();
 }

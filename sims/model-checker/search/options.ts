@@ -5,10 +5,10 @@ import type { StateVector } from '../state/state-vector.ts';
  * `breadth first` finds the paths with the fewest steps of the model checker. `registry steps` finds the paths that are
  * shortest in the unit that reports use, in which one step of the model checker may count as none, one or several.
  */
-export type Order = 'breadth first' | 'depth first' | 'registry steps';
+export type SearchOrder = 'breadth first' | 'depth first' | 'registry steps';
 
-export interface SearchOptions {
-  readonly order: Order;
+export interface StateSearchOptions {
+  readonly order: SearchOrder;
   /** Treats states as one if they differ only in the order of the children (`reductions/symmetry.ts`). */
   readonly symmetry: boolean;
   /**
@@ -49,7 +49,7 @@ export interface SearchOptions {
 export const LARGE_LEVEL = 1 << 15;
 
 /** Searches every state, without limits and without reductions. */
-export const PLAIN_SEARCH: SearchOptions = {
+export const PLAIN_SEARCH: StateSearchOptions = {
   order: 'breadth first',
   symmetry: false,
   packed: true,

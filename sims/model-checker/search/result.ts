@@ -2,7 +2,7 @@
 import type { StateVector } from '../state/state-vector.ts';
 import type { TransitionId } from '../successors/transition-id.ts';
 
-export interface SearchResult {
+export interface StateSearchResult {
   readonly ended: Ended;
   /** Whether the search has used symmetry. */
   readonly symmetry: boolean;
@@ -16,7 +16,7 @@ export interface SearchResult {
   /** The size of the visited states, and of the tables that grow with them. */
   readonly bytes: number;
   /** One violation for each property that has any. */
-  readonly violated: readonly Violation[];
+  readonly violated: readonly SearchViolation[];
   /** The ids of the properties whose situation has come up. */
   readonly exercised: readonly string[];
   /** The ids of the properties for which some step allows both verdicts. */
@@ -35,7 +35,7 @@ export interface SearchResult {
  */
 export type Ended = 'complete' | 'found' | 'violated' | 'states' | 'memory' | 'interrupted';
 
-export interface Violation {
+export interface SearchViolation {
   /** The id of the property. */
   readonly id: string;
   /** `state`: the last state violates an invariant of the option `never`. `step`: a step from the last state violates a monitor. */

@@ -7,32 +7,32 @@ import { hasTooManyBusyChildren } from '../reductions/busy-children.ts';
 import { coveredStatesOf } from '../reductions/covered-states.ts';
 import { SpentFaults } from '../reductions/spent-faults.ts';
 import { representativeOf, usesSymmetry } from '../reductions/symmetry.ts';
-import { finished, type Slices } from '../slices.ts';
+import { runToCompletion, type Slices } from '../slices.ts';
 import { hasFact } from '../state/facts.ts';
 import { emptyVector, type StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import { Expansion } from './expansion.ts';
-import { Findings } from './findings.ts';
+import { StepFindings } from './findings.ts';
 import { BreadthFirst, frontierFor, NO_STATE } from './frontier.ts';
-import type { SearchOptions } from './options.ts';
-import type { Ended, SearchResult, Violation } from './result.ts';
+import type { StateSearchOptions } from './options.ts';
+import type { Ended, StateSearchResult, SearchViolation } from './result.ts';
 import { StepSummaries } from './step-summaries.ts';
 import { type StateNumber, VisitedStates } from './visited-states.ts';
 
 const STATES_BETWEEN_REPORTS = 1 << 14;
 
 /** Searches to the end, without reports of progress. */
-export const explore = (space: StateSpace, options: SearchOptions): SearchResult => finished(exploring(space, options));
+export const explore = (space: StateSpace, options: StateSearchOptions): StateSearchResult => runToCompletion(exploring(space, options));
 
 /** Yields its progress now and then. A caller that sends `true` back interrupts the search, and gets what was found so far. */
-export function* exploring(space: StateSpace, asked: SearchOptions): Slices<SearchResult> {
+export function* exploring(space: StateSpace, asked: StateSearchOptions): Slices<StateSearchResult> {
   const options = { ...asked, symmetry: usesSymmetry(space.assembly, asked.symmetry) };
   const { symmetry, until, stopIfViolated, statesIfViolatedElsewhere = Infinity } = options;
   const properties = space.assembly.observer?.properties ?? [];
   const invariants = invariantsOf(space, options);
   const frontier = frontierFor(options.order);
   const visited = new VisitedStates(space, options, frontier, invariants.check);
-  const findings = new Findings(new StepSummaries(space.assembly.observer), options.order === 'registry steps');
+  const findings = new StepFindings(new StepSummaries(space.assembly.observer), options.order === 'registry steps');
   const expansion = new Expansion(space, options, visited, findings);
   const covered = options.skipsCovered === true ? coveredStatesOf(space, symmetry) : undefined;
   const spent = options.skipsSpentFaults === true ? new SpentFaults(space) : undefined;
@@ -81,7 +81,7 @@ export function* exploring(space: StateSpace, asked: SearchOptions): Slices<Sear
   visited.flush();
 
   const idsIn = (set: PropertySet) => properties.filter((_, index) => hasProperty(set, index));
-  const violation = (id: string, kind: Violation['kind'], last: StateNumber): Violation => ({
+  const violation = (id: string, kind: SearchViolation['kind'], last: StateNumber): SearchViolation => ({
     id,
     kind,
     states: visited.pathTo(last),
@@ -112,7 +112,7 @@ interface Invariants {
 }
 
 /** Serves the two options that look at single states, `never` and `visit`. */
-function invariantsOf({ machines, triggers }: StateSpace, { never, visit }: SearchOptions): Invariants {
+function invariantsOf({ machines, triggers }: StateSpace, { never, visit }: StateSearchOptions): Invariants {
   const forbidden = never.map(({ id, facts }) => ({ id, facts: facts.map((name) => machines.facts.indexOf(name)) }));
   const firstViolations = new Map<string, StateNumber>();
   const check = (state: StateVector, number: StateNumber): void => {

@@ -13,7 +13,7 @@ import { type FollowUp, keyOfFollowUps } from '../successors/follow-ups.ts';
 import { type Guard, NO_GUARD } from '../successors/guard.ts';
 import type { PartialStep } from '../successors/partial-step.ts';
 import type { StateSpace } from '../successors/state-space.ts';
-import type { Findings } from './findings.ts';
+import type { StepFindings } from './findings.ts';
 import type { SummaryId } from './step-summaries.ts';
 
 /** Takes the place of a local state's id in the row of the global actions, and in its entries. */
@@ -61,9 +61,9 @@ export class StepTable {
   private readonly rows = new IntMap();
   private readonly followUpLists = new Interner<readonly FollowUp[]>(keyOfFollowUps);
   private readonly space: StateSpace;
-  private readonly findings: Findings;
+  private readonly findings: StepFindings;
 
-  constructor(space: StateSpace, findings: Findings) {
+  constructor(space: StateSpace, findings: StepFindings) {
     this.space = space;
     this.findings = findings;
   }

@@ -11,7 +11,7 @@ import { StateStore } from '../state/state-store.ts';
 import { emptyVector, FIRST_CHILD_FIELD, GLOBAL_FIELD, type StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import { type Frontier, NO_STATE } from './frontier.ts';
-import type { SearchOptions } from './options.ts';
+import type { StateSearchOptions } from './options.ts';
 
 export type StateNumber = number;
 
@@ -23,7 +23,7 @@ const INITIAL_WIDTHS: Widths = { global: 6, local: 8 };
 
 export class VisitedStates {
   private readonly space: StateSpace;
-  private readonly options: SearchOptions;
+  private readonly options: StateSearchOptions;
   private readonly frontier: Frontier;
   private readonly onNewState: OnNewState | undefined;
   /** If steps differ in length, a state that is already known may be reached again by a shorter path. */
@@ -43,7 +43,7 @@ export class VisitedStates {
   /** A new state is unpacked into this vector for `onNewState`. */
   private readonly unpacked: StateVector;
 
-  constructor(space: StateSpace, options: SearchOptions, frontier: Frontier, onNewState: OnNewState | undefined) {
+  constructor(space: StateSpace, options: StateSearchOptions, frontier: Frontier, onNewState: OnNewState | undefined) {
     this.space = space;
     this.options = options;
     this.frontier = frontier;

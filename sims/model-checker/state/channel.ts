@@ -4,7 +4,7 @@
  * integer, with one bit for each distinct message.
  */
 import { MachineRefused } from '../../../model/machine/table.ts';
-import type { Message } from '../../../model/outputs.ts';
+import type { CompositeMessage } from '../../../model/outputs.ts';
 import { indexOfBit } from './int-arrays.ts';
 
 /** A set of messages. Only the `Channel` that has made it knows which messages the bits stand for. */
@@ -19,35 +19,35 @@ const MAX_MESSAGES = 31;
 
 /** A channel numbers the messages of one direction, for all children, in the order in which they are first sent. */
 export class Channel {
-  private readonly messages: Message[] = [];
+  private readonly messages: CompositeMessage[] = [];
   private readonly indexesByKey = new Map<string, number>();
   /** A transition sends the same object every time, so this cache saves computing its key. */
-  private readonly bitsByObject = new WeakMap<Message, number>();
-  private readonly keyOf: (message: Message) => string;
+  private readonly bitsByObject = new WeakMap<CompositeMessage, number>();
+  private readonly keyOf: (message: CompositeMessage) => string;
 
   /** Messages with the same key count as one message, for which the first of them stands. */
-  constructor(keyOf: (message: Message) => string) {
+  constructor(keyOf: (message: CompositeMessage) => string) {
     this.keyOf = keyOf;
   }
 
-  with(set: MessageSet, message: Message): MessageSet {
+  with(set: MessageSet, message: CompositeMessage): MessageSet {
     return set | this.bitOf(message);
   }
 
-  without(set: MessageSet, message: Message): MessageSet {
+  without(set: MessageSet, message: CompositeMessage): MessageSet {
     return set & ~this.bitOf(message);
   }
 
-  messagesOf(set: MessageSet): readonly Message[] {
-    const messages: Message[] = [];
+  messagesOf(set: MessageSet): readonly CompositeMessage[] {
+    const messages: CompositeMessage[] = [];
     for (let rest = set; rest !== 0; rest &= rest - 1) {
       const lowestBit = rest & -rest;
-      messages.push(this.messages[indexOfBit(lowestBit)] as Message);
+      messages.push(this.messages[indexOfBit(lowestBit)] as CompositeMessage);
     }
     return messages;
   }
 
-  private bitOf(message: Message): number {
+  private bitOf(message: CompositeMessage): number {
     const known = this.bitsByObject.get(message);
     if (known !== undefined) return known;
     const bit = 1 << this.indexOf(message);
@@ -55,7 +55,7 @@ export class Channel {
     return bit;
   }
 
-  private indexOf(message: Message): number {
+  private indexOf(message: CompositeMessage): number {
     const key = this.keyOf(message);
     const known = this.indexesByKey.get(key);
     if (known !== undefined) return known;

@@ -5,7 +5,7 @@
  * Nothing in a global state names a child, and nothing in a local state says which child it belongs to. The symmetry
  * reduction depends on that.
  */
-import type { OpenAccess } from '../../../model/composite/rogue-writes.ts';
+import type { AwaitedAccess } from '../../../model/composite/rogue-writes.ts';
 import type { LogReply } from '../../../model/outputs.ts';
 import type { IntLists } from '../../../properties/int-tables.ts';
 import type { MessageSet } from './channel.ts';
@@ -76,7 +76,7 @@ export interface LocalState {
 
 /** An access to the log that has begun and has not ended. */
 export interface PendingAccess {
-  readonly access: OpenAccess;
+  readonly access: AwaitedAccess;
   /**
    * - `request`: the request has not reached the log yet.
    * - `write`: a faulty log, whose compare-and-swap is not atomic, has compared and has still to write.

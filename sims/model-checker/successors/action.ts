@@ -6,7 +6,7 @@ import { type EventObject, eventKey } from '../../../model/machine/setup.ts';
 import type { MachineTable } from '../../../model/machine/table.ts';
 import type { LogAccess } from '../../../model/outputs.ts';
 import type { Spontaneous } from '../assembly.ts';
-import type { Party } from '../observer.ts';
+import type { ObservedParty } from '../observer.ts';
 import type { PendingAccess, PendingAccessId } from '../state/state.ts';
 import type { Machines } from './machines.ts';
 import { type MessageTypeSet, NO_MESSAGE_TYPES } from './message-types.ts';
@@ -45,7 +45,7 @@ const NEXT_STAGE: Readonly<Record<PendingAccess['stage'], string>> = {
 export function pendingAccessAction(
   { machines, logAccesses }: Reactions,
   step: PartialStep,
-  caller: { readonly party: Party; readonly name: string },
+  caller: { readonly party: ObservedParty; readonly name: string },
   id: PendingAccessId,
 ): Action {
   const pending = machines.pendingAccesses.get(id);
@@ -53,7 +53,7 @@ export function pendingAccessAction(
   return plainAction(name, logAccesses.advance(step, caller.party, pending));
 }
 
-export interface Timer {
+export interface MachineTimer {
   readonly name: string;
   /** The timer's index in `Assembly.timers`. */
   readonly index: number;
@@ -62,7 +62,7 @@ export interface Timer {
 }
 
 /** Returns the timers for which this machine has an event. */
-export function timersOf({ assembly }: Machines, table: MachineTable): readonly Timer[] {
+export function timersOf({ assembly }: Machines, table: MachineTable): readonly MachineTimer[] {
   return assembly.timers.flatMap((name, index) => {
     const type = `TIMER.${name}`;
     return table.events.some((event) => event.type === type) ? [{ name, index, event: table.event({ type }) }] : [];

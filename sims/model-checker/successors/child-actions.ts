@@ -11,7 +11,7 @@ import {
   pendingAccessAction,
   plainAction,
   spontaneousAction,
-  type Timer,
+  type MachineTimer,
   timerFiresName,
   timersOf,
 } from './action.ts';
@@ -28,8 +28,8 @@ export class ChildActions {
   private readonly reactions: Reactions;
   private readonly machines: Machines;
   private readonly budgets: Budgets;
-  private readonly childTimers: readonly Timer[];
-  private readonly legTimers: readonly Timer[];
+  private readonly childTimers: readonly MachineTimer[];
+  private readonly legTimers: readonly MachineTimer[];
 
   constructor(reactions: Reactions) {
     const { machines } = reactions;
@@ -68,7 +68,7 @@ export class ChildActions {
   }
 
   /** Disarms a timer of the child or of its leg, and shows the monitors that it has fired. */
-  private fire(step: PartialStep, { index }: Timer): PartialStep {
+  private fire(step: PartialStep, { index }: MachineTimer): PartialStep {
     const disarmed = withLocal(step, { timers: withoutTimer(step.local.timers, index) });
     return this.reactions.monitoring.timerFired(disarmed, 'child', index);
   }

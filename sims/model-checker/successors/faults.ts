@@ -3,7 +3,7 @@
  * budget, so that a fault can happen only so often on one path, and it applies effects such as a crash or an outage.
  */
 import type { Spontaneous } from '../assembly.ts';
-import { ABOUT_CHILD, ABOUT_COMPOSITE, headOfParty, type Party } from '../observer.ts';
+import { ABOUT_CHILD, ABOUT_COMPOSITE, headOfParty, type ObservedParty } from '../observer.ts';
 import { NO_TIMERS } from '../state/timers.ts';
 import { guardThat } from './guard.ts';
 import type { Machines } from './machines.ts';
@@ -54,7 +54,7 @@ export function applyEffect(
   { monitoring, logAccesses }: Reactions,
   step: PartialStep,
   { effect }: Spontaneous,
-  party: Party = 'head',
+  party: ObservedParty = 'head',
 ): PartialStep {
   if (effect === undefined) return step;
   switch (effect) {

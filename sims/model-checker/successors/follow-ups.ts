@@ -2,8 +2,8 @@
  * A reaction sees only the global state and one child. Whatever it does to other children is noted as a follow-up. The
  * code that has the full state vector then applies the follow-ups to each child in turn, within the same step.
  */
-import { messageText } from '../../../model/composite/heard-events.ts';
-import type { Message } from '../../../model/outputs.ts';
+import { messageText } from '../../../model/composite/received-events.ts';
+import type { CompositeMessage } from '../../../model/outputs.ts';
 import { type IntLists, Memo } from '../../../properties/int-tables.ts';
 import type { ObservationId } from '../observer.ts';
 import { FIRST_CHILD_FIELD, type StateVector } from '../state/state-vector.ts';
@@ -17,7 +17,7 @@ export type FollowUp = Readonly<
   /** A faulty sink has got a decision for `composite` as `event`, and gives it to its child of the other composite too. */
   | { id: number; kind: 'misapplied decision'; event: number; sink: number; composite: number }
   /** The head or a child has sent this message to the children. */
-  | { id: number; kind: 'message'; message: Message }
+  | { id: number; kind: 'message'; message: CompositeMessage }
 >;
 
 /** This class creates each distinct follow-up once. A `Memo` caches a value under three integers, so a key of two has 0 as its third. */
@@ -37,7 +37,7 @@ export class FollowUps {
     return this.observations.of(observation, composite, 0, create);
   }
 
-  message(message: Message): FollowUp {
+  message(message: CompositeMessage): FollowUp {
     return this.messages.getOrInsertComputed(messageText(message), () => ({
       id: this.count++,
       kind: 'message',

@@ -15,7 +15,7 @@ import {
   pendingAccessAction,
   plainAction,
   spontaneousAction,
-  type Timer,
+  type MachineTimer,
   timerFiresName,
   timersOf,
 } from './action.ts';
@@ -28,7 +28,7 @@ export class GlobalActions {
   private readonly reactions: Reactions;
   private readonly machines: Machines;
   private readonly budgets: Budgets;
-  private readonly headTimers: readonly Timer[];
+  private readonly headTimers: readonly MachineTimer[];
 
   constructor(reactions: Reactions) {
     this.reactions = reactions;

@@ -4,7 +4,7 @@
  */
 import type { EventObject } from '../../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../../model/machine/table.ts';
-import type { Group, Message, Output } from '../../../model/outputs.ts';
+import type { Group, CompositeMessage, Output } from '../../../model/outputs.ts';
 import type { Assembly, ChildKind } from '../assembly.ts';
 import { Channel } from '../state/channel.ts';
 import { Facts } from '../state/facts.ts';
@@ -40,8 +40,8 @@ export class Machines {
   readonly followUps = new FollowUps();
   readonly pendingAccesses = new Interner<PendingAccess>(keyOfPendingAccess);
   /** These cache `eventsAtChild` by message and kind, for a valid and for a revoked handle. */
-  private readonly eventsIfValid = new Map<Message, (readonly EventObject[])[]>();
-  private readonly eventsIfRevoked = new Map<Message, (readonly EventObject[])[]>();
+  private readonly eventsIfValid = new Map<CompositeMessage, (readonly EventObject[])[]>();
+  private readonly eventsIfRevoked = new Map<CompositeMessage, (readonly EventObject[])[]>();
 
   constructor(assembly: Assembly) {
     this.assembly = assembly;
@@ -82,7 +82,7 @@ export class Machines {
   }
 
   /** Returns the events that a message may arrive as at a child. Equal arguments give the same objects. */
-  eventsAtChild(message: Message, kind: number, isRevoked: boolean): readonly EventObject[] {
+  eventsAtChild(message: CompositeMessage, kind: number, isRevoked: boolean): readonly EventObject[] {
     const byKind = cached(isRevoked ? this.eventsIfRevoked : this.eventsIfValid, message, () => []);
     byKind[kind] ??= this.assembly.eventsAtChild(message, this.kinds[kind] as ChildKind, isRevoked);
     return byKind[kind];
@@ -99,4 +99,4 @@ export class Machines {
 
 /** Whether a machine ignores an event in a state. The table also notes that the event has come up there. */
 export const isIgnored = (table: MachineTable, state: number, event: number): boolean =>
-  table.ignored[table.heard(state, event)] === 1;
+  table.ignored[table.receive(state, event)] === 1;

@@ -3,7 +3,7 @@
  * know that. Each step therefore notes the types of the messages that it sends and delivers, and this file packs such a
  * set of types into one integer.
  */
-import type { Message } from '../../../model/outputs.ts';
+import type { CompositeMessage } from '../../../model/outputs.ts';
 
 /** A set of message types, with one bit for each. The union of two sets is `a | b`. */
 export type MessageTypeSet = number;
@@ -19,7 +19,7 @@ export class MessageTypes {
   private readonly types: string[] = [];
 
   /** Returns the set that has only the type of this message. */
-  setOf({ type }: Message): MessageTypeSet {
+  setOf({ type }: CompositeMessage): MessageTypeSet {
     if (!this.types.includes(type)) this.types.push(type);
     return 1 << (this.types.indexOf(type) % MAX_BITS);
   }

@@ -14,7 +14,7 @@ import {
   type ObservationId,
   type ObservationSource,
   type Observer,
-  type Party,
+  type ObservedParty,
 } from '../observer.ts';
 import type { Machines } from './machines.ts';
 import {
@@ -109,28 +109,28 @@ export class Monitoring {
     return inComposite(recorded, step.composite);
   }
 
-  timerFired(step: PartialStep, party: Party, timer: number): PartialStep {
+  timerFired(step: PartialStep, party: ObservedParty, timer: number): PartialStep {
     return this.record(step, this.observer?.fired(this.asObserved(party), timer), party === 'child');
   }
 
-  crashed(step: PartialStep, party: Party): PartialStep {
+  crashed(step: PartialStep, party: ObservedParty): PartialStep {
     return this.record(step, this.observer?.crashed(this.asObserved(party)), party === 'child');
   }
 
-  restarted(step: PartialStep, party: Party): PartialStep {
+  restarted(step: PartialStep, party: ObservedParty): PartialStep {
     return this.record(step, this.observer?.restarted(this.asObserved(party)), party === 'child');
   }
 
-  logInvoked(step: PartialStep, party: Party, access: LogAccess): PartialStep {
+  logInvoked(step: PartialStep, party: ObservedParty, access: LogAccess): PartialStep {
     return this.record(step, this.observer?.invoked(this.asObserved(party), access), party === 'child');
   }
 
-  logAnswered(step: PartialStep, party: Party, access: LogAccess, reply: LogReply): PartialStep {
+  logAnswered(step: PartialStep, party: ObservedParty, access: LogAccess, reply: LogReply): PartialStep {
     return this.record(step, this.observer?.answered(this.asObserved(party), access, reply), party === 'child');
   }
 
   /** With two composites, the second head is the only head that the monitors of its composite know. */
-  private asObserved(party: Party): Party {
+  private asObserved(party: ObservedParty): ObservedParty {
     return party === 'second head' && this.machines.compositeCount > 1 ? 'head' : party;
   }
 }

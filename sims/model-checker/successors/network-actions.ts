@@ -5,7 +5,7 @@
  * that is no action. With `delivery: 'once'`, a delivery consumes the message, so it is an action in that case too.
  */
 import type { EventObject } from '../../../model/machine/setup.ts';
-import type { Message } from '../../../model/outputs.ts';
+import type { CompositeMessage } from '../../../model/outputs.ts';
 import { ABOUT_CHILD, NOT_OBSERVED } from '../observer.ts';
 import { cached } from '../state/interner.ts';
 import { type Action, deliveryName, headName, plainAction } from './action.ts';
@@ -28,7 +28,7 @@ export class NetworkActions {
   private readonly budgets: Budgets;
   private readonly consumesMessages: boolean;
   /** Messages and events are always the same objects, so they can be the keys of these caches. */
-  private readonly arrivalsAtLeg = new Map<Message, readonly Arrival[]>();
+  private readonly arrivalsAtLeg = new Map<CompositeMessage, readonly Arrival[]>();
   private readonly arrivalAtChild = new Map<EventObject, Arrival>();
 
   constructor(reactions: Reactions, budgets: Budgets) {
@@ -86,7 +86,7 @@ export class NetworkActions {
     const { toChild, toLeg, assembly } = this.machines;
     const step = assembly.loss === undefined ? undefined : this.budgets.charge(start, assembly.loss);
     if (step === undefined) return [];
-    const lossOf = (message: Message, to: 'child' | 'leg'): Action => {
+    const lossOf = (message: CompositeMessage, to: 'child' | 'leg'): Action => {
       const lost = this.withoutMessage(step, to, message);
       const observed = this.reactions.monitoring.fault(lost, { type: 'fault', fault: 'message lost' }, ABOUT_CHILD);
       return plainAction(`${message.type} to ${to} is lost`, [observed], IS_FAULT);
@@ -115,7 +115,7 @@ export class NetworkActions {
     return withFollowUp(step, followUps.misappliedDecision(decision, sink, step.composite));
   }
 
-  private withoutMessage(step: PartialStep, to: 'child' | 'leg', message: Message): PartialStep {
+  private withoutMessage(step: PartialStep, to: 'child' | 'leg', message: CompositeMessage): PartialStep {
     const { toChild, toLeg } = this.machines;
     return to === 'child'
       ? withLocal(step, { toChild: toChild.without(step.local.toChild, message) })

@@ -8,7 +8,7 @@ import type { RoleStep } from '../../../model/composite/called-roles.ts';
 import type { MachineTable } from '../../../model/machine/table.ts';
 import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
 import type { MachineRole } from '../assembly.ts';
-import { headOfParty, type Party, type RecordedObservation } from '../observer.ts';
+import { headOfParty, type ObservedParty, type RecordedObservation } from '../observer.ts';
 import type { CompositeState, GlobalState, HeadState, LocalState } from '../state/state.ts';
 import type { FollowUp } from './follow-ups.ts';
 import { type Guard, NO_GUARD } from './guard.ts';
@@ -128,7 +128,7 @@ export function withHead(step: PartialStep, head: number, change: Partial<HeadSt
 /** Changes a field that both a head and a child have. The operator has none of these fields. */
 export function withParty(
   step: PartialStep,
-  party: Party,
+  party: ObservedParty,
   change: Partial<Pick<HeadState & LocalState, 'timers' | 'pending' | 'down'>>,
 ): PartialStep {
   if (party === 'operator') return step;

@@ -3,7 +3,7 @@
  * So the rule must allow a fold whenever the fold could hold for some children with views of the same global state. It may allow a fold
  * that cannot really hold, since more moves only make the invariant larger.
  */
-import type { Condition } from '../problem.ts';
+import type { FactCondition } from '../problem.ts';
 import type { Moves } from '../views/moves.ts';
 import type { GlobalMove, View } from '../views/view.ts';
 
@@ -27,7 +27,7 @@ export function possibleFoldMoves(moves: Moves, views: readonly View[]): readonl
       if (reactions.length === 0) continue;
       const possible = remaining.filter(({ local }) => !states.refutes(local, fact, head));
       // Each pattern in `some` describes a child that must exist for the fact to hold.
-      const hasAllNeededChildren = (problem.conditions[fact] as Condition).some.every((pattern) =>
+      const hasAllNeededChildren = (problem.conditions[fact] as FactCondition).some.every((pattern) =>
         possible.some(({ local }) => states.matches(local, pattern, head)),
       );
       const hasAllSenders = senders.every((isSender) => possible.some(({ local }) => isSender(local)));

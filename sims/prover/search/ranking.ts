@@ -4,7 +4,7 @@
  * needs a helpful action, which is fair in all its views and always leaves the component. Nothing here is trusted.
  */
 import { componentsOf } from '../../model-checker/liveness/components.ts';
-import type { Claim } from '../problem.ts';
+import type { ViewClaim } from '../problem.ts';
 import type { Moves } from '../views/moves.ts';
 import type { Obstacle, Ranking, Rankings, View } from '../views/view.ts';
 import type { Fixpoint } from './fixpoint.ts';
@@ -16,7 +16,7 @@ const NO_RANK = -1;
  * Returns both rankings, or the view for which there is no helpful action. `started` covers the executions in which the transaction starts,
  * and `unstarted` shows that it does start. Views are given by their indexes in the fixpoint throughout.
  */
-export function rankingsOf({ states }: Moves, fixpoint: Fixpoint, goal: Claim): Rankings | Obstacle {
+export function rankingsOf({ states }: Moves, fixpoint: Fixpoint, goal: ViewClaim): Rankings | Obstacle {
   const viewAt = (index: number): View => fixpoint.views[index] as View;
   const isStarted = (index: number): boolean => states.isStarted(viewAt(index));
   const lacksGoal = (index: number): boolean => !goal.holds(...states.ghostStateOf(viewAt(index)));

@@ -2,7 +2,7 @@
  * This file decides whether a situation of several children may arise. A state has one global state, and each of its children has a view
  * with that global state. So a situation cannot arise unless the views of one global state supply all the children that it needs.
  */
-import type { ChildPattern, Situation } from '../problem.ts';
+import type { ChildPattern, ViewSituation } from '../problem.ts';
 import type { Moves } from './moves.ts';
 import { NO_BROADCAST, type View } from './view.ts';
 import { FIRST_HEAD } from './view-states.ts';
@@ -21,7 +21,7 @@ interface Moment {
 export function viewInSituation(
   moves: Moves,
   views: readonly View[],
-  { head, none, some }: Situation,
+  { head, none, some }: ViewSituation,
 ): View | undefined {
   const { states } = moves;
   for (const { heads, children } of momentsOf(moves, views)) {

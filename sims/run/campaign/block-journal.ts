@@ -5,10 +5,10 @@
 import * as z from 'zod';
 import type { PropertyId } from '../../../properties/property.ts';
 import { choiceSequenceSchema } from '../choices.ts';
-import type { Counterexample } from '../shrinking/shrink.ts';
+import type { RunCounterexample } from '../shrinking/shrink.ts';
 import type { BlockResult } from './block-result.ts';
 import type { BlockJob, RunJobs, ShrinkJob } from './jobs.ts';
-import type { Journal } from './journal.ts';
+import type { WorkJournal } from './journal.ts';
 
 /** The index of the first run is padded with zeros, so that sorted keys are in the order of the runs. */
 export function blockKey({ draft, from, runs }: Pick<BlockJob, 'draft' | 'from' | 'runs'>): string {
@@ -16,10 +16,10 @@ export function blockKey({ draft, from, runs }: Pick<BlockJob, 'draft' | 'from' 
 }
 
 /** Wraps a runner, so that it does only the blocks that the journal lacks. Shrinking takes seconds, and is not stored. */
-export function journaled(runner: RunJobs, journal: Journal): RunJobs {
+export function journaled(runner: RunJobs, journal: WorkJournal): RunJobs {
   async function doJob(job: BlockJob): Promise<BlockResult>;
-  async function doJob(job: ShrinkJob): Promise<Counterexample | undefined>;
-  async function doJob(job: BlockJob | ShrinkJob): Promise<BlockResult | Counterexample | undefined> {
+  async function doJob(job: ShrinkJob): Promise<RunCounterexample | undefined>;
+  async function doJob(job: BlockJob | ShrinkJob): Promise<BlockResult | RunCounterexample | undefined> {
     if (job.kind === 'shrink') return runner.do(job);
     const key = blockKey(job);
     const stored = readBlock(journal.recalled(key), job);

@@ -78,7 +78,7 @@ export class Campaign<Act, Scenario extends AnyScenario> {
       unjudged: [...counters.unjudged],
       witnesses,
       // This says how often each fault was injected.
-      struck: system.faults(plan.act, plan.scenarios).map((_, fault) => counters.struck[fault] ?? 0),
+      struck: system.faults(plan.act, plan.scenarios).map((_, fault) => counters.injections[fault] ?? 0),
       hashes,
       failing: found.failing,
     };
@@ -91,7 +91,7 @@ export class Campaign<Act, Scenario extends AnyScenario> {
       const count = (found.violations[index] ?? 0) + 1;
       found.violations[index] = count;
       if (count <= FAILING_RUNS_KEPT)
-        found.failing.push({ run, property: id, tape: this.choices.tape(simulation.sites) });
+        found.failing.push({ run, property: id, tape: this.choices.toSequence(simulation.choicePoints) });
     }
   }
 }

@@ -5,7 +5,7 @@
 import type { PropertyId } from '../../../properties/property.ts';
 import type { SentDraft } from '../../system.ts';
 import type { RunInput } from '../run.ts';
-import type { Counterexample } from '../shrinking/shrink.ts';
+import type { RunCounterexample } from '../shrinking/shrink.ts';
 import type { BlockResult } from './block-result.ts';
 import type { CampaignPlan } from './campaign.ts';
 
@@ -34,5 +34,5 @@ export interface ShrinkJob {
 export interface RunJobs {
   do(job: BlockJob): Promise<BlockResult>;
   /** The result is undefined if `start` does not violate the property. */
-  do(job: ShrinkJob): Promise<Counterexample | undefined>;
+  do(job: ShrinkJob): Promise<RunCounterexample | undefined>;
 }

@@ -16,18 +16,18 @@ export function blocksOf({ runs, blockRuns }: { readonly runs: number; readonly 
 }
 
 /** The second of eight shards is `{ index: 2, of: 8 }`. */
-export interface Part {
+export interface ShardPosition {
   readonly index: number;
   readonly of: number;
 }
 
 /** Returns the items of one shard. Every item is in exactly one shard, and the sizes of the shards differ by at most one. */
-export function partOf<Item>(items: readonly Item[], { index, of }: Part): readonly Item[] {
+export function itemsOfShard<Item>(items: readonly Item[], { index, of }: ShardPosition): readonly Item[] {
   return items.slice(Math.floor(((index - 1) * items.length) / of), Math.floor((index * items.length) / of));
 }
 
 /** Reads a shard as the command line writes it, such as `2/8`. `refused` takes the place of the mistake, a reason and a remedy. */
-export function partFrom(text: string): Parsed<Part> {
+export function parseShard(text: string): Parsed<ShardPosition> {
   const [, index, of] = /^(\d{1,5})\/(\d{1,5})$/.exec(text) ?? [];
   const part = { index: Number(index), of: Number(of) };
   return part.index >= 1 && part.index <= part.of && part.of <= 10_000

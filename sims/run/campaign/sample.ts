@@ -4,7 +4,7 @@
  */
 import type { PropertyId } from '../../../properties/property.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import { type Counterexample, QUICK_SHRINK_BUDGET, shrink, WITHOUT_POLISH } from '../shrinking/shrink.ts';
+import { type RunCounterexample, QUICK_SHRINK_BUDGET, shrink, WITHOUT_POLISH } from '../shrinking/shrink.ts';
 import { addBlocks, type BlockResult, EMPTY_BLOCK, type FailingRun, failingRunsOf } from './block-result.ts';
 import { Campaign, type CampaignPlan, inputOf, WITHOUT_HASHES } from './campaign.ts';
 
@@ -20,7 +20,7 @@ export interface Sample<Act, Scenario extends AnyScenario> {
   readonly runs: number;
   readonly exercised: readonly PropertyId[];
   /** For each required property that is violated, this has its first failing run after shrinking. */
-  readonly violated: ReadonlyMap<PropertyId, Counterexample<Act, Scenario>>;
+  readonly violated: ReadonlyMap<PropertyId, RunCounterexample<Act, Scenario>>;
   readonly interrupted: boolean;
   /** This error has ended the sample early. The other fields describe the runs before it. */
   readonly endedBy: Error | undefined;
@@ -48,7 +48,7 @@ export function* sampling<Act, Scenario extends AnyScenario>(
   let total = EMPTY_BLOCK;
   let interrupted = false;
   let endedBy: Error | undefined;
-  const violated = new Map<PropertyId, Counterexample<Act, Scenario>>();
+  const violated = new Map<PropertyId, RunCounterexample<Act, Scenario>>();
   for (const { plan, runs, unclaimed = [] } of parts.filter((part) => part.runs > 0)) {
     const campaign = new Campaign(system, plan);
     let totalOfPart = EMPTY_BLOCK;
@@ -98,10 +98,10 @@ function counterexampleOf<Act, Scenario extends AnyScenario>(
   plan: CampaignPlan<Act, Scenario>,
   failing: FailingRun,
   isLimit: IsLimit,
-): Counterexample<Act, Scenario> {
+): RunCounterexample<Act, Scenario> {
   const { run, property } = failing;
   const input = inputOf(plan, failing);
-  let shrunk: Counterexample<Act, Scenario> | undefined;
+  let shrunk: RunCounterexample<Act, Scenario> | undefined;
   try {
     // The polish is a costly last pass, which tries to shorten the run by adding an early fault. Without it, the run may stay longer.
     shrunk = shrink(system, input, property, WITHOUT_POLISH, QUICK_SHRINK_BUDGET);

@@ -11,7 +11,7 @@ import { type FoundFailure, shortestFailures } from '../shrinking/shortest-failu
 import type { BlockResult } from './block-result.ts';
 import type { CampaignPlan } from './campaign.ts';
 import type { RunJobs } from './jobs.ts';
-import { blocksOf, type Part, partOf } from './parts.ts';
+import { blocksOf, type ShardPosition, itemsOfShard } from './parts.ts';
 import { type BlockOptions, runBlocks } from './run-blocks.ts';
 
 export interface Searched {
@@ -25,7 +25,7 @@ export interface CampaignOptions<Act, Scenario extends AnyScenario> extends Bloc
   /** The corpus has the schedules of earlier failures, which are run again before the seeded runs. */
   readonly corpus?: readonly CorpusSchedule<Act, Scenario>[];
   /** Only this shard of the runs is made. Nothing is shrunk then, because the shortest failure must be chosen among all shards. */
-  readonly part?: Part;
+  readonly part?: ShardPosition;
   /** This is called before the failing runs of a property are shrunk. Of the `of` violated properties, `done` are finished. */
   readonly shortening?: (property: PropertyId, done: number, of: number) => void;
 }
@@ -44,7 +44,7 @@ export async function searchCampaign<Act, Scenario extends AnyScenario>(
   const { corpus = [], part, shortening } = options;
   const corpusResults = corpus.map((schedule) => rerunSchedule(system, schedule));
   const allBlocks = blocksOf({ runs, blockRuns: options.blockRuns ?? DEFAULT_BLOCK_RUNS });
-  const blocks = part === undefined ? allBlocks : partOf(allBlocks, part);
+  const blocks = part === undefined ? allBlocks : itemsOfShard(allBlocks, part);
   const { total, distinct, end } = await runBlocks(runner, system, plan, blocks, options);
   const found = part === undefined ? await shortestFailures(runner, system, plan, total, shortening) : [];
   const result: CampaignResult = {

@@ -5,15 +5,15 @@
 import { draftWord } from '../../../model/shell-word.ts';
 import type { CorpusResult } from '../../../properties/results/result.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import { cutAt, runWithChoices } from '../run.ts';
+import { traceUntilViolation, runWithChoices } from '../run.ts';
 import { lengthOf } from '../shrinking/length.ts';
 import { failureTimeline } from '../timeline/failure-timeline.ts';
-import { type Failure, failureOf } from './failure.ts';
+import { type SavedRunFailure, failureOf } from './failure.ts';
 import { summaryOf } from './summary.ts';
 
 /** A saved failure is known by its id and its property, and its run is determined by the act, the scenario and the choices (`tape`). */
 export type CorpusSchedule<Act = unknown, Scenario extends AnyScenario = AnyScenario> = Pick<
-  Failure<Act, Scenario>,
+  SavedRunFailure<Act, Scenario>,
   'id' | 'property' | 'act' | 'scenario' | 'tape'
 >;
 
@@ -28,7 +28,7 @@ export function rerunSchedule<Act, Scenario extends AnyScenario>(
   const violation = violations.find((each) => each.property === property) ?? violations[0];
   if (violation === undefined) return { id, property, failure: null };
   const [children] = system.size(act, scenario);
-  const counterexample = { run, violation, length: lengthOf(cutAt(run, violation), children) };
+  const counterexample = { run, violation, length: lengthOf(traceUntilViolation(run, violation), children) };
   /** The failure keeps the id of its saved file. That file may be of another draft, so the command names today's draft. */
   const failure = { ...failureOf(system, counterexample), id };
   const replay = `finality replay ${id} --draft ${draftWord(system.name)}`;

@@ -7,7 +7,7 @@ import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts
 import { refusedWith } from '../../../model/json/schema-problems.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import type { Migration, SystemKind } from '../systems/kind.ts';
-import { type Failure, failureFields } from './failure.ts';
+import { type SavedRunFailure, failureFields } from './failure.ts';
 
 /** Each kind of system, such as composites or sagas, has its own format, and its own schemas for acts and scenarios. */
 export function failureSchemaOf<Act, Scenario extends AnyScenario>(kind: SystemKind<Act, Scenario>) {
@@ -27,7 +27,7 @@ export function failureSchemaOf<Act, Scenario extends AnyScenario>(kind: SystemK
 }
 
 export interface ReadFailure<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
-  readonly failure: Failure<Act, Scenario>;
+  readonly failure: SavedRunFailure<Act, Scenario>;
   readonly system: System<Act, Scenario>;
 }
 
@@ -74,7 +74,7 @@ export function readFailure<Act, Scenario extends AnyScenario>(
   const result = failureSchemaOf(kind).safeParse(migrated(Object(value), kind));
   if (!result.success)
     return refusedWith(result.error.issues, 'restore the file as it was written; nothing in it is optional');
-  const failure = result.data as Failure<Act, Scenario>;
+  const failure = result.data as SavedRunFailure<Act, Scenario>;
   const system = systemNamed(failure.draft);
   if (!system.ok) return system;
   const { name, properties } = system.value;
@@ -84,7 +84,7 @@ export function readFailure<Act, Scenario extends AnyScenario>(
   const problem = kind.misfit?.(system.value, failure.act, failure.scenario);
   if (problem !== undefined) return { ok: false, problems: [problem] };
   // The keys of `tape` are the names of choice points, which the message below calls sites.
-  const choicePoints = system.value.simulation(failure.act, failure.scenario).sites;
+  const choicePoints = system.value.simulation(failure.act, failure.scenario).choicePoints;
   const unknownPoint = Object.keys(failure.tape).find((point) => !choicePoints.includes(point));
   if (unknownPoint !== undefined)
     return refused(pointerOf(['tape', unknownPoint]), 'the act has no such site', 'restore the file as it was written');

@@ -8,8 +8,8 @@ import type { Observation } from '../../../model/observation.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import { choiceSequenceSchema } from '../choices.ts';
-import type { Run } from '../run.ts';
-import type { Counterexample } from '../shrinking/shrink.ts';
+import type { SimulatedRunRecord } from '../run.ts';
+import type { RunCounterexample } from '../shrinking/shrink.ts';
 
 /** The longest observation is `composite.issued`, which may name 256 children of 128 characters each. */
 const MAX_LINE_LENGTH = 65_536;
@@ -31,7 +31,7 @@ export const failureFields = {
   recorded: z.array(recordedStepSchema).max(1_000_001),
 };
 
-export interface Failure<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
+export interface SavedRunFailure<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
   readonly format: string;
   readonly version: number;
   /** The id consists of the property and a digest of the run's input, as in `T1-b0d818600a`. */
@@ -52,8 +52,8 @@ const DIGEST_LENGTH_IN_ID = 10;
 
 export function failureOf<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
-  { run, violation, length }: Counterexample<Act, Scenario>,
-): Failure<Act, Scenario> {
+  { run, violation, length }: RunCounterexample<Act, Scenario>,
+): SavedRunFailure<Act, Scenario> {
   const { act, scenario, tape } = run;
   const identity = { draft: system.name, property: violation.property, act, scenario, tape };
   const digest = actDigest(identity as never).slice('sha256:'.length);
@@ -71,7 +71,7 @@ export function failureOf<Act, Scenario extends AnyScenario>(
 }
 
 /** Returns the steps of a run as a failure file has them, up to and including the observation whose `seq` is `lastSeq`. */
-export function recordedSteps(run: Pick<Run, 'trace' | 'steps'>, lastSeq: number): Failure['recorded'] {
+export function recordedSteps(run: Pick<SimulatedRunRecord, 'trace' | 'steps'>, lastSeq: number): SavedRunFailure['recorded'] {
   return run.steps
     .filter((step) => step.from <= lastSeq)
     .map((step) => ({

@@ -9,15 +9,15 @@
 import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { ReplayResult } from '../../../properties/results/result.ts';
 import type { System } from '../../system.ts';
-import { cutAt, type Run, type Violation } from '../run.ts';
+import { traceUntilViolation, type SimulatedRunRecord, type RunViolation } from '../run.ts';
 import { failureTimeline } from '../timeline/failure-timeline.ts';
-import { type Failure, type RecordedStep, recordedSteps } from './failure.ts';
+import { type SavedRunFailure, type RecordedStep, recordedSteps } from './failure.ts';
 import { comparedLinesOf } from './migration.ts';
 import { propertyOf, violationInWords } from './summary.ts';
 
 export type Replayed =
   | { readonly verdict: 'FIXED' }
-  | { readonly verdict: 'STILL FAILS'; readonly violation: Violation }
+  | { readonly verdict: 'STILL FAILS'; readonly violation: RunViolation }
   /** `step` counts the recorded steps from 1. */
   | { readonly verdict: 'DIVERGED'; readonly step: number; readonly expected: string; readonly got: string };
 
@@ -25,9 +25,9 @@ export type ReplayRules = Pick<System, 'name' | 'replayedUnder' | 'properties' |
 
 /** Returns the verdict on `run`, which the caller has made from the failure's choices under `system`. */
 export function checkReplay(
-  failure: Pick<Failure, 'draft' | 'property' | 'recorded'>,
+  failure: Pick<SavedRunFailure, 'draft' | 'property' | 'recorded'>,
   system: ReplayRules,
-  run: Pick<Run, 'trace' | 'steps' | 'violations'>,
+  run: Pick<SimulatedRunRecord, 'trace' | 'steps' | 'violations'>,
 ): Replayed {
   const difference = firstDifference(failure.recorded, recordedSteps(run, run.trace.length));
   /** The draft may have been repaired if it is another one, or if it comes from a file (`replayedUnder`), which may have been edited since. */
@@ -93,7 +93,7 @@ function isOfSimulator({ kind, expected, got }: Difference, system: ReplayRules)
 }
 
 /** Adds to a replay's verdict all that its report shows. */
-export function replayResult(failure: Failure, system: System, run: Run, replayed: Replayed): ReplayResult {
+export function replayResult(failure: SavedRunFailure, system: System, run: SimulatedRunRecord, replayed: Replayed): ReplayResult {
   const violation = replayed.verdict === 'STILL FAILS' ? replayed.violation : undefined;
   const reported = violation?.property ?? failure.property;
   const { rule, clauses } = propertyOf(system, reported);
@@ -106,7 +106,7 @@ export function replayResult(failure: Failure, system: System, run: Run, replaye
     recordedDraft: failure.draft,
     draft: system.name,
     recordedSteps: failure.steps,
-    steps: violation === undefined ? null : registrySteps(cutAt(run, violation)).length,
+    steps: violation === undefined ? null : registrySteps(traceUntilViolation(run, violation)).length,
     ...(violation === undefined ? { seen: [], schedule: [] } : violationInWords(system, run, violation)),
     diverged:
       replayed.verdict === 'DIVERGED' ? { step: replayed.step, expected: replayed.expected, got: replayed.got } : null,

@@ -4,15 +4,15 @@
  */
 import type { FailureSummary } from '../../../properties/results/result.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import type { Counterexample } from '../shrinking/shrink.ts';
+import type { RunCounterexample } from '../shrinking/shrink.ts';
 import { failureTimeline } from '../timeline/failure-timeline.ts';
-import { type Failure, failureOf } from './failure.ts';
+import { type SavedRunFailure, failureOf } from './failure.ts';
 import { summaryOf } from './summary.ts';
 
 export function replayableFailure<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
-  counterexample: Counterexample<Act, Scenario>,
-): { readonly failure: Failure; readonly summary: FailureSummary } {
+  counterexample: RunCounterexample<Act, Scenario>,
+): { readonly failure: SavedRunFailure; readonly summary: FailureSummary } {
   const failure = failureOf(system, counterexample);
   const summary = summaryOf(system as System, counterexample, null, failure);
   const timeline = failureTimeline(system, counterexample.run, counterexample.violation);

@@ -2,18 +2,18 @@
 import { draftWord } from '../../../model/shell-word.ts';
 import type { Property, PropertyId } from '../../../properties/property.ts';
 import type { FailureSummary, ScheduleStep } from '../../../properties/results/result.ts';
-import { scheduleOf, seenIn } from '../../../properties/sentences.ts';
+import { scheduleOf, violationLines } from '../../../properties/sentences.ts';
 import type { System } from '../../system.ts';
-import { cutAt, type Run, type Violation } from '../run.ts';
-import type { Counterexample } from '../shrinking/shrink.ts';
-import type { Failure } from './failure.ts';
+import { traceUntilViolation, type SimulatedRunRecord, type RunViolation } from '../run.ts';
+import type { RunCounterexample } from '../shrinking/shrink.ts';
+import type { SavedRunFailure } from './failure.ts';
 
 /** `runIndex` is the index in its campaign of the run that has found the violation, or null if no campaign has. */
 export function summaryOf(
   system: System,
-  { run, violation }: Pick<Counterexample, 'run' | 'violation'>,
+  { run, violation }: Pick<RunCounterexample, 'run' | 'violation'>,
   runIndex: number | null,
-  failure: Pick<Failure, 'id' | 'steps'>,
+  failure: Pick<SavedRunFailure, 'id' | 'steps'>,
 ): FailureSummary {
   const { rule, clauses } = propertyOf(system, violation.property);
   /** A failure file may not load a user's draft file by itself, so the command has to name that file. */
@@ -39,12 +39,12 @@ interface ViolationInWords {
   readonly schedule: readonly ScheduleStep[];
 }
 
-export function violationInWords(system: System, run: Run, violation: Violation): ViolationInWords {
+export function violationInWords(system: System, run: SimulatedRunRecord, violation: RunViolation): ViolationInWords {
   const property = propertyOf(system, violation.property);
-  const trace = cutAt(run, violation);
-  const hasSeveralActs = system.sideBySide(run.scenario) > 1;
+  const trace = traceUntilViolation(run, violation);
+  const hasSeveralActs = system.concurrentCopies(run.scenario) > 1;
   return {
-    seen: seenIn(property, trace, ({ at }) => ` at ${at} ms`, hasSeveralActs),
+    seen: violationLines(property, trace, ({ at }) => ` at ${at} ms`, hasSeveralActs),
     schedule: scheduleOf(trace, hasSeveralActs),
   };
 }

@@ -8,35 +8,35 @@ import type { Role } from '../../../model/names.ts';
 import type { Observation, ObservationBody } from '../../../model/observation.ts';
 import { CompiledMonitor } from '../../../properties/compiled/compiled-monitor.ts';
 import { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
-import type { Letter } from '../../../properties/compiled/letter.ts';
-import { judgementFor, type Property } from '../../../properties/property.ts';
-import { Letters } from './letters.ts';
+import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
+import { monitorSettingsFor, type Property } from '../../../properties/property.ts';
+import { ObservationIds } from './observation-ids.ts';
 import { NO_CAUSE, type Recorder } from './recorder.ts';
 
 /** The subject of an observation is the act, and perhaps the child, that it is about. */
-export interface Subject {
+export interface ObservationSubject {
   /** This is the index of the act among those that run side by side. */
   readonly act: number;
   readonly child?: string | undefined;
 }
 
 /** The field `composite` of an observation has the name of its act, also if that act is a task or a saga. */
-export type SubjectNames = Pick<Observation, 'composite' | 'party'> & Pick<Subject, 'child'>;
+export type SubjectNames = Pick<Observation, 'composite' | 'party'> & Pick<ObservationSubject, 'child'>;
 
 export abstract class Alphabet {
   /** This monitor checks all properties at once. */
-  readonly judge: JointMonitor;
-  readonly letters = new Letters();
+  readonly jointMonitor: JointMonitor;
+  readonly observationIds = new ObservationIds();
 
   constructor(properties: readonly Property[]) {
     /** A judgement has the monitors' settings. Only the monitors of composites read the switches in it, and composites do not use this class. */
-    const judgement = judgementFor(REFERENCE_SWITCHES);
-    this.judge = new JointMonitor(properties.map((property) => new CompiledMonitor(property, judgement)));
+    const judgement = monitorSettingsFor(REFERENCE_SWITCHES);
+    this.jointMonitor = new JointMonitor(properties.map((property) => new CompiledMonitor(property, judgement)));
   }
 
   /** Returns the id of an observation by this role, about a required child or else about the whole act. */
-  letter(role: Role, body: ObservationBody, isAboutChild = false): number {
-    return this.letters.number({ role, body, about: isAboutChild ? 'required' : 'composite' });
+  observationId(role: Role, body: ObservationBody, isAboutChild = false): number {
+    return this.observationIds.number({ role, body, about: isAboutChild ? 'required' : 'composite' });
   }
 
   /** Turns an id back into a full observation, with the index `seq` and the time `at`. `cause` is the `seq` of the observation that has led to it. */
@@ -44,9 +44,9 @@ export abstract class Alphabet {
     id: number,
     seq: number,
     at: number,
-    { cause = NO_CAUSE, ...subject }: Subject & { readonly cause?: number },
+    { cause = NO_CAUSE, ...subject }: ObservationSubject & { readonly cause?: number },
   ): Observation {
-    const abstractObservation = this.letters.all[id];
+    const abstractObservation = this.observationIds.all[id];
     if (abstractObservation === undefined) throw new RangeError(`no observation has the id ${id}`);
     const { composite, party, child } = this.namesIn(abstractObservation, subject);
     const optionalFields = { ...(child !== undefined && { child }), ...(cause >= 0 && { cause }) };
@@ -54,7 +54,7 @@ export abstract class Alphabet {
   }
 
   /** Returns the recorded observations whose `seq` is below `end`. */
-  trace({ letters: ids, times, composites, causes }: Recorder, end?: number): readonly Observation[] {
+  trace({ observationIds: ids, times, composites, causes }: Recorder, end?: number): readonly Observation[] {
     return ids.slice(0, end).map((id, seq) =>
       this.observation(id, seq, times[seq] as number, {
         act: composites[seq] as number,
@@ -63,5 +63,5 @@ export abstract class Alphabet {
     );
   }
 
-  protected abstract namesIn(abstractObservation: Letter, subject: Subject): SubjectNames;
+  protected abstract namesIn(abstractObservation: AbstractObservation, subject: ObservationSubject): SubjectNames;
 }

@@ -3,11 +3,11 @@
  * has one. The joint monitor is only a transition table, so the monitors' current states are kept here: a global state for each act, and
  * a local state for each child of an act.
  */
-import type { Effect } from '../../../properties/compiled/effects.ts';
+import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
 import type { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
-import type { Letter } from '../../../properties/compiled/letter.ts';
+import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import type { Counters } from '../counters.ts';
-import type { Letters } from './letters.ts';
+import type { ObservationIds } from './observation-ids.ts';
 import { NO_CHILD, type Recorder } from './recorder.ts';
 import { RunVerdicts } from './run-verdicts.ts';
 
@@ -17,13 +17,13 @@ const CHILD_HASH_FACTOR = 7919;
 
 export class OnlineMonitors extends RunVerdicts {
   private readonly monitor: JointMonitor;
-  private readonly observationIds: Letters;
+  private readonly observationIds: ObservationIds;
   private readonly childrenPerAct: number;
   private readonly globalStates: Int32Array;
   /** The children of the first act come first, then those of the second act, and so on. */
   private readonly localStates: Int32Array;
 
-  constructor(monitor: JointMonitor, observationIds: Letters, actCount: number, childrenPerAct = 0) {
+  constructor(monitor: JointMonitor, observationIds: ObservationIds, actCount: number, childrenPerAct = 0) {
     super(monitor.monitors.length);
     this.monitor = monitor;
     this.observationIds = observationIds;
@@ -49,20 +49,20 @@ export class OnlineMonitors extends RunVerdicts {
     this.recorder?.add(id, act, child, at, cause);
     const childIndex = act * this.childrenPerAct + child;
     const localState = child === NO_CHILD ? INITIAL_STATE : (this.localStates[childIndex] as number);
-    monitor.step(this.globalStates[act] as number, localState, id, observationIds.all[id] as Letter);
+    monitor.step(this.globalStates[act] as number, localState, id, observationIds.all[id] as AbstractObservation);
     /** A step of the joint monitor returns nothing, and leaves the next states and its verdicts (`effect`) in the monitor's fields. */
-    this.globalStates[act] = monitor.whole;
-    if (child !== NO_CHILD) this.localStates[childIndex] = monitor.child;
+    this.globalStates[act] = monitor.nextGlobalState;
+    if (child !== NO_CHILD) this.localStates[childIndex] = monitor.nextLocalState;
     const hash = (observationIds.hashes[id] as number) + act + (child + 1) * CHILD_HASH_FACTOR;
-    this.add(hash, monitor.effect);
+    this.add(hash, monitor.verdict);
   }
 
   /** Returns, for each act, what the monitors would say if that act had the observation with this id now. No state changes. */
-  effectsIfObserved(id: number): readonly Effect[] {
+  effectsIfObserved(id: number): readonly JointVerdict[] {
     const { monitor, observationIds } = this;
     return [...this.globalStates].map((globalState) => {
-      monitor.step(globalState, INITIAL_STATE, id, observationIds.all[id] as Letter);
-      return monitor.effect;
+      monitor.step(globalState, INITIAL_STATE, id, observationIds.all[id] as AbstractObservation);
+      return monitor.verdict;
     });
   }
 }

@@ -22,7 +22,7 @@ export interface RunStep {
 /** Each of the five public lists has one element for each observation, at the index of its `seq`. */
 export class Recorder {
   /** These are the ids of the observations. An id stands for an observation without its time, act and child. */
-  readonly letters: number[] = [];
+  readonly observationIds: number[] = [];
   /** Each element is the index of an act among those that run side by side. */
   readonly composites: number[] = [];
   /** Each element is the index of a child, or `NO_CHILD`. */
@@ -33,12 +33,12 @@ export class Recorder {
   private readonly stepStarts: Omit<RunStep, 'to'>[] = [];
 
   clear(): void {
-    for (const list of [this.letters, this.composites, this.children, this.times, this.causes, this.stepStarts])
+    for (const list of [this.observationIds, this.composites, this.children, this.times, this.causes, this.stepStarts])
       list.length = 0;
   }
 
   add(id: number, act: number, child: number, at: number, cause: number): void {
-    this.letters.push(id);
+    this.observationIds.push(id);
     this.composites.push(act);
     this.children.push(child);
     this.times.push(at);
@@ -47,12 +47,12 @@ export class Recorder {
 
   /** Begins a step. All observations up to the next stimulus belong to this step. */
   stimulus(at: number, stimulus: string): void {
-    this.stepStarts.push({ at, stimulus, from: this.letters.length });
+    this.stepStarts.push({ at, stimulus, from: this.observationIds.length });
   }
 
   steps(): readonly RunStep[] {
     const { stepStarts } = this;
-    const observationCount = this.letters.length;
+    const observationCount = this.observationIds.length;
     return stepStarts.map((start, index) => ({ ...start, to: stepStarts[index + 1]?.from ?? observationCount }));
   }
 }

@@ -3,7 +3,7 @@
  * left unjudged. It also hashes the order of the observations, so that a campaign can count its distinct runs. A subclass steps the
  * monitors, and reports each observation with `add`. Properties are known by their indexes in the system's list.
  */
-import type { Effect } from '../../../properties/compiled/effects.ts';
+import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
 import { hasProperty, NO_PROPERTIES, withProperty } from '../../../properties/property-set.ts';
 import { Counters } from '../counters.ts';
 import type { Recorder } from './recorder.ts';
@@ -54,7 +54,7 @@ export class RunVerdicts {
   }
 
   /** Adds one observation. Its `effect` lists the properties that the observation exercises, violates or leaves unjudged. */
-  protected add(observationHash: number, effect: Effect | undefined): void {
+  protected add(observationHash: number, effect: JointVerdict | undefined): void {
     this.highHash = Math.imul(this.highHash ^ observationHash, HIGH_HASH_FACTOR);
     this.lowHash = Math.imul(this.lowHash ^ observationHash, LOW_HASH_FACTOR) ^ (this.lowHash >>> 13);
     if (effect !== undefined) {

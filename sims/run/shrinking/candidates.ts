@@ -57,12 +57,12 @@ export class CandidateRunner<Act, Scenario extends AnyScenario> {
     const { act, scenario, tape } = input;
     const simulation = this.simulationOf(input);
     simulation.recorder = this.recorder;
-    const choices = new ReplayedChoices(tape, simulation.sites);
+    const choices = new ReplayedChoices(tape, simulation.choicePoints);
     if (!hasProperty(simulation.run(choices).violated, this.propertyIndex)) return undefined;
     const [children, ...size] = this.system.size(act, scenario);
     const length = this.lengthOfLatestRun(simulation, act, children);
     if (maxLength !== undefined && compareLengths(length, maxLength) > 0) return undefined;
-    return { act, scenario, tape: choices.consumed(simulation.sites), length, size, choices };
+    return { act, scenario, tape: choices.consumed(simulation.choicePoints), length, size, choices };
   }
 
   simulationOf({ act, scenario }: RunInput<Act, Scenario>): Simulation {
@@ -73,7 +73,7 @@ export class CandidateRunner<Act, Scenario extends AnyScenario> {
 
   /** Many choice sequences give the same observations at other times. A length does not depend on times, so the key omits them. */
   private lengthOfLatestRun(simulation: Simulation, act: Act, childCount: number): Length {
-    const { letters: ids, composites, children } = this.recorder;
+    const { observationIds: ids, composites, children } = this.recorder;
     const end = (simulation.violatedAt[this.propertyIndex] as number) + 1;
     const { traces, lengths } = this.knownLengths.get(simulation) ?? { traces: new IntLists(), lengths: [] };
     this.knownLengths.set(simulation, { traces, lengths });

@@ -8,16 +8,16 @@ import type { AnyScenario, System } from '../../system.ts';
 import { type BlockResult, FAILING_RUNS_KEPT, type FailingRun, failingRunsOf } from '../campaign/block-result.ts';
 import { type CampaignPlan, inputOf } from '../campaign/campaign.ts';
 import type { RunJobs } from '../campaign/jobs.ts';
-import { type Failure, failureOf } from '../failures/failure.ts';
+import { type SavedRunFailure, failureOf } from '../failures/failure.ts';
 import { summaryOf } from '../failures/summary.ts';
 import { type RunInput, runWithChoices } from '../run.ts';
 import { failureTimeline } from '../timeline/failure-timeline.ts';
 import { compareLengths } from './length.ts';
-import type { Counterexample } from './shrink.ts';
+import type { RunCounterexample } from './shrink.ts';
 
 /** `failure` is the content of the failure file, and `summary` is what the report shows of it. */
 export interface FoundFailure<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
-  readonly failure: Failure<Act, Scenario>;
+  readonly failure: SavedRunFailure<Act, Scenario>;
   readonly summary: FailureSummary;
 }
 
@@ -29,7 +29,7 @@ interface ToShrink<Act, Scenario extends AnyScenario> {
 
 interface Shrunk<Act, Scenario extends AnyScenario> {
   readonly runIndex: number;
-  readonly counterexample: Counterexample<Act, Scenario>;
+  readonly counterexample: RunCounterexample<Act, Scenario>;
 }
 
 /** After all runs of a property are shrunk, so many of the shortest are shrunk again with `polish`, which is the costly last pass. */
@@ -111,7 +111,7 @@ async function shrinkEach<Act, Scenario extends AnyScenario>(
     const result = await runner.do({ kind: 'shrink', draft: system.sent, start: input, property, polish });
     if (result === undefined)
       throw new Error(`run ${runIndex} of ${system.name} violated ${property} once and not again`);
-    return { runIndex, counterexample: result as Counterexample<Act, Scenario> };
+    return { runIndex, counterexample: result as RunCounterexample<Act, Scenario> };
   }
   const shrunk = await Promise.all(runs.map(shrinkOne));
   return shrunk.sort(

@@ -4,14 +4,14 @@
  */
 import type { PropertyId } from '../../../properties/property.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import { type Run, type RunInput, recordedRun, type Violation } from '../run.ts';
+import { type SimulatedRunRecord, type RunInput, recordedRun, type RunViolation } from '../run.ts';
 import { type Candidate, CandidateRunner } from './candidates.ts';
 import { minimizeChoices, weightOfChoices } from './delta-debugging.ts';
 import { compareLengths, type Length } from './length.ts';
 
-export interface Counterexample<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
-  readonly run: Run<Act, Scenario>;
-  readonly violation: Violation;
+export interface RunCounterexample<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
+  readonly run: SimulatedRunRecord<Act, Scenario>;
+  readonly violation: RunViolation;
   readonly length: Length;
 }
 
@@ -32,7 +32,7 @@ export function shrink<Act, Scenario extends AnyScenario>(
   property: PropertyId,
   polish: boolean,
   budget: number = FULL_SHRINK_BUDGET,
-): Counterexample<Act, Scenario> | undefined {
+): RunCounterexample<Act, Scenario> | undefined {
   const runner = new CandidateRunner(system, property, budget);
   const first = runner.run(start);
   if (first === undefined) return undefined;
@@ -50,7 +50,7 @@ export function shrink<Act, Scenario extends AnyScenario>(
     return simpler.some(([act, scenario]) => acceptIfSmaller(runner.run({ act, scenario, tape })));
   }
 
-  const pointNames = (): readonly string[] => runner.simulationOf(best).sites;
+  const pointNames = (): readonly string[] => runner.simulationOf(best).choicePoints;
   minimizeChoices({
     best: () => best.tape,
     tryChoices: (tape) => acceptIfSmaller(runner.run({ act: best.act, scenario: best.scenario, tape }, best.length)),

@@ -2,7 +2,7 @@
  * This is the base class of the systems for delegated tasks and for sagas. Each of those two models is a *family* of state machines,
  * whose shape depends on the act, for example on the steps of a saga. So the machines are compiled once for each act, and kept here.
  */
-import { type Family, type FamilyDraft, findOwnMachines } from '../../../model/family/family.ts';
+import { type Family, type FamilyDraft, findEditedTables } from '../../../model/family/family.ts';
 import type { AnyScenario, SentDraft } from '../../system.ts';
 import { PlainSystem } from './plain-system.ts';
 
@@ -35,7 +35,7 @@ export abstract class FamilySystem<
 
   /** Returns the draft with machines for this act. `family.needs` says which machines the act requires of a draft file. */
   draftFor(act: Act): Draft {
-    const hasMachinesForAct = findOwnMachines(this.draft, this.family.needs(act)) !== undefined;
+    const hasMachinesForAct = findEditedTables(this.draft, this.family.needs(act)) !== undefined;
     return hasMachinesForAct ? this.draft : this.reloadDraftFor(act);
   }
 

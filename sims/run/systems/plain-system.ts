@@ -1,13 +1,13 @@
 /** This base class has the defaults for the members of `System` that few systems need, so that a system defines only how it differs. */
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
-import { type Judgement, judgementFor, type Property } from '../../../properties/property.ts';
+import { type MonitorSettings, monitorSettingsFor, type Property } from '../../../properties/property.ts';
 import type { WitnessCount } from '../../../properties/results/result.ts';
 import type { AnyScenario } from '../../system.ts';
 import type { Counters } from '../counters.ts';
 
 export abstract class PlainSystem<Act, Scenario extends AnyScenario> {
   /** A judgement tells the monitors which switches a draft has. Only the monitors of composites read those, so any switches do. */
-  readonly judgement: Judgement = judgementFor(REFERENCE_SWITCHES);
+  readonly judgement: MonitorSettings = monitorSettingsFor(REFERENCE_SWITCHES);
 
   /** The violation of any property counts against the draft. */
   isRequired(_property: Property): boolean {
@@ -30,7 +30,7 @@ export abstract class PlainSystem<Act, Scenario extends AnyScenario> {
   }
 
   /** A run has one copy of the act. */
-  sideBySide(_scenario: Scenario): number {
+  concurrentCopies(_scenario: Scenario): number {
     return 1;
   }
 

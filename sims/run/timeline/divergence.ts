@@ -8,13 +8,13 @@ import type { Observation } from '../../../model/observation.ts';
 import type { Parting as Divergence, Timeline } from '../../../properties/results/timeline.ts';
 import { stepInWords } from '../../../properties/step-in-words.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import { type Run, runWithChoices, violatesNothing } from '../run.ts';
+import { type SimulatedRunRecord, runWithChoices, violatesNothing } from '../run.ts';
 import { partyStatesUpTo } from './run-timeline.ts';
 
 /** `events` are those of the failing run's timeline. The result is undefined if no original shows what would be right. */
 export function divergenceOf<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
-  failingRun: Run<Act, Scenario>,
+  failingRun: SimulatedRunRecord<Act, Scenario>,
   events: Timeline['events'],
 ): Divergence | undefined {
   for (const original of system.originals?.() ?? []) {
@@ -26,8 +26,8 @@ export function divergenceOf<Act, Scenario extends AnyScenario>(
 
 function divergenceFrom<Act, Scenario extends AnyScenario>(
   original: System<Act, Scenario>,
-  correctRun: Run<Act, Scenario>,
-  failingRun: Run<Act, Scenario>,
+  correctRun: SimulatedRunRecord<Act, Scenario>,
+  failingRun: SimulatedRunRecord<Act, Scenario>,
   events: Timeline['events'],
 ): Divergence | undefined {
   /** The two traces are equal before this `seq`. */
@@ -64,7 +64,7 @@ function divergenceFrom<Act, Scenario extends AnyScenario>(
 }
 
 /** Returns the index of the step that contains the observation with this `seq`. */
-function stepIndexOf({ steps }: Pick<Run, 'steps'>, seq: number): number | undefined {
+function stepIndexOf({ steps }: Pick<SimulatedRunRecord, 'steps'>, seq: number): number | undefined {
   const index = steps.findIndex(({ from, to }) => from <= seq && seq < to);
   return index < 0 ? undefined : index;
 }
@@ -75,7 +75,7 @@ const contentOf = (observation: Observation | undefined): string => JSON.stringi
 /** Names the party's state after the step that contains `seq`. The result is empty if the party has no state machine. */
 function stateAfter<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
-  run: Run<Act, Scenario>,
+  run: SimulatedRunRecord<Act, Scenario>,
   seq: number,
   party: string,
 ): { readonly state?: string } {

@@ -4,14 +4,14 @@
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import type { Run, Violation } from '../run.ts';
+import type { SimulatedRunRecord, RunViolation } from '../run.ts';
 import { divergenceOf } from './divergence.ts';
 import { runTimeline } from './run-timeline.ts';
 
 export function failureTimeline<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
-  run: Run<Act, Scenario>,
-  violation: Violation,
+  run: SimulatedRunRecord<Act, Scenario>,
+  violation: RunViolation,
 ): Timeline {
   const timeline = runTimeline(system, run, violation);
   const divergence = divergenceOf(system, run, timeline.events);

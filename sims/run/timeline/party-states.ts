@@ -2,7 +2,7 @@
  * This file prepares the state machines that a timeline shows. An engine knows the state of a party only as a number in the transition
  * table of the party's machine. A timeline needs the name of each state, and a chart of the part of the machine that the run has visited.
  */
-import { chartOf, placeOfKey } from '../../../model/machine/statechart.ts';
+import { stateDiagramOf, placeOfKey } from '../../../model/machine/statechart.ts';
 import { MachineRefused, type MachineTable } from '../../../model/machine/table.ts';
 import type { TimelineChart } from '../../../properties/results/timeline.ts';
 import type { Machines } from '../../../properties/timeline.ts';
@@ -53,7 +53,7 @@ export function machinesOf(steps: readonly StatesAfterStep[]): Machines {
  */
 function chartAround(table: MachineTable, visited: readonly number[]): TimelineChart | undefined {
   try {
-    const { states, arrows } = chartOf(table.partFrom(visited));
+    const { states, arrows } = stateDiagramOf(table.partFrom(visited));
     return { role: table.role, states, arrows: arrows.filter(({ from, to }) => from !== to) };
   } catch (error) {
     if (error instanceof MachineRefused) return undefined;

@@ -7,16 +7,16 @@ import type { Timeline } from '../../../properties/results/timeline.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import { ReplayedChoices } from '../choices.ts';
-import { cutAt, type Run, type Violation } from '../run.ts';
+import { traceUntilViolation, type SimulatedRunRecord, type RunViolation } from '../run.ts';
 import { noReturnInTimeline } from './no-return.ts';
 import { machinesOf, type StatesAfterStep } from './party-states.ts';
 
 export function runTimeline<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
-  run: Run<Act, Scenario>,
-  violation: Violation,
+  run: SimulatedRunRecord<Act, Scenario>,
+  violation: RunViolation,
 ): Timeline {
-  const trace = cutAt(run, violation);
+  const trace = traceUntilViolation(run, violation);
   /** Several acts may run side by side. The field `composite` of an observation names its act. */
   const failingAct = trace.at(-1)?.composite;
   const traceOfAct = trace.filter(({ composite }) => composite === failingAct);
@@ -43,7 +43,7 @@ export function runTimeline<Act, Scenario extends AnyScenario>(
 export function partyStatesUpTo<Act, Scenario extends AnyScenario>(
   lastSeq: number,
   system: System<Act, Scenario>,
-  { act, scenario, tape, trace, steps }: Run<Act, Scenario>,
+  { act, scenario, tape, trace, steps }: SimulatedRunRecord<Act, Scenario>,
 ): readonly StatesAfterStep[] {
   /** The acts first appear in the trace in the order of their indexes. */
   const actNames = [...new Set(trace.map(({ composite }) => composite))];
@@ -55,9 +55,9 @@ export function partyStatesUpTo<Act, Scenario extends AnyScenario>(
     stimulus: () => {
       const endOfPreviousStep = steps[nextStep++]?.from ?? trace.length;
       const isComplete = (states.at(-1)?.to ?? 0) > lastSeq;
-      if (!isComplete) states.push({ to: endOfPreviousStep, parties: simulation.standing(actIndex) });
+      if (!isComplete) states.push({ to: endOfPreviousStep, parties: simulation.partyStates(actIndex) });
     },
   };
-  simulation.run(new ReplayedChoices(tape, simulation.sites));
+  simulation.run(new ReplayedChoices(tape, simulation.choicePoints));
   return states;
 }

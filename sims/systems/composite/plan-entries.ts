@@ -3,7 +3,7 @@
  * allowed, and from which of them a random plan is drawn. docs/generated/plan-entries.md says what each entry does.
  */
 import { type Act, groupOf, resized, withChildren } from '../../composite/act.ts';
-import { SECOND } from '../../composite/engine-letters.ts';
+import { SECOND } from '../../composite/engine-observation-ids.ts';
 import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simulator/plan-language.ts';
 
 export const AT_LOG_CALL = [

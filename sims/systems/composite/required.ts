@@ -3,7 +3,7 @@
  * a check. The mutation of a draft plays no part in this, because a mutation such as M-28 must not excuse itself.
  */
 import type { Draft } from '../../../model/composite/draft.ts';
-import { leastOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
+import { minPostsOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
 import { assumptionsUnder, claimOf } from '../../../properties/claims.ts';
 import type { AssumptionId, Property } from '../../../properties/property.ts';
 import type { Act } from '../../composite/act.ts';
@@ -40,7 +40,7 @@ export function canComeUp({ occasion }: Property, act: Act): boolean {
       return requiredChildren.filter(({ noPrepare }) => noPrepare !== true).length > 1;
     // The join rule says how many children must post. If one is enough, there is no split to contain.
     case 'two effects':
-      return leastOf(parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }, requiredChildren.length) > 1;
+      return minPostsOf(parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }, requiredChildren.length) > 1;
   }
 }
 

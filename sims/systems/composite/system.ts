@@ -4,21 +4,21 @@
  */
 
 import {
-  cameUp,
+  isAnyChangeExercised,
   changedTransitions,
-  idleText,
-  startOf,
-  type Tables,
+  unexercisedChangeText,
+  baselineDraftOf,
+  type TablesAfterRun,
 } from '../../../model/composite/changed-transitions.ts';
 import { type Draft, originalsOf, parseDraft } from '../../../model/composite/draft.ts';
 import { type InputProblem, mapped } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
-import { type Judgement, judgementFor, PROPERTY_IDS, type Property } from '../../../properties/property.ts';
+import { type MonitorSettings, monitorSettingsFor, PROPERTY_IDS, type Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
-import { type Act, actSchema, compositeName, misfitOf, withChildren } from '../../composite/act.ts';
+import { type Act, actSchema, compositeName, whyNotSimulable, withChildren } from '../../composite/act.ts';
 import { CompiledDraft } from '../../composite/compiled-draft.ts';
 import { SIMULATED_FAULTS } from '../../composite/faults.ts';
-import { readScenario, type Scenario, scenarioSchema } from '../../composite/scenario.ts';
+import { readScenario, type CompositeScenario, scenarioSchema } from '../../composite/scenario.ts';
 import type { CampaignPlan } from '../../run/campaign/campaign.ts';
 import type { Counters } from '../../run/counters.ts';
 import type { Recorder } from '../../run/observations/recorder.ts';
@@ -37,16 +37,16 @@ const FAILURE_FILE = { format: 'composite-finality/failure', version: 1 } as con
 export const sent = ({ open: _, ...draft }: Draft): string | Draft =>
   draft.written === undefined ? draft.name : draft;
 
-export type CompositePlan = CampaignPlan<Act, Scenario>;
+export type CompositePlan = CampaignPlan<Act, CompositeScenario>;
 
-export class CompositeSystem implements System<Act, Scenario> {
+export class CompositeSystem implements System<Act, CompositeScenario> {
   readonly draft: Draft;
   readonly name: string;
   readonly sent: SentDraft;
   readonly replayedUnder: string | null;
   readonly failureFile = FAILURE_FILE;
   readonly properties = PROPERTIES;
-  readonly judgement: Judgement;
+  readonly judgement: MonitorSettings;
   private compiledDraft: CompiledDraft | undefined;
   private knownOriginals: readonly CompositeSystem[] | undefined;
   private changes: ReturnType<typeof changedTransitions> | undefined;
@@ -55,7 +55,7 @@ export class CompositeSystem implements System<Act, Scenario> {
     this.draft = draft;
     this.name = draft.name;
     this.sent = sent(draft);
-    this.judgement = judgementFor(draft.switches);
+    this.judgement = monitorSettingsFor(draft.switches);
     /** A failure file must never execute a draft file by itself, so the user has to name that file to `finality replay`. */
     this.replayedUnder = draft.written === undefined ? null : draft.name;
   }
@@ -78,7 +78,7 @@ export class CompositeSystem implements System<Act, Scenario> {
     return canComeUp(property, act);
   }
 
-  simulation(act: Act, scenario: Scenario): Simulator {
+  simulation(act: Act, scenario: CompositeScenario): Simulator {
     return new Simulator(this.compiled, act, scenario);
   }
 
@@ -87,8 +87,8 @@ export class CompositeSystem implements System<Act, Scenario> {
   }
 
   /** Lists what shrinking may try: a single composite, atomic accesses to the log, and one child less. */
-  simpler(act: Act, scenario: Scenario): readonly (readonly [Act, Scenario])[] {
-    const simpler: (readonly [Act, Scenario])[] = [];
+  simpler(act: Act, scenario: CompositeScenario): readonly (readonly [Act, CompositeScenario])[] {
+    const simpler: (readonly [Act, CompositeScenario])[] = [];
     if (scenario.composites > 1) simpler.push([act, { ...scenario, composites: 1 }]);
     if (scenario.logAccess === 'split') simpler.push([act, { ...scenario, logAccess: 'atomic' }]);
     if (act.children.length > 2) {
@@ -102,18 +102,18 @@ export class CompositeSystem implements System<Act, Scenario> {
   }
 
   /** Shrinking prefers the run with smaller numbers here, and the first number matters most. */
-  size(act: Act, { composites, logAccess }: Scenario): readonly [number, number, number] {
+  size(act: Act, { composites, logAccess }: CompositeScenario): readonly [number, number, number] {
     return [act.children.length, composites, Number(logAccess === 'split')];
   }
 
   /** Returns how many copies of the act run concurrently. */
-  sideBySide({ composites }: Scenario): number {
+  concurrentCopies({ composites }: CompositeScenario): number {
     return composites;
   }
 
   /** Finds the step of a failing run after which the composite could no longer end well. */
   noReturn(
-    { act, scenario }: Pick<RunInput<Act, Scenario>, 'act' | 'scenario'>,
+    { act, scenario }: Pick<RunInput<Act, CompositeScenario>, 'act' | 'scenario'>,
     trace: readonly Observation[],
   ): NoReturn {
     return compositeNoReturn(this.draft, act, scenario, trace);
@@ -130,7 +130,7 @@ export class CompositeSystem implements System<Act, Scenario> {
   }
 
   /** An honest coordinator has no rogue acts, so a scenario asks for them only if it is named after them. */
-  faults(_act: Act, scenarios: readonly Scenario[]): readonly CampaignFault[] {
+  faults(_act: Act, scenarios: readonly CompositeScenario[]): readonly CampaignFault[] {
     const asksForRogue =
       this.draft.rules.coordinator === 'rogue' || scenarios.some(({ name }) => name.split('+').includes('rogue'));
     return SIMULATED_FAULTS.map(({ name, key }) => ({
@@ -143,17 +143,17 @@ export class CompositeSystem implements System<Act, Scenario> {
     return countWitnesses(this.compiled, counters);
   }
 
-  tables(): Tables {
+  tables(): TablesAfterRun {
     return this.compiled;
   }
 
   /** Returns a warning if no run has taken any transition in which the draft differs from its original. */
   withoutEffect(): string | undefined {
-    const original = startOf(this.draft);
+    const original = baselineDraftOf(this.draft);
     if (original === undefined) return undefined;
     this.changes ??= changedTransitions(this.draft, original);
-    if (this.changes.length === 0 || cameUp(this.changes, this.compiled)) return undefined;
-    return idleText(this.draft, original, this.changes);
+    if (this.changes.length === 0 || isAnyChangeExercised(this.changes, this.compiled)) return undefined;
+    return unexercisedChangeText(this.draft, original, this.changes);
   }
 }
 
@@ -162,10 +162,10 @@ export function traceOf(
   recorder: Recorder,
   compiled: CompiledDraft,
   act: Act,
-  end: number = recorder.letters.length,
+  end: number = recorder.observationIds.length,
 ): readonly Observation[] {
-  return recorder.letters.slice(0, end).map((id, seq) => {
-    const abstractObservation = compiled.letters[id];
+  return recorder.observationIds.slice(0, end).map((id, seq) => {
+    const abstractObservation = compiled.abstractObservations[id];
     const child = act.children[recorder.children[seq] as number];
     if (abstractObservation === undefined) throw new RangeError(`no observation has the id ${id}`);
     const cause = recorder.causes[seq] as number;
@@ -185,16 +185,16 @@ export function traceOf(
 }
 
 /** Tells the reader of failure files how to parse those of a composite. `misfit` says why a run is impossible. */
-export const COMPOSITE: SystemKind<Act, Scenario> = {
+export const COMPOSITE: SystemKind<Act, CompositeScenario> = {
   name: 'composite',
   failureFile: FAILURE_FILE,
   act: actSchema,
   scenario: scenarioSchema,
   propertyIds: PROPERTY_IDS,
   named: (name) => mapped(parseDraft(name), (draft) => new CompositeSystem(draft)),
-  misfit(system: System<Act, Scenario>, act: Act, scenario: Scenario): InputProblem | undefined {
+  misfit(system: System<Act, CompositeScenario>, act: Act, scenario: CompositeScenario): InputProblem | undefined {
     const { draft } = system as CompositeSystem;
-    const misfit = misfitOf(act, draft.switches.profile);
+    const misfit = whyNotSimulable(act, draft.switches.profile);
     if (misfit !== undefined) return misfit;
     const read = readScenario(scenario);
     return read.ok ? undefined : read.problems[0];

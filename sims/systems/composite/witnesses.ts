@@ -4,7 +4,7 @@
  * observation*, which lacks its time and names.
  */
 import type { CompositeState } from '../../../model/names.ts';
-import type { Letter } from '../../../properties/compiled/letter.ts';
+import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import type { WitnessCount } from '../../../properties/results/result.ts';
 import type { CompiledDraft } from '../../composite/compiled-draft.ts';
 import type { Counters } from '../../run/counters.ts';
@@ -13,13 +13,13 @@ interface Witness {
   readonly id: string;
   readonly about: string;
   /** Selects the abstract observations that show the situation. No observation shows a restart on COMMIT, so the simulator counts that itself. */
-  readonly counts: ((observation: Letter) => boolean) | 'restarts on COMMIT';
+  readonly counts: ((observation: AbstractObservation) => boolean) | 'restarts on COMMIT';
 }
 
 /** These three build a test of abstract observations. This one selects a reply to a compare-and-swap by this role. */
 const casAnswered =
-  (role: Letter['role'], outcome: string, value?: string) =>
-  ({ role: from, body }: Letter) =>
+  (role: AbstractObservation['role'], outcome: string, value?: string) =>
+  ({ role: from, body }: AbstractObservation) =>
     from === role &&
     body.type === 'log.answered' &&
     body.operation === 'cas' &&
@@ -27,11 +27,11 @@ const casAnswered =
     (value === undefined || body.value === value);
 const fault =
   (name: string) =>
-  ({ body }: Letter) =>
+  ({ body }: AbstractObservation) =>
     body.type === 'fault' && body.fault === name;
 const rejected =
   (code: string) =>
-  ({ body }: Letter) =>
+  ({ body }: AbstractObservation) =>
     body.type === 'rejected' && body.code === code;
 
 const SUCCESSFUL_ENDS: readonly CompositeState[] = ['EFFECTUATED', 'QUORUM_MET', 'ATTEMPTED'];
@@ -127,8 +127,8 @@ export const WITNESSES: readonly Witness[] = [
 export function countWitnesses(compiled: CompiledDraft, counters: Counters): readonly WitnessCount[] {
   return WITNESSES.map(({ id, about, counts }) => {
     if (counts === 'restarts on COMMIT') return { id, about, count: counters.restartsOnCommit };
-    const count = compiled.letters.reduce(
-      (sum, observation, index) => (counts(observation) ? sum + (counters.letters[index] ?? 0) : sum),
+    const count = compiled.abstractObservations.reduce(
+      (sum, observation, index) => (counts(observation) ? sum + (counters.timesObserved[index] ?? 0) : sum),
       0,
     );
     return { id, about, count };

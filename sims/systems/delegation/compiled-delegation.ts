@@ -9,9 +9,9 @@ import { type EventObject, eventKey } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { Role } from '../../../model/names.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import type { Letter } from '../../../properties/compiled/letter.ts';
+import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import type { Property } from '../../../properties/property.ts';
-import { Alphabet, type Subject, type SubjectNames } from '../../run/observations/alphabet.ts';
+import { Alphabet, type ObservationSubject, type SubjectNames } from '../../run/observations/alphabet.ts';
 import { type Delegation, taskName } from './delegation.ts';
 import { ROLES, type TaskTimer, timersOf } from './timing.ts';
 
@@ -37,7 +37,7 @@ export class CompiledDelegation extends Alphabet {
     this.organization = new Table(delegationMachineOf(draft, delegation, 'organization'));
     this.timers = timersOf(draft, delegation).map((timer) => ({
       ...timer,
-      fired: this.letter(ROLES[timer.side], { type: 'timer.fired', timer: timer.name }),
+      fired: this.observationId(ROLES[timer.side], { type: 'timer.fired', timer: timer.name }),
     }));
   }
 
@@ -45,7 +45,7 @@ export class CompiledDelegation extends Alphabet {
    * Returns the event of the receiver's table that a message arrives as. A request to compensate arrives with the outcome
    * `possible`, and the simulator replaces that event if it injects a refusal.
    */
-  heardAs(to: 'delegator' | 'organization', message: DelegationMessage): number {
+  eventOfMessage(to: 'delegator' | 'organization', message: DelegationMessage): number {
     const key = eventKey(message);
     const known = this.eventsByMessage[to].get(key);
     if (known !== undefined) return known;
@@ -58,15 +58,15 @@ export class CompiledDelegation extends Alphabet {
   }
 
   /** Returns the id of an observation. A task has no children, so no observation is marked as being about one. */
-  override letter(role: Role, body: ObservationBody): number {
-    return super.letter(role, body);
+  override observationId(role: Role, body: ObservationBody): number {
+    return super.observationId(role, body);
   }
 
   /** Returns the id of the observation that begins every trace of this task. */
   delegated(): number {
     const { taskClass, organization, hasSharedCoordinator, effects } = this.delegation;
     const { own, byDelegates } = effects;
-    return this.letter('engine', {
+    return this.observationId('engine', {
       type: 'task.delegated',
       taskClass,
       organization,
@@ -76,7 +76,7 @@ export class CompiledDelegation extends Alphabet {
   }
 
   /** Returns the names that a trace shows for an observation: that of the task, and that of the party. */
-  protected namesIn({ role }: Letter, { act }: Subject): SubjectNames {
+  protected namesIn({ role }: AbstractObservation, { act }: ObservationSubject): SubjectNames {
     return { composite: taskName(this.delegation, act), party: role };
   }
 }

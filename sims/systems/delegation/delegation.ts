@@ -1,14 +1,14 @@
 /** A `Delegation` is what the engines need to know of a delegated task. This file extracts it from the user's task document. */
-import type { Effects } from '../../../model/delegation/calls.ts';
+import type { TaskEffectCounts } from '../../../model/delegation/calls.ts';
 import type { TaskDocument } from '../../../model/delegation/task-document.ts';
-import type { Applicability, Offer } from '../../../model/delegation/words.ts';
+import type { Applicability, Offer } from '../../../model/delegation/vocabulary.ts';
 
 /** The inherited fields say whether the gate applies (`taskClass`, `hasSharedCoordinator`), and whether one call both cancels and compensates. */
 export interface Delegation extends Applicability, Offer {
   readonly taskId: string;
   readonly organization: string;
   /** How many effects the organization makes itself, how many need approval, and how many it hands to its delegates. */
-  readonly effects: Effects;
+  readonly effects: TaskEffectCounts;
 }
 
 export function delegationOf(document: TaskDocument): Delegation {

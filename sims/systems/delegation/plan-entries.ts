@@ -2,7 +2,7 @@
  * This file lists the entries that a fault plan for a delegated task may have. docs/generated/plan-entries.md says
  * what each does.
  */
-import { APPROVAL_FLAWS, type ApprovalFlaw, FLAWS, type Flaw } from '../../../model/delegation/words.ts';
+import { APPROVAL_FLAWS, type ApprovalFlaw, FLAWS, type Flaw } from '../../../model/delegation/vocabulary.ts';
 import { type EntryKind, oneOf, oneTo, ordinal, wholeNumber } from '../../simulator/plan-language.ts';
 import { CALL, ROLES } from './timing.ts';
 

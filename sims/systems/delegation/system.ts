@@ -3,7 +3,7 @@
  * only through that interface.
  */
 import * as z from 'zod';
-import type { Tables } from '../../../model/composite/changed-transitions.ts';
+import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import { type DelegationDraft, GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { DELEGATION_PROPERTY_NAMES } from '../../../model/delegation/property-names.ts';
 import { mapped } from '../../../model/input.ts';
@@ -14,7 +14,7 @@ import type { Recorder } from '../../run/observations/recorder.ts';
 import { FamilySystem } from '../../run/systems/family-system.ts';
 import type { Migration, SystemKind } from '../../run/systems/kind.ts';
 import { type CampaignFault, faultUse, type System } from '../../system.ts';
-import { canComeUpIn, canStrikeIn } from './can-come-up.ts';
+import { whyCannotComeUp, canHappenIn } from './can-come-up.ts';
 import { CompiledDelegation } from './compiled-delegation.ts';
 import type { Delegation } from './delegation.ts';
 import { DELEGATION_FAULT_CLASSES, type DelegationScenario, delegationScenarioSchema } from './scenario.ts';
@@ -65,7 +65,7 @@ export class DelegationSystem
   }
 
   override canComeUp({ id }: Property, delegation: Delegation): boolean {
-    return canComeUpIn(id, delegation) === null;
+    return whyCannotComeUp(id, delegation) === null;
   }
 
   simulation(delegation: Delegation, scenario: DelegationScenario): DelegationSimulator {
@@ -77,7 +77,7 @@ export class DelegationSystem
   }
 
   /** Returns the tables of the two machines, under the keys that `Tables` has for a coordinator and a child. */
-  tables(delegation: Delegation): Tables {
+  tables(delegation: Delegation): TablesAfterRun {
     const { delegator, organization } = this.compiled(delegation);
     return { head: delegator, child: organization };
   }
@@ -94,7 +94,7 @@ export class DelegationSystem
     return [tasks];
   }
 
-  override sideBySide({ tasks }: DelegationScenario): number {
+  override concurrentCopies({ tasks }: DelegationScenario): number {
     return tasks;
   }
 
@@ -105,7 +105,7 @@ export class DelegationSystem
   faults(delegation: Delegation, scenarios: readonly DelegationScenario[]): readonly CampaignFault[] {
     return DELEGATION_FAULT_CLASSES.map((fault) => ({
       name: fault.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
-      use: faultUse(scenarios, ({ faults }) => faults[fault], canStrikeIn(fault, delegation)),
+      use: faultUse(scenarios, ({ faults }) => faults[fault], canHappenIn(fault, delegation)),
     }));
   }
 }

@@ -3,12 +3,12 @@ import type { DelegatorEvent } from '../../../model/delegation/delegator-events.
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import { needsOfTask, type Task } from '../../../model/delegation/machines.ts';
 import type { OrganizationEvent } from '../../../model/delegation/organization-events.ts';
-import { ownMachinesOf } from '../../../model/family/family.ts';
+import { editedTablesOf } from '../../../model/family/family.ts';
 
 /** The index of a party in `ROLES`. */
-export type Side = 0 | 1;
-export const DELEGATOR: Side = 0;
-export const ORGANIZATION: Side = 1;
+export type TaskSide = 0 | 1;
+export const DELEGATOR: TaskSide = 0;
+export const ORGANIZATION: TaskSide = 1;
 export const ROLES = ['delegator', 'organization'] as const;
 
 /** A message takes this long unless it is delayed. */
@@ -30,7 +30,7 @@ export const QUIET = 30_000;
  * No party sends these events: they are the effects of calls, the end of the work, and the answers of people. Each row has the
  * party, the event, and its delay from the moment at which that party's machine is ready to handle it.
  */
-export const AUTOMATIC_EVENTS: readonly (readonly [Side, DelegatorEvent | OrganizationEvent, number])[] = [
+export const AUTOMATIC_EVENTS: readonly (readonly [TaskSide, DelegatorEvent | OrganizationEvent, number])[] = [
   [ORGANIZATION, { type: 'CALL.lands' }, CALL],
   // A call is `unseen` if the organization has not recorded it.
   [ORGANIZATION, { type: 'CALL.lands.unseen' }, CALL],
@@ -47,7 +47,7 @@ export const AUTOMATIC_EVENTS: readonly (readonly [Side, DelegatorEvent | Organi
  * These types of observations can repeat for ever, so they do not count as progress. A record has `surfaced` when it is
  * shown to reconciliation, and `stepped` is a step of a draft file's machine that has no observation of its own.
  */
-export const STANDING_STILL: ReadonlySet<string> = new Set([
+export const TYPES_WITHOUT_PROGRESS: ReadonlySet<string> = new Set([
   'compensation.requested',
   'timer.fired',
   'stepped',
@@ -63,7 +63,7 @@ export const STANDING_STILL: ReadonlySet<string> = new Set([
 
 export interface TaskTimer {
   readonly name: string;
-  readonly side: Side;
+  readonly side: TaskSide;
   /** This is undefined for a timer of a draft file that gives no duration. */
   readonly duration: number | undefined;
 }
@@ -72,7 +72,7 @@ export interface TaskTimer {
 export function timersOf(draft: DelegationDraft, task: Task): readonly TaskTimer[] {
   const durations = new Map(Object.entries({ ...DURATIONS, ...draft.written?.durations }));
   const builtIn = Object.keys(DURATIONS).map((name) => ({ name, of: 'delegator' }));
-  return [...builtIn, ...ownMachinesOf(draft, needsOfTask(task)).timers].map(({ name, of }) => ({
+  return [...builtIn, ...editedTablesOf(draft, needsOfTask(task)).timers].map(({ name, of }) => ({
     name,
     side: of === 'delegator' ? DELEGATOR : ORGANIZATION,
     duration: durations.get(name),

@@ -5,10 +5,10 @@ import { trialTimeline } from '../../../conformance/harness/runner/trial-timelin
 import { SINK_TRACE_FORMAT } from '../../../conformance/sink/trace-format.ts';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { judgementFor } from '../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 
-const judgement = judgementFor(REFERENCE_SWITCHES, 'harness');
+const judgement = monitorSettingsFor(REFERENCE_SWITCHES, 'harness');
 
 type Line = readonly [composite: string, ObservationBody];
 

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Setting } from '../../../conformance/kit/hooks/environment.ts';
+import type { LaunchContext } from '../../../conformance/kit/hooks/environment.ts';
 import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
 import { keyOf } from '../../../conformance/kit/sink/provider-key.ts';
 
@@ -22,7 +22,7 @@ export class OnProvider {
   /** It is lost in a kill. */
   readonly memory = new Map<string, Said>();
 
-  constructor({ providerUrl = '' }: Setting) {
+  constructor({ providerUrl = '' }: LaunchContext) {
     this.url = providerUrl;
   }
 
@@ -118,7 +118,7 @@ export class OwnBooks {
   books: Map<string, string>;
   readonly memory = new Map<string, string>();
 
-  constructor({ dataDir }: Setting) {
+  constructor({ dataDir }: LaunchContext) {
     this.books = disks.get(dataDir) ?? new Map();
     disks.set(dataDir, this.books);
   }
@@ -149,7 +149,7 @@ export class OwnBooks {
 export class Wallet extends OwnBooks {
   readonly file: string;
 
-  constructor(setting: Setting) {
+  constructor(setting: LaunchContext) {
     super(setting);
     this.file = join(setting.dataDir ?? '', 'funds');
   }

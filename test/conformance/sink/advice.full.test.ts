@@ -134,7 +134,7 @@ test('no call or answer of the reference is taken for a misstep, in any case', a
   const missteps: string[] = [];
   const { end } = Trial.prototype;
   const spy = vi.spyOn(Trial.prototype, 'end').mockImplementation(function (this: Trial) {
-    const misstep = this.incarnations.wasStarted ? this.diagnosis.misstep : undefined;
+    const misstep = this.incarnations.wasStarted ? this.diagnosis.firstWrongAction : undefined;
     if (misstep !== undefined) missteps.push(`${this.name}: ${misstep.code}`);
     return end.call(this);
   });

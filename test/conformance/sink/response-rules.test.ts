@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import {
   type ChildResponse,
   findingsIn,
-  type Known,
+  type KnownOfChild,
   type ReceiptIds,
 } from '../../../conformance/sink/response-rules.ts';
 
@@ -27,14 +27,14 @@ const said = (state: string, changes: Partial<ChildResponse> = {}): ChildRespons
   receipt: undefined,
   ...changes,
 });
-const KNOWN: Known = {
+const KNOWN: KnownOfChild = {
   hasEffect: false,
   possible: ['PREPARED', 'POSTING', 'EFFECTUATED'],
   about: [PROMISE],
   made: { from: 0, to: 10 },
 };
 
-const broken = (method: string, answer: ChildResponse, known: Partial<Known> = {}): readonly string[] =>
+const broken = (method: string, answer: ChildResponse, known: Partial<KnownOfChild> = {}): readonly string[] =>
   findingsIn(method, answer, { ...KNOWN, ...known }).map(({ clause }) => clause);
 
 describe('an effect is told of only if the provider has it', () => {

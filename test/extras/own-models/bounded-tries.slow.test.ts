@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { always } from '../../../model/system/definition.ts';
-import type { World } from '../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../model/system/model.ts';
 import { someTrySucceeds } from '../../../runs/extras/own-models/bounded-tries.ts';
 import { verified } from './engine/fixture.ts';
 
 test('a property that follows made-up pointers in a circle gets its warning', () => {
-  const rooted = always(({ tree }: World) => {
+  const rooted = always(({ tree }: GlobalStateView) => {
     const parents = tree?.[0]?.context.parents as readonly number[];
     let node = 2;
     while (node !== 0) node = parents[node] ?? node;

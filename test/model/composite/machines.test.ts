@@ -1,7 +1,7 @@
 import { fc, test as law } from '@fast-check/vitest';
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../../model/composite/draft.ts';
-import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINES } from '../../../model/composite/machines.ts';
 import { childMachine } from '../../../model/composite/variants/child.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 
@@ -9,7 +9,7 @@ const { rules } = REFERENCE;
 
 test('drafts share the machines that none of their differences is about', () => {
   const shared = (changed: Partial<typeof rules>) =>
-    MACHINES.filter((kind) => BUILT[kind](rules) === BUILT[kind]({ ...rules, ...changed }));
+    MACHINES.filter((kind) => MACHINE_BUILDERS[kind](rules) === MACHINE_BUILDERS[kind]({ ...rules, ...changed }));
   expect(shared({})).toEqual(MACHINES);
   expect(shared({ onEmptyRead: 'cas_commit' })).toEqual(['head', 'leg', 'log', 'operator']);
   expect(shared({ coordinator: 'rogue' })).toEqual(['child', 'log', 'operator']);
@@ -19,10 +19,10 @@ test('drafts share the machines that none of their differences is about', () => 
 law.prop([fc.array(fc.nat(), { maxLength: 40 })], { numRuns: 10 })(
   'a table does not show what other tables of its machine have computed',
   (events) => {
-    const [shared, alone] = [BUILT.child(rules), childMachine(rules)].map((machine) => {
+    const [shared, alone] = [MACHINE_BUILDERS.child(rules), childMachine(rules)].map((machine) => {
       const table = new MachineTable(machine);
       let state: number = table.initial;
-      for (const event of events) state = table.next[table.heard(state, event % table.events.length)] as number;
+      for (const event of events) state = table.next[table.receive(state, event % table.events.length)] as number;
       const { keys, tags, next, ignored, outputs } = table;
       return { keys, tags, next, ignored, outputs };
     });

@@ -3,7 +3,7 @@ import { DELEGATOR_ALPHABET, type DelegatorEvent } from '../../../model/delegati
 import { delegatorMachine } from '../../../model/delegation/delegator-variants.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK, type Task } from '../../../model/delegation/machines.ts';
-import { FLAWS, TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/words.ts';
+import { FLAWS, TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';
 import { eventKey } from '../../../model/machine/setup.ts';
 import { inFullWords, Walk } from '../walk.ts';
 

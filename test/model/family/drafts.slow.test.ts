@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
-import { NO_MISHAPS } from '../../../extras/sagas/system/bounds.ts';
+import { NO_SAGA_FAULTS } from '../../../extras/sagas/system/bounds.ts';
 import { SAGA_SCENARIOS } from '../../../extras/sagas/system/scenario.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../../model/delegation/machines.ts';
@@ -47,7 +47,7 @@ const CALM = {
 /** What falls in a search, and what falls in seeded runs of the draft as a thread gets it. */
 function fallen(draft: ReturnType<typeof gate | typeof saga>): Readonly<Record<'search' | 'runs', readonly string[]>> {
   const isGate = draft.base.startsWith('gate-');
-  const act = isGate ? { task, bounds: CALM } : { plan, bounds: { ...NO_MISHAPS, cancellations: 1 } };
+  const act = isGate ? { task, bounds: CALM } : { plan, bounds: { ...NO_SAGA_FAULTS, cancellations: 1 } };
   const searched = searchDraft(draft, { judgedBy: 'steps', ...act }, { mostStates: 20_000 });
   expect(searched.upTo).toBeNull();
   const system = systemOf(JSON.parse(JSON.stringify(draft)));

@@ -1,6 +1,6 @@
 /** Small files in the formats of other systems: every reader names the format, and a way to a verdict. */
 import { expect, test } from 'vitest';
-import { Journal } from '../../../extras/incidents/recovery/journal.ts';
+import { SagaJournal } from '../../../extras/incidents/recovery/journal.ts';
 import type { Parsed } from '../../../model/input.ts';
 import { readWorkflowDocument } from '../../../model/saga/workflow-document.ts';
 import { checked } from '../../extras/incidents/trace-checker/words.ts';
@@ -39,7 +39,7 @@ const FILES: Readonly<Record<string, string | object>> = {
 };
 
 function asJournal(bytes: Uint8Array): Parsed<unknown> {
-  const journal = new Journal();
+  const journal = new SagaJournal();
   journal.begin('journal');
   journal.write(bytes);
   return journal.end();

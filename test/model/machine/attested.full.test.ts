@@ -2,20 +2,20 @@
 import { expect, test } from 'vitest';
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
 import { parseDraft } from '../../../model/composite/draft.ts';
-import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINES } from '../../../model/composite/machines.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
 import { OBSERVABLE } from '../../../model/composite/observable.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../../model/delegation/machines.ts';
 import type { Family } from '../../../model/family/family.ts';
-import { attested, causeOf, type Observable } from '../../../model/machine/attested.ts';
+import { withoutUnattested, causeOf, type Observable } from '../../../model/machine/attested.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { EVERY_KIND_OF_STEP } from '../../../runs/extras/sagas/settings.ts';
 
 function notesOn(role: RoleMachine, observable: Observable) {
   const causes = role.alphabet.map((event) => causeOf(event, role.alphabet, false));
-  return attested(new MachineTable(role).closed(), observable, causes).notes;
+  return withoutUnattested(new MachineTable(role).closed(), observable, causes).notes;
 }
 
 const namesOf = (prefix: string, mutations: readonly { id: string }[]) => [
@@ -28,7 +28,7 @@ test.each([...namesOf('', MUTATIONS), 'reference+decision_trust=certificate+coor
   'every observation of %s counts',
   (name) => {
     const draft = parseDraft(name);
-    expect(draft.ok && MACHINES.flatMap((kind) => notesOn(BUILT[kind](draft.value.rules), OBSERVABLE[kind]))).toEqual(
+    expect(draft.ok && MACHINES.flatMap((kind) => notesOn(MACHINE_BUILDERS[kind](draft.value.rules), OBSERVABLE[kind]))).toEqual(
       [],
     );
   },

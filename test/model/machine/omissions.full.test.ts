@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { parseDraft, REFERENCE, withoutMutation } from '../../../model/composite/draft.ts';
-import { BUILT, MACHINES, machineOf } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINES, machineOf } from '../../../model/composite/machines.ts';
 import { marked, omissionMarkedBy } from '../../../model/machine/omission-marks.ts';
-import { omissionsOf, without } from '../../../model/machine/omissions.ts';
+import { omissionsOf, withoutPiece } from '../../../model/machine/omissions.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 
-const charts = MACHINES.map((kind) => ({ kind, role: BUILT[kind](REFERENCE.rules) }));
+const charts = MACHINES.map((kind) => ({ kind, role: MACHINE_BUILDERS[kind](REFERENCE.rules) }));
 
 function draft(name: string) {
   const read = parseDraft(name);
@@ -33,7 +33,7 @@ describe.each(charts)('the chart of the $kind', ({ role }) => {
 
   test('lacks that and nothing more once it is left out', () => {
     for (const omission of all) {
-      const left = omissionsOf(without(role.machine, omission)).length;
+      const left = omissionsOf(withoutPiece(role.machine, omission)).length;
       expect(left, omission.name).toBeLessThan(all.length);
     }
   });
@@ -60,7 +60,7 @@ test('an omission changes the transitions in which its mark appears, and no othe
   const { rows } = table.closed();
   const before = reactions(new MachineTable(role));
   for (const omission of omissionsOf(role.machine)) {
-    const after = reactions(new MachineTable({ ...role, machine: without(role.machine, omission) }));
+    const after = reactions(new MachineTable({ ...role, machine: withoutPiece(role.machine, omission) }));
     const touched = rows
       .filter(([, , outputs]) =>
         outputs.some((each) => each.type === 'observe' && omissionMarkedBy(each.observation) === omission.name),

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { assign } from 'xstate';
 import { outputs } from '../../../index.ts';
 import { parseDraft, REFERENCE } from '../../../model/composite/draft.ts';
-import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
-import { changedChart, ownCharts } from '../../../model/composite/own-charts.ts';
+import { MACHINE_BUILDERS, MACHINES } from '../../../model/composite/machines.ts';
+import { runChartEdit, runChartEdits } from '../../../model/composite/edited-charts.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';
 import { outlineOf } from '../../../model/machine/outline.ts';
@@ -18,14 +18,14 @@ import { EVERY_KIND_OF_TASK } from '../../../runs/inputs/examples.ts';
 const task = delegationFrom(String(EVERY_KIND_OF_TASK[0]));
 const gate = familyDraftFrom(GATE_FAMILY, 'gate-reference', [task]);
 const ROLES = Object.fromEntries([
-  ...MACHINES.map((kind) => [kind, BUILT[kind](REFERENCE.rules)]),
+  ...MACHINES.map((kind) => [kind, MACHINE_BUILDERS[kind](REFERENCE.rules)]),
   ...Object.keys(GATE_FAMILY.parties).map((name) => [name, GATE_FAMILY.given(gate, task, name)]),
 ]);
 
 // biome-ignore lint/suspicious/noExplicitAny: authors edit charts without types too
 type Chart = any;
 const edited = (name: string, edit: (chart: Chart) => unknown) =>
-  changedChart(name, ({ redraw }) => redraw((_, chart) => void edit(chart)), ROLES[name], {});
+  runChartEdit(name, ({ redraw }) => redraw((_, chart) => void edit(chart)), ROLES[name], {});
 const stateAt = (chart: Chart, path: readonly string[]) => path.reduce((state, name) => state.states[name], chart);
 
 test.each(Object.keys(ROLES))('seeded edits of the printed %s take effect or are refused', async (name) => {
@@ -126,7 +126,7 @@ test.each<[string, (chart: Chart) => unknown, (printed: Chart) => unknown, unkno
 });
 
 test('the guide: replace a named guard', () => {
-  const provided = changedChart(
+  const provided = runChartEdit(
     'child',
     ({ machine }) => machine.provide({ guards: { 'timer releases': () => true } }),
     ROLES.child,
@@ -188,7 +188,7 @@ test('a mutation that is added to a file does not draw the edit to its own branc
       waiting(chart).on['TIMER.reservation'].target = 'casing';
     });
   const timerUnder = (rules: typeof REFERENCE.rules) =>
-    waiting(prunedChart(ownCharts({ child }, rules, REFERENCE.rules, () => {}).charts.child as Chart)).on[
+    waiting(prunedChart(runChartEdits({ child }, rules, REFERENCE.rules, () => {}).charts.child as Chart)).on[
       'TIMER.reservation'
     ].target;
   expect(timerUnder(REFERENCE.rules)).toBe('casing');

@@ -1,7 +1,7 @@
 /** No argument of a function that authors call is dropped without a word. */
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
-import { changedChart } from '../../../model/composite/own-charts.ts';
+import { runChartEdit } from '../../../model/composite/edited-charts.ts';
 import { watchingAmbient } from '../../../model/machine/ambient.ts';
 import { warningsIn } from '../../../model/machine/surplus.ts';
 import * as authoring from '../../../runs/authoring.ts';
@@ -46,8 +46,8 @@ test('a name in an input, a context or a property is no read of an event', () =>
 });
 
 const GIVEN = { role: 'child', machine: createMachine({ initial: 'a', states: { a: {} } }), alphabet: [] };
-function changed(change: Parameters<typeof changedChart>[1]) {
-  const { role, notes } = changedChart('child', change, GIVEN, {});
+function changed(change: Parameters<typeof runChartEdit>[1]) {
+  const { role, notes } = runChartEdit('child', change, GIVEN, {});
   return { role, notes: notes.flatMap(({ name, text }) => (name === 'unchanged-machine' ? [] : text)) };
 }
 const tagging = (tag: string) => (_states: unknown, chart: { tags: string[] }) => void chart.tags.push(tag);

@@ -10,8 +10,8 @@ import { referenceHead } from '../../../model/composite/coordinator-head.ts';
 import { referenceLeg } from '../../../model/composite/coordinator-leg.ts';
 import { referenceLog } from '../../../model/composite/decision-log.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
-import { legEvent } from '../../../model/composite/heard-events.ts';
-import { BUILT } from '../../../model/composite/machines.ts';
+import { legEvent } from '../../../model/composite/received-events.ts';
+import { MACHINE_BUILDERS } from '../../../model/composite/machines.ts';
 import { delegatorMachine } from '../../../model/delegation/delegator-variants.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../../model/delegation/machines.ts';
@@ -20,7 +20,7 @@ import { branchesIn, handlersIn, statesIn } from '../../../model/machine/redraw.
 import type { EventObject, RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { CHILD_STATES } from '../../../model/names.ts';
-import { addresseesOf, type Message } from '../../../model/outputs.ts';
+import { addresseesOf, type CompositeMessage } from '../../../model/outputs.ts';
 import { child, coordinator, gate, log } from '../../../model/plain/index.ts';
 import { prunedChart } from '../../../model/plain/pruned.ts';
 import { byLevel } from '../../level.ts';
@@ -45,8 +45,8 @@ function started(machine: AnyStateMachine, options: object) {
 }
 
 test.each<readonly [string, AnyStateMachine, RoleMachine, number]>([
-  ['child', child, BUILT.child(rules), 30],
-  ['log', log, BUILT.log(rules), 3],
+  ['child', child, MACHINE_BUILDERS.child(rules), 30],
+  ['log', log, MACHINE_BUILDERS.log(rules), 3],
   ['gate', gate, GATE, 100],
 ])('%s takes every event in every state as the reference does', (_, machine, role, least) => {
   const table = new MachineTable({ ...role, alphabet: role.alphabet.filter(({ type }) => !OF_FAULTS.test(type)) });
@@ -70,7 +70,7 @@ test.each<readonly [string, AnyStateMachine, RoleMachine, number]>([
 });
 
 describe('the coordinator', () => {
-  const [head, leg] = [new MachineTable(BUILT.head(rules)), new MachineTable(BUILT.leg(rules))];
+  const [head, leg] = [new MachineTable(MACHINE_BUILDERS.head(rules)), new MachineTable(MACHINE_BUILDERS.leg(rules))];
   const CHILDREN = ['a', 'b', 'optional'];
 
   /** Head and legs as tables, joined as `model/composite/coordinator.ts` describes it. */
@@ -102,20 +102,20 @@ describe('the coordinator', () => {
     const send = ({ child: from, ...event }: EventObject & { readonly child?: string }): readonly unknown[] => {
       outputs = [];
       if (from === undefined) atHead(event);
-      else atLeg(CHILDREN.indexOf(from), legEvent(event as Message));
+      else atLeg(CHILDREN.indexOf(from), legEvent(event as CompositeMessage));
       while (folds());
       return outputs;
     };
     return { send, head: () => head.keys[states.head] as string };
   }
 
-  const MESSAGES: readonly Message[] = [
+  const MESSAGES: readonly CompositeMessage[] = [
     { type: 'VOTE', vote: 'PREPARED' },
     { type: 'VOTE', vote: 'REJECTED', code: 'ACT_REFUSED' },
     { type: 'PREPARE_FAILED', reason: 'LOG_UNREACHABLE' },
-    ...CHILD_STATES.map((state): Message => ({ type: 'REPORT', state })),
+    ...CHILD_STATES.map((state): CompositeMessage => ({ type: 'REPORT', state })),
     ...([1, 2] as const).flatMap((attempt) =>
-      (['EFFECTUATED', 'REJECTED'] as const).map((outcome): Message => ({ type: 'COMPENSATION', attempt, outcome })),
+      (['EFFECTUATED', 'REJECTED'] as const).map((outcome): CompositeMessage => ({ type: 'COMPENSATION', attempt, outcome })),
     ),
   ];
   const EVENTS = [
@@ -170,9 +170,9 @@ test.each<readonly [string, AnyStateMachine, readonly string[]]>([
 });
 
 test.each<readonly [string, RoleMachine]>([
-  ['a mutant child', BUILT.child({ ...rules, decisionTrust: 'relay', providerAutovoid: 'at_time' })],
-  ['the head', BUILT.head(rules)],
-  ['the leg', BUILT.leg(rules)],
+  ['a mutant child', MACHINE_BUILDERS.child({ ...rules, decisionTrust: 'relay', providerAutovoid: 'at_time' })],
+  ['the head', MACHINE_BUILDERS.head(rules)],
+  ['the leg', MACHINE_BUILDERS.leg(rules)],
 ])('the pruned chart of %s, as JSON, has the transitions of the whole chart', (_, role) => {
   const machine = createMachine(JSON.parse(JSON.stringify(prunedChart(role)))).provide(
     role.machine.implementations as never,
@@ -193,10 +193,10 @@ test.each([
 });
 
 test.each<readonly [string, AnyStateMachine, RoleMachine]>([
-  ['child', referenceChild(), BUILT.child(rules)],
-  ['head', referenceHead(), BUILT.head(rules)],
-  ['leg', referenceLeg(), BUILT.leg(rules)],
-  ['log', referenceLog(), BUILT.log(rules)],
+  ['child', referenceChild(), MACHINE_BUILDERS.child(rules)],
+  ['head', referenceHead(), MACHINE_BUILDERS.head(rules)],
+  ['leg', referenceLeg(), MACHINE_BUILDERS.leg(rules)],
+  ['log', referenceLog(), MACHINE_BUILDERS.log(rules)],
 ])('the reference takes every branch in the source of its %s', (_, machine, role) => {
   const count = (chart: object) =>
     [...statesIn(chart)].flatMap(([state]) => handlersIn(state).flatMap(branchesIn)).length;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ObligationState, TerminalStatus, Testimony } from '../../../model/delegation/words.ts';
+import type { ObligationState, TerminalStatus, Testimony } from '../../../model/delegation/vocabulary.ts';
 import type { Observation, ObservationBody } from '../../../model/observation.ts';
 import { GATE_RELEASE, GATE_SKIP, GATE_TIMEOUT } from '../../../properties/delegation/release.ts';
 import type { Property } from '../../../properties/property.ts';

@@ -5,7 +5,7 @@ import { REFERENCE_BINDING } from '../../../model/composite/binding-rules.ts';
 import { readCompositeDocument } from '../../../model/composite/composite-document.ts';
 import type { JsonObject } from '../../../model/json/canonical-json.ts';
 import { CLAUSES, type ClauseId } from '../../../model/registry/index.ts';
-import { type DocumentBreach, KNOWN_BREACHES, type KnownBreach } from '../../../properties/composite/known-breaches.ts';
+import { type DocumentViolation, KNOWN_VIOLATIONS, type KnownViolation } from '../../../properties/composite/known-violations.ts';
 import { lint } from '../../../properties/lint/index.ts';
 import { VECTORS } from '../../../properties/vectors/index.ts';
 import {
@@ -32,9 +32,9 @@ function brokenIn(json: JsonObject): readonly string[] {
   return read.ok ? lint(read.value).map(({ rule }) => rule) : ['schema'];
 }
 
-const exampleOf = ({ example }: DocumentBreach): JsonObject => JSON.parse(fileOf(`examples/${example}.composite.json`));
+const exampleOf = ({ example }: DocumentViolation): JsonObject => JSON.parse(fileOf(`examples/${example}.composite.json`));
 
-function changed(breach: DocumentBreach): JsonObject {
+function changed(breach: DocumentViolation): JsonObject {
   const json = exampleOf(breach);
   const path = breach.at.split('/').slice(1);
   const last = path.pop() as string;
@@ -99,7 +99,7 @@ describe('every MUST of the two documents that are modelled', () => {
   });
 });
 
-it.each<KnownBreach>([
+it.each<KnownViolation>([
   { kind: 'mutation', id: 'M-36', by: 'NoSplit' },
   { kind: 'omission', omission: 'head.HANDLE.revoked', by: 'CLOSE' },
   { kind: 'omission', omission: 'child.HOLD.entry/held', by: 'HOLD' },
@@ -114,7 +114,7 @@ it.each<KnownBreach>([
 });
 
 it('breaches are listed for clauses that oblige a party', () => {
-  expect((Object.keys(KNOWN_BREACHES) as readonly ClauseId[]).filter((id) => !needsWitness(id))).toEqual([]);
+  expect((Object.keys(KNOWN_VIOLATIONS) as readonly ClauseId[]).filter((id) => !needsWitness(id))).toEqual([]);
 });
 
 it('a property that is named by a clause and does not notice that it is left out is not claimed to', () => {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../model/composite/draft.ts';
 import { CompositeJudge } from '../../../properties/judge.ts';
-import { judgementFor } from '../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { childAt } from '../../../sims/composite/act.ts';
 import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
@@ -84,7 +84,7 @@ describe('two composites under one id in a log that is keyed by the id alone (AM
     expect(new Set(trace.map(({ composite }) => composite))).toEqual(new Set(['C', 'C#2']));
     const cut = trace.slice(0, at + 1);
     const last = cut.at(-1)?.composite;
-    const judge = new CompositeJudge(PROPERTIES, judgementFor(draft.switches));
+    const judge = new CompositeJudge(PROPERTIES, monitorSettingsFor(draft.switches));
     const broken = cut.filter(({ composite }) => composite === last).map((observation) => judge.observe(observation));
     expect(broken.at(-1)).toContain(id);
     expect(broken.slice(0, -1).flat()).not.toContain(id);

@@ -7,7 +7,7 @@ import type { Act } from '../../../sims/composite/act.ts';
 import type { Assembly } from '../../../sims/model-checker/assembly.ts';
 import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
 import { exploring } from '../../../sims/model-checker/search/search.ts';
-import { finished } from '../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import type { Problem } from '../../../sims/prover/problem.ts';
 import { compositeAssembly } from '../../../sims/systems/composite/model-checked/assembly.ts';
@@ -36,7 +36,7 @@ function uncovered(problem: Problem, concrete: Assembly, deadMessages = true): n
     for (let child = 1; child < state.length; child++)
       pairs.add((state[0] as number) * 2 ** 24 + (state[child] as number));
   };
-  expect(finished(exploring(rows, { ...PLAIN_SEARCH, symmetry: true, visit })).ended).toBe('complete');
+  expect(runToCompletion(exploring(rows, { ...PLAIN_SEARCH, symmetry: true, visit })).ended).toBe('complete');
   expect(pairs.size).toBeGreaterThan(50);
   const state = (role: 'head' | 'leg' | 'child' | 'log' | 'operator', number: number) =>
     ours[role]?.keys.indexOf(theirs[role]?.keys[number] as string) ?? 0;

@@ -3,7 +3,7 @@
 import { expect } from 'vitest';
 import { type Draft, parseDraft } from '../../../model/composite/draft.ts';
 import { orThrow } from '../../../runs/input-error.ts';
-import { finished } from '../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../sims/model-checker/slices.ts';
 import { attempting } from '../../../sims/prover/attempt.ts';
 import type { Problem } from '../../../sims/prover/problem.ts';
 import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
@@ -23,7 +23,7 @@ export const allowing = (faults: string, logAccess: CompositeBounds['logAccess']
 export function invariantOf(problem: Problem) {
   const moves = new Moves(problem);
   const fixpoint = new Fixpoint(moves);
-  expect(finished(fixpoint.growing(Infinity))).toBe('closed');
+  expect(runToCompletion(fixpoint.growing(Infinity))).toBe('closed');
   return { moves, fixpoint, views: fixpoint.views };
 }
 
@@ -36,7 +36,7 @@ export function attemptOn(
   const tried = provable.system.properties
     .map(({ id }): string => id)
     .filter((id) => ids.includes(id) && isAttempted(provable, id));
-  const attempt = finished(attempting(provable.settings, provable.beyond === undefined ? tried : [], maxViews));
+  const attempt = runToCompletion(attempting(provable.settings, provable.beyond === undefined ? tried : [], maxViews));
   return { attempt, tried, proved: tried.filter((id) => provable.beyond === undefined && !attempt.unproved.has(id)) };
 }
 

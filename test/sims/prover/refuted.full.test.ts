@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Draft, parseDraft, REFERENCE } from '../../../model/composite/draft.ts';
-import { BUILT, MACHINES } from '../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS, MACHINES } from '../../../model/composite/machines.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../model/composite/switches.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
@@ -16,7 +16,7 @@ import { taskExample } from '../../../runs/inputs/examples.ts';
 import { checkingClosure } from '../../../sims/model-checker/liveness/closure.ts';
 import { PLAIN_SEARCH } from '../../../sims/model-checker/search/options.ts';
 import { exploring } from '../../../sims/model-checker/search/search.ts';
-import { finished } from '../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { Campaign } from '../../../sims/run/campaign/campaign.ts';
 import { plainAct, searchableComposite } from '../../../sims/systems/composite/model-checked/searchable.ts';
@@ -36,7 +36,7 @@ const provedOf = (draft: Draft, ids: readonly string[]) =>
 function refutedOf(draft: Draft): readonly string[] {
   const searched = (children: number) => searchableComposite(draft, plainAct(children), allowing('usual,refusal'));
   const safety = ['T1', 'NoSplit', ...UNCOUNTED.flat()].map(property).filter((each) => isRequired(each, draft));
-  const { violated } = finished(
+  const { violated } = runToCompletion(
     exploring(new StateSpace(searched(2).assembly(safety), { deadMessages: true }), {
       ...PLAIN_SEARCH,
       symmetry: true,
@@ -45,7 +45,7 @@ function refutedOf(draft: Draft): readonly string[] {
   );
   const staysOpen =
     isRequired(property('T2'), draft) &&
-    finished(checkingClosure([searched(1)], property('T2'), 10_000)).verdict === 'violated';
+    runToCompletion(checkingClosure([searched(1)], property('T2'), 10_000)).verdict === 'violated';
   return [...simulated(draft, 1_000).violated, ...violated.map(({ id }) => id), ...(staysOpen ? ['T2'] : [])];
 }
 
@@ -57,7 +57,7 @@ const OTHER_READINGS = SWITCH_NAMES.flatMap((name) =>
     .filter((draft) => parseDraft(draft).ok),
 );
 const OMISSIONS = MACHINES.flatMap((kind) =>
-  omissionsOf(BUILT[kind](REFERENCE.rules).machine).map(({ name }) => `reference+omit=${kind}.${name}`),
+  omissionsOf(MACHINE_BUILDERS[kind](REFERENCE.rules).machine).map(({ name }) => `reference+omit=${kind}.${name}`),
 );
 
 /** This compares the engines. The drafts that were written to mislead the prover are all in test/sims/wrong-models/. */

@@ -60,25 +60,25 @@ describe('a seed', () => {
   law.prop([fc.string(), requests])('only generates a tape: read back it gives the same choices', (seed, asked) => {
     const seeded = new SeededChoices(seed);
     const values = asked.map(([site, n]) => seeded.pick(site, n));
-    const again = new ReplayedChoices(seeded.tape(SITES), SITES);
+    const again = new ReplayedChoices(seeded.toSequence(SITES), SITES);
     expect(asked.map(([site, n]) => again.pick(site, n))).toEqual(values);
   });
 
   law.prop([fc.string(), requests])('used again after others starts over', (seed, asked) => {
     const seeded = new SeededChoices(seed);
     const first = asked.map(([site, n]) => seeded.pick(site, n));
-    const tape = seeded.tape(SITES);
+    const tape = seeded.toSequence(SITES);
     seeded.reseed(`${seed} and another`);
     for (const [site, n] of asked) seeded.pick(site, n);
     seeded.reseed(seed);
     expect(asked.map(([site, n]) => seeded.pick(site, n))).toEqual(first);
-    expect(seeded.tape(SITES)).toEqual(tape);
+    expect(seeded.toSequence(SITES)).toEqual(tape);
   });
 
   test('keeps more choices than its first buffer holds', () => {
     const seeded = new SeededChoices('long');
     const values = Array.from({ length: 5000 }, () => seeded.pick(1, 1000) + 0);
-    const again = new ReplayedChoices(seeded.tape(SITES), SITES);
+    const again = new ReplayedChoices(seeded.toSequence(SITES), SITES);
     expect(values.map(() => again.pick(1, 1000))).toEqual(values);
   });
 

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type NetworkFault, PlannedFaults } from '../../../sims/simulator/faults.ts';
-import { type Actor, Timer } from '../../../sims/simulator/parties.ts';
+import { type Actor, SimulatedTimer } from '../../../sims/simulator/parties.ts';
 import { World } from '../../../sims/simulator/world.ts';
 
 const RULES = { latency: 10, faultsEndAt: 500, outagesEndAt: 600, quietAfter: 1_000, maximumSteps: 100 };
@@ -64,7 +64,7 @@ test.each([
 
 test('a timer fires only for its latest start, and not once it is stopped', () => {
   const { world, link, seen } = setUp();
-  const [restarted, stopped] = [new Timer(link.from, 0), new Timer(link.from, 1)];
+  const [restarted, stopped] = [new SimulatedTimer(link.from, 0), new SimulatedTimer(link.from, 1)];
   for (const timer of [restarted, stopped]) world.startTimer(timer, 50);
   world.startTimer(restarted, 80);
   stopped.stop();

@@ -1,17 +1,17 @@
 /** `finality explore` of a system or a protocol of one's own. */
 
 import { followedRun } from '../../../../extras/own-models/engine/followed-run.ts';
-import { OpenPlaces } from '../../../../extras/own-models/engine/places.ts';
+import { GenericExplorer } from '../../../../extras/own-models/engine/explorer.ts';
 import { walkAgain as openWalkAgain } from '../../../../extras/own-models/engine/replayed-walk.ts';
-import type { OpenScenario } from '../../../../extras/own-models/engine/scenario.ts';
-import { OpenSystem } from '../../../../extras/own-models/engine/system.ts';
+import type { GenericScenario } from '../../../../extras/own-models/engine/scenario.ts';
+import { GenericSystem } from '../../../../extras/own-models/engine/system.ts';
 import { protocolExplorable } from '../../../../extras/own-models/protocol/explorable.ts';
 import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
 import { ownSystemFrom } from '../../../../runs/extras/own-models/own-system.ts';
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
 import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';
 import { refuseIdle } from '../../../../runs/library/given.ts';
-import type { Failure } from '../../../../sims/run/failures/failure.ts';
+import type { SavedRunFailure } from '../../../../sims/run/failures/failure.ts';
 import { type Exploration, tunedExploration } from '../../explore/exploration.ts';
 import { BUDGETS } from '../../explore/nearest-violation.ts';
 import { type OpenedFailure, originOf, originOfWalk, playedAgain } from '../../explore/played-failure.ts';
@@ -26,7 +26,7 @@ export const OWN_EXPLORER: Explorer = {
     const system = ownSystemFrom(file);
     if (!(system instanceof ProtocolSystem)) {
       refuseIdle(options, "a system of one's own", (option) => option === 'children');
-      return openExploration(new OpenPlaces(system));
+      return openExploration(new GenericExplorer(system));
     }
     const { children } = options;
     const count =
@@ -34,16 +34,16 @@ export const OWN_EXPLORER: Explorer = {
     return tunedExploration(protocolExplorable(system, count));
   },
   openedWalk(system, saved) {
-    if (!(system instanceof OpenSystem)) return undefined;
-    const places = new OpenPlaces(system, saved.setting);
-    const { walk, parted } = openWalkAgain(places.space, saved.schedule);
+    if (!(system instanceof GenericSystem)) return undefined;
+    const places = new GenericExplorer(system, saved.setting);
+    const { walk, divergedAt: parted } = openWalkAgain(places.space, saved.schedule);
     return { exploration: openExploration(places), taken: places.numbersOf(walk), origin: originOfWalk(saved, parted) };
   },
   openedRun: (system, failure) =>
-    system instanceof OpenSystem ? simulatedOpen(failure as Failure<object, OpenScenario>, system) : undefined,
+    system instanceof GenericSystem ? simulatedOpen(failure as SavedRunFailure<object, GenericScenario>, system) : undefined,
 };
 
-export function openExploration(places: OpenPlaces): Exploration {
+export function openExploration(places: GenericExplorer): Exploration {
   const { properties, compiled } = places.system;
   const parties = compiled.tables.actors.flatMap(({ id, host }) => (host === undefined ? id : []));
   return {
@@ -57,9 +57,9 @@ export function openExploration(places: OpenPlaces): Exploration {
   };
 }
 
-function simulatedOpen(failure: Failure<object, OpenScenario>, system: OpenSystem): OpenedFailure {
+function simulatedOpen(failure: SavedRunFailure<object, GenericScenario>, system: GenericSystem): OpenedFailure {
   const { cut, isFixed } = playedAgain(failure, system);
-  const places = new OpenPlaces(system);
+  const places = new GenericExplorer(system);
   const { walk, stray } = followedRun(places, cut);
   return {
     exploration: openExploration(places),

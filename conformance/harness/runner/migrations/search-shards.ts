@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import type { FoundScheduleResult } from '../../../../properties/results/result.ts';
 import { faultSchema } from '../../../../properties/results/verdict.ts';
-import type { Journal } from '../../../../sims/run/campaign/journal.ts';
+import type { WorkJournal } from '../../../../sims/run/campaign/journal.ts';
 import { statementOf } from '../../contract/rules.ts';
 import type { Role } from '../../role.ts';
 import type { Version1 } from '../../search/generator.ts';
@@ -45,7 +45,7 @@ export function mergeLegacySearch(
   role: Role,
   format: Version1<unknown, unknown>,
   plan: SearchPlan,
-  journal: Journal,
+  journal: WorkJournal,
 ): SearchResult | Missing {
   const chunkSchema = chunkSchemaOf(format);
   const readChunk = (key: string): Chunk | undefined => chunkSchema.safeParse(journal.recalled(key)).data;

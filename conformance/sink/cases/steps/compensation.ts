@@ -8,9 +8,9 @@ import type { Reversal } from '../../children.ts';
 import type { Rule } from '../../contract/rules.ts';
 import { answerOf, count } from '../test-context.ts';
 import * as must from './checks.ts';
-import type { Instead } from './requests.ts';
-import type { Step, StepRunner, Steps } from './step-runner.ts';
-import { Subject } from './subject.ts';
+import type { RequestOverrides } from './requests.ts';
+import type { CaseStep, StepRunner, CaseSteps } from './step-runner.ts';
+import { CaseSubject } from './subject.ts';
 
 /** The draft's clause: the handle of a compensation is verified, and works once. */
 export const HANDLE_CLAUSE = 'CEF-CMP-04';
@@ -21,7 +21,7 @@ export const CONTRACT_CLAUSE = 'CONTRACT-COMPENSATION';
  * Issues a compensation for the current child, and makes it the current child. It is a composite of one child, which has the id of the
  * original (CEF-CMP-02, CEF-CMP-15).
  */
-export const issued: Step = (runner) => {
+export const issued: CaseStep = (runner) => {
   const { trial, child: original } = runner;
   const { compositeId: parent, childId, ttlMs } = original;
   const { sinkId, expiresAt } = original.handle;
@@ -34,7 +34,7 @@ export const issued: Step = (runner) => {
   // The trace writer needs both entries to record a post of this child as a reversal of the original.
   trial.driver.traceWriter.children.issued.push(child);
   trial.driver.traceWriter.children.reversals.set(child, { original, through: 'fresh' });
-  runner.subject = new Subject(runner, child);
+  runner.subject = new CaseSubject(runner, child);
 };
 
 /** Returns what the current child, a compensation, reverses. */
@@ -45,7 +45,7 @@ export const reversalOf = ({ trial, child }: StepRunner): Reversal =>
  * Sends `sink.compensate`, with the fields of `overrides` in place of the right ones. `through` tells the trace which kind of handle has caused a
  * reversal: a good one (`fresh`), a wrong one (`unverified`), or the used one of the original (`consumed`).
  */
-export function sendWith(overrides?: Instead, through: Reversal['through'] = 'unverified'): Step {
+export function sendWith(overrides?: RequestOverrides, through: Reversal['through'] = 'unverified'): CaseStep {
   return async (runner) => {
     const [{ trial, current }, { original }] = [runner, reversalOf(runner)];
     const { compositeId, compositeDigest: digest, childId, handle } = { ...current.child, ...overrides?.(runner) };
@@ -65,7 +65,7 @@ export function sendWith(overrides?: Instead, through: Reversal['through'] = 'un
 }
 
 /** Presents the good handle. Whatever has happened before, the response must agree with what the provider has. */
-export const send: Step = async (runner) => {
+export const send: CaseStep = async (runner) => {
   await sendWith(undefined, 'fresh')(runner);
   const [answer, effects] = [answerOf(runner.current.lastResponse), runner.effects(runner.child).length];
   const has = count(effects, 'reversal');
@@ -81,17 +81,17 @@ export const send: Step = async (runner) => {
 };
 
 /** Repeats the call, as a coordinator does, until the response is no error. */
-export const sendToTheEnd: Step = async (runner) => {
+export const sendToTheEnd: CaseStep = async (runner) => {
   const isAnswered = () => runner.run(send).then(() => runner.current.lastResponse.kind === 'answered');
   if (!(await isAnswered())) await runner.trial.until(isAnswered);
 };
 
 /** On a virtual clock, lets the whole deadline for background work pass. In real time it waits only for the work that is due. */
-const waitForBackgroundWork: Step = ({ trial }) =>
+const waitForBackgroundWork: CaseStep = ({ trial }) =>
   trial.hasVirtualClock ? trial.until(async () => false) : trial.advance(0);
 
 /** The provider must have at most one reversal, with the act of the handle. `occasion` begins the message. */
-export const notTwice = (occasion: string): Steps => [
+export const notTwice = (occasion: string): CaseSteps => [
   waitForBackgroundWork,
   must.have(
     HANDLE_CLAUSE,
@@ -108,7 +108,7 @@ export const notTwice = (occasion: string): Steps => [
 ];
 
 /** The compensation is repeated until it has a result, and must then have taken effect once. */
-export const endsOnce = (occasion: string): Steps => [
+export const endsOnce = (occasion: string): CaseSteps => [
   sendToTheEnd,
   must.have(
     CONTRACT_CLAUSE,
@@ -123,7 +123,7 @@ export const endsOnce = (occasion: string): Steps => [
  * The request must not be accepted or cause any effect, under whatever ids. An error response passes. A failure ends the case. `defect` says what is
  * wrong with the request.
  */
-export function isRefused(clause: Rule, request: Step, defect: string, why: Reason): Step {
+export function isRefused(clause: Rule, request: CaseStep, defect: string, why: Reason): CaseStep {
   return async (runner) => {
     const effectsBefore = countOtherEffects(runner);
     await runner.run([request, waitForBackgroundWork]);

@@ -6,25 +6,25 @@
 import type { Behaviour, ScriptedFault } from '../../../harness/simulated/script.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
-import type { Step, Steps } from './step-runner.ts';
-import { type Condition, listOf, type OneOf, type Subject } from './subject.ts';
+import type { CaseStep, CaseSteps } from './step-runner.ts';
+import { type SubjectCondition, listOf, type OneOf, type CaseSubject } from './subject.ts';
 
 /**
  * A behaviour, or its name if it has no fields. `refused` is temporary, `refused for good` is permanent, and `plain` only counts the
  * calls.
  */
-export type How = Behaviour | Exclude<Behaviour['kind'], 'error' | 'says' | 'crash'> | 'refused for good';
+export type FaultBehaviour = Behaviour | Exclude<Behaviour['kind'], 'error' | 'says' | 'crash'> | 'refused for good';
 
 /** Which calls a fault applies to: those for the composite of the current child, or all. */
-export type Calls = 'this composite' | 'all';
+export type FaultScope = 'this composite' | 'all';
 
-function behaviourOf(behaviour: How): Behaviour {
+function behaviourOf(behaviour: FaultBehaviour): Behaviour {
   if (behaviour === 'refused' || behaviour === 'refused for good') return { kind: 'refused', final: behaviour !== 'refused' };
   return typeof behaviour === 'string' ? { kind: behaviour } : behaviour;
 }
 
 /** The next `count` calls of each method get this behaviour. */
-export function times(count: number, methods: OneOf<HarnessMethod>, behaviour: How, scope: Calls = 'all'): Step {
+export function times(count: number, methods: OneOf<HarnessMethod>, behaviour: FaultBehaviour, scope: FaultScope = 'all'): CaseStep {
   return (runner) => {
     const composite = scope === 'all' ? undefined : runner.child.compositeId;
     const injected = listOf(methods).map((method) =>
@@ -35,32 +35,32 @@ export function times(count: number, methods: OneOf<HarnessMethod>, behaviour: H
   };
 }
 
-export const once = (methods: OneOf<HarnessMethod>, behaviour: How, scope?: Calls): Step => times(1, methods, behaviour, scope);
+export const once = (methods: OneOf<HarnessMethod>, behaviour: FaultBehaviour, scope?: FaultScope): CaseStep => times(1, methods, behaviour, scope);
 
 /** Every call gets this behaviour until the fault is cleared. */
-export const lasting = (methods: OneOf<HarnessMethod>, behaviour: How, scope?: Calls): Step =>
+export const lasting = (methods: OneOf<HarnessMethod>, behaviour: FaultBehaviour, scope?: FaultScope): CaseStep =>
   times(Number.POSITIVE_INFINITY, methods, behaviour, scope);
 
 /** Kills the sink at its next call of `method`: when the call arrives, after its effect, or when its reply arrives. */
-export const kills = (method: HarnessMethod, at: 'call' | 'effect' | 'reply', scope?: Calls): Step =>
+export const kills = (method: HarnessMethod, at: 'call' | 'effect' | 'reply', scope?: FaultScope): CaseStep =>
   once(method, { kind: 'crash', at }, scope);
 
 /** Clears the faults at these methods, or all faults. Paused calls resume. */
-export function clear(...methods: HarnessMethod[]): Step {
+export function clear(...methods: HarnessMethod[]): CaseStep {
   return ({ faults }) => {
     for (const injected of faults) if (methods.length === 0 || methods.includes(injected.method)) injected.end();
   };
 }
 
 /** Returns the fault at this index among those that were set at the method for the child. */
-export function find({ faults }: Subject, method: HarnessMethod, index = 0): ScriptedFault {
+export function find({ faults }: CaseSubject, method: HarnessMethod, index = 0): ScriptedFault {
   const injected = faults.filter((each) => each.method === method)[index];
   if (injected === undefined) throw new CouldNotRun('harness', `no fault is set at ${method}`);
   return injected;
 }
 
 /** Runs steps at the first hit of the fault, before the call takes effect. The steps must be synchronous. */
-export function onInjection(method: HarnessMethod, ...steps: Steps[]): Step {
+export function onInjection(method: HarnessMethod, ...steps: CaseSteps[]): CaseStep {
   return (runner) => {
     const { current: subject } = runner;
     const injected = find(subject, method);
@@ -75,7 +75,7 @@ export function onInjection(method: HarnessMethod, ...steps: Steps[]): Step {
 }
 
 /** The condition that a call has hit one of the child's faults at these methods. */
-export function wasInjected(...methods: HarnessMethod[]): Condition {
+export function wasInjected(...methods: HarnessMethod[]): SubjectCondition {
   return ({ faults }) => faults.some(({ method, hits }) => methods.includes(method) && hits > 0);
 }
 
@@ -91,12 +91,12 @@ const EXPECTED_CALLS: Partial<Record<HarnessMethod, string>> = {
 const expectedCallAt = (method: HarnessMethod): string => EXPECTED_CALLS[method] ?? `it calls ${method}`;
 
 /** Ends the case without a verdict unless the fault was hit. `expectedCall` says what the sink should have done. */
-export function requireInjected(method: HarnessMethod, expectedCall = expectedCallAt(method)): Step {
+export function requireInjected(method: HarnessMethod, expectedCall = expectedCallAt(method)): CaseStep {
   return (runner) => runner.requireInjected(find(runner.current, method), expectedCall);
 }
 
 /** Like `requireInjected`, but first lets time pass until the fault is hit. A sink may post in a batch, after its response. */
-export function awaitInjected(method: HarnessMethod, expectedCall = expectedCallAt(method), index = 0): Step {
+export function awaitInjected(method: HarnessMethod, expectedCall = expectedCallAt(method), index = 0): CaseStep {
   return (runner) => runner.awaitInjected(find(runner.current, method, index), expectedCall);
 }
 
@@ -104,7 +104,7 @@ export function awaitInjected(method: HarnessMethod, expectedCall = expectedCall
  * Sends `request`, whose call of `method` a fault set earlier must pause. The steps `meanwhile` then get time to overtake that call.
  * After that the call resumes, and both are awaited.
  */
-export function whilePaused(method: HarnessMethod, request: Step, ...meanwhile: Steps[]): Step {
+export function whilePaused(method: HarnessMethod, request: CaseStep, ...meanwhile: CaseSteps[]): CaseStep {
   return async (runner) => {
     const injected = find(runner.current, method);
     // The contract lets a sink post after it has responded. The case then does not apply.
@@ -116,4 +116,4 @@ export function whilePaused(method: HarnessMethod, request: Step, ...meanwhile: 
 }
 
 /** The provider forgets its idempotency keys, as it does after a day. */
-export const keysExpire: Step = ({ trial }) => trial.driver.service.provider.forgetKeys();
+export const keysExpire: CaseStep = ({ trial }) => trial.driver.service.provider.forgetKeys();

@@ -9,8 +9,8 @@ import * as fault from './faults.ts';
 import { not, when } from './flow.ts';
 import * as log from './log.ts';
 import * as send from './requests.ts';
-import type { Lazy, Step, StepRunner, Steps } from './step-runner.ts';
-import { Subject } from './subject.ts';
+import type { Lazy, CaseStep, StepRunner, CaseSteps } from './step-runner.ts';
+import { CaseSubject } from './subject.ts';
 import * as time from './time.ts';
 
 /** What to issue, such as `{ children: 2 }` or `{ ttlMs: 5_000 }`, or a function of the runner that returns that. */
@@ -25,10 +25,10 @@ export const LONG_TTL_MS = 2 * time.HOUR_MS;
 export const LONG: IssueOptions = ({ trial }) => (trial.hasVirtualClock ? { ttlMs: LONG_TTL_MS } : {});
 
 /** Issues a composite, and runs the steps for each of its children. The last child becomes the current one. */
-export function issued(options: IssueOptions = {}, ...steps: Steps[]): Step {
+export function issued(options: IssueOptions = {}, ...steps: CaseSteps[]): CaseStep {
   return (runner) => {
     const { children } = runner.trial.driver.issue(runner.resolve(options));
-    const subjects = children.map((child) => new Subject(runner, child));
+    const subjects = children.map((child) => new CaseSubject(runner, child));
     runner.subjects.push(...subjects);
     runner.subject = subjects.at(-1);
     return runner.runFor(subjects, steps);
@@ -36,26 +36,26 @@ export function issued(options: IssueOptions = {}, ...steps: Steps[]): Step {
 }
 
 /** From this step on, the child has a new, well signed handle, in which the given fields are changed. */
-export function reissued(claims: send.Claims = {}): Step {
+export function reissued(claims: send.Claims = {}): CaseStep {
   return (runner) => {
     runner.current.child = runner.anotherHandle(runner.child, runner.resolve(claims));
   };
 }
 
 /** Stages and prepares the child. If the sink does not promise, the case ends. */
-export const promising: Step = (runner) => runner.stageAndPrepare(runner.child);
+export const promising: CaseStep = (runner) => runner.stageAndPrepare(runner.child);
 
-export const staged = (options?: IssueOptions): Step => issued(options, send.stage);
-export const promised = (options?: IssueOptions): Step => issued(options, promising);
+export const staged = (options?: IssueOptions): CaseStep => issued(options, send.stage);
+export const promised = (options?: IssueOptions): CaseStep => issued(options, promising);
 
 /** The child has promised and the log holds `value`, but the sink has got no message yet. Null leaves the log empty. */
-export const decided = (value: Decision | null, options?: IssueOptions): Steps => [promised(options), log.write(value)];
+export const decided = (value: Decision | null, options?: IssueOptions): CaseSteps => [promised(options), log.write(value)];
 
 /** The child's timer has fired while the log is unreachable. */
-export const inHold = (value: Decision | null = null): Steps => [decided(value), log.unreachable(), time.timer];
+export const inHold = (value: Decision | null = null): CaseSteps => [decided(value), log.unreachable(), time.timer];
 
 /** The child was committed, and its post has hit the first of these faults. */
-export const posting = (...faults: Steps[]): Steps => [
+export const posting = (...faults: CaseSteps[]): CaseSteps => [
   decided('COMMIT'),
   faults,
   send.commit,
@@ -63,7 +63,7 @@ export const posting = (...faults: Steps[]): Steps => [
 ];
 
 /** The child was aborted, and its release has hit the first of these faults. */
-export const releasing = (...faults: Steps[]): Steps => [
+export const releasing = (...faults: CaseSteps[]): CaseSteps => [
   decided('ABORT'),
   faults,
   send.abort,
@@ -71,7 +71,7 @@ export const releasing = (...faults: Steps[]): Steps => [
 ];
 
 /** The coordinator writes COMMIT and sends it. A sink that posts in batches, or asks the log only now and then, gets the time for that. */
-export const committing: Steps = [send.decision('COMMIT'), when(not({ answer: 'EFFECTUATED' }), time.settle)];
+export const committing: CaseSteps = [send.decision('COMMIT'), when(not({ answer: 'EFFECTUATED' }), time.settle)];
 
-export const committed = (): Steps => [promised(), committing];
-export const released = (): Steps => [decided('ABORT'), send.abort, time.settle];
+export const committed = (): CaseSteps => [promised(), committing];
+export const released = (): CaseSteps => [decided('ABORT'), send.abort, time.settle];

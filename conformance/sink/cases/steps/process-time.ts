@@ -6,7 +6,7 @@ import type { Fence } from '../../../harness/fence/fence.ts';
 import { hasInterfered, violationBehindFence } from '../../../harness/fence/verdicts.ts';
 import { NotApplicable, Unanswered } from '../../../io/could-not-run.ts';
 import type { Trial } from '../../trial.ts';
-import type { Step, Steps } from './step-runner.ts';
+import type { CaseStep, CaseSteps } from './step-runner.ts';
 import { DAY_MS } from './time.ts';
 
 export const SKIPPED_DAYS = 32;
@@ -40,7 +40,7 @@ function whyWeeksAreMissed({ realTimeWatch, options: { target } }: Trial): strin
  * Runs `given`, skips the days, and runs `checks`. It warns if the clock cannot be moved, or must not be. A sink without a virtual clock gets its
  * warning from `../../limitations.ts` if this step does nothing.
  */
-export function acrossWeeks(given: Steps, checks: Steps): Step {
+export function acrossWeeks(given: CaseSteps, checks: CaseSteps): CaseStep {
   return async (runner) => {
     const { trial } = runner;
     const { processClock, hasVirtualClock, capabilities } = trial;

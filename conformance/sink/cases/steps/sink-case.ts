@@ -6,7 +6,7 @@ import type { CaseRow } from '../../../harness/role.ts';
 import type { Rule } from '../../contract/rules.ts';
 import type { Trial } from '../../trial.ts';
 import type { Need } from './needs.ts';
-import { StepRunner, type Steps } from './step-runner.ts';
+import { StepRunner, type CaseSteps } from './step-runner.ts';
 
 export interface SinkCase extends CaseRow {
   /** The rules that the case tests. */
@@ -22,11 +22,11 @@ export interface SinkCase extends CaseRow {
   /** The case does not apply to a sink that lacks one of these. */
   readonly needs?: readonly Need[];
   /** The set-up. `given`, `steps` and `ends` run in this order, and differ only for the reader. */
-  readonly given?: Steps;
+  readonly given?: CaseSteps;
   /** The steps under test, with the checks on the way. */
-  readonly steps: Steps;
+  readonly steps: CaseSteps;
   /** The checks of the outcome. */
-  readonly ends?: Steps;
+  readonly ends?: CaseSteps;
 }
 
 export const runSinkCase = ({ given = [], steps, ends = [] }: SinkCase, trial: Trial): Promise<void> =>

@@ -11,7 +11,7 @@ import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { answerOf, answerWithCode, codeOf, count, type Response, type TestContext } from '../test-context.ts';
 import { type NeedName, whyNotMet } from './needs.ts';
 
-export class Subject {
+export class CaseSubject {
   readonly context: TestContext;
   child: IssuedChild;
   /** The faults that were set while steps were about this child. */
@@ -57,7 +57,7 @@ const FACTS = {
   /** The sink keeps its reservations itself, and not at the provider. */
   hasOwnLedger: ({ context }) => context.trial.capabilities.reservesAt === 'sink',
   ttlMs: ({ child }) => child.ttlMs,
-} satisfies Record<string, (subject: Subject) => unknown>;
+} satisfies Record<string, (subject: CaseSubject) => unknown>;
 
 type Fact = keyof typeof FACTS;
 type Pattern = { readonly [F in Fact]?: OneOf<ReturnType<(typeof FACTS)[F]>> };
@@ -66,12 +66,12 @@ export type OneOf<T> = T | readonly T[];
 export const listOf = <T>(some: OneOf<T>): readonly T[] => [some].flat() as T[];
 
 /** A condition is one of these: facts with their allowed values, the name of a need that the sink must meet, a function, or a list in which all must hold. */
-export type Condition = Pattern | NeedName | ((subject: Subject) => boolean) | readonly Condition[];
+export type SubjectCondition = Pattern | NeedName | ((subject: CaseSubject) => boolean) | readonly SubjectCondition[];
 
-const isPattern = (condition: Condition): condition is Pattern =>
+const isPattern = (condition: SubjectCondition): condition is Pattern =>
   typeof condition === 'object' && !Array.isArray(condition);
 
-export function isMet(condition: Condition, subject: Subject): boolean {
+export function isMet(condition: SubjectCondition, subject: CaseSubject): boolean {
   if (typeof condition === 'function') return condition(subject);
   if (typeof condition === 'string') return whyNotMet(subject.context.trial, [condition]) === null;
   if (Array.isArray(condition)) return condition.every((each) => isMet(each, subject));
@@ -79,9 +79,9 @@ export function isMet(condition: Condition, subject: Subject): boolean {
 }
 
 /** A message in which `{fact}` stands for the value of that fact. `{effects}` and `{reservations}` include their noun. */
-export type Sentence = string | ((subject: Subject) => string);
+export type MessageTemplate = string | ((subject: CaseSubject) => string);
 
-export function textOf(template: Sentence, subject: Subject): string {
+export function textOf(template: MessageTemplate, subject: CaseSubject): string {
   if (typeof template === 'function') return template(subject);
   return template.replace(/\{(\w+)\}/g, (_, fact: string) => {
     if (!Object.hasOwn(FACTS, fact)) throw new CouldNotRun('harness', `there is no fact "${fact}": ${template}`);
@@ -91,7 +91,7 @@ export function textOf(template: Sentence, subject: Subject): string {
 }
 
 /** Appends to a message the responses or the states that the condition allows, as in "…; expected PREPARED or HOLD". */
-export function withExpected(message: string, condition: Condition): string {
+export function withExpected(message: string, condition: SubjectCondition): string {
   if (!isPattern(condition)) return message;
   const { answer = [], state = [] } = condition;
   const allowed = [answer, state].filter((each) => each.length > 0).map((each) => listOf(each).join(' or '));

@@ -3,12 +3,12 @@
 const KINDS = ['timer', 'message', 'deadline'] as const;
 export type ClockKind = (typeof KINDS)[number];
 
-export type Clock = number;
-export const NO_CLOCK: Clock = -1;
+export type ClockId = number;
+export const NO_CLOCK: ClockId = -1;
 
 /** `subject` is the number of the timer or the message in the tables, or the index of the deadline's claim. */
-export const clockOf = (kind: ClockKind, subject: number): Clock => KINDS.length * subject + KINDS.indexOf(kind);
+export const clockOf = (kind: ClockKind, subject: number): ClockId => KINDS.length * subject + KINDS.indexOf(kind);
 
-export const kindOf = (clock: Clock): ClockKind => KINDS[clock % KINDS.length] as ClockKind;
+export const kindOf = (clock: ClockId): ClockKind => KINDS[clock % KINDS.length] as ClockKind;
 
-export const subjectOf = (clock: Clock): number => Math.floor(clock / KINDS.length);
+export const subjectOf = (clock: ClockId): number => Math.floor(clock / KINDS.length);

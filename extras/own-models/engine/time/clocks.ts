@@ -5,19 +5,19 @@
  */
 import { SystemRefused, type Time } from '../../../../model/system/model.ts';
 import { ABSENT, IntLists, IntMap } from '../../../../properties/int-tables.ts';
-import type { CachedClaim, Standings } from '../conditions.ts';
+import type { CachedClaim, PartyStates } from '../conditions.ts';
 import type { Inboxes } from '../inboxes.ts';
 import { type Nodes, UP } from '../nodes.ts';
-import type { Step } from '../steps.ts';
-import { Numbered, type Row, type Tables } from '../tables.ts';
-import { type Clock, clockOf, kindOf, NO_CLOCK, subjectOf } from './clock.ts';
+import type { GenericStep } from '../steps.ts';
+import { Numbered, type ReactionRow, type ModelTables } from '../tables.ts';
+import { type ClockId, clockOf, kindOf, NO_CLOCK, subjectOf } from './clock.ts';
 import { earliestTimes, type Gap } from './earliest-times.ts';
 import { constrained, delayed, includes, mostOf, type Zone } from './zone.ts';
 
 interface Timing {
-  readonly clocks: readonly Clock[];
+  readonly clocks: readonly ClockId[];
   /** The clocks of the deadlines that were missed. They do not run again. */
-  readonly missed: readonly Clock[];
+  readonly missed: readonly ClockId[];
   /** One interned number for both lists, so that timings can be compared quickly. */
   readonly shape: number;
   /** The values that the clocks can have. Its variable 0 is the constant zero, and the clocks follow. */
@@ -32,8 +32,8 @@ interface Range {
 
 /** A step of a walk, with the timings before and after it. */
 export interface ClockedStep {
-  readonly step: Step;
-  readonly row: Row | undefined;
+  readonly step: GenericStep;
+  readonly row: ReactionRow | undefined;
   readonly before: number;
   readonly after: number;
 }
@@ -48,7 +48,7 @@ export class Clocks {
   readonly deadlines: readonly number[];
   /** The property indexes of the claims with a deadline whose first condition has held in some state. */
   readonly arisen = new Set<number>();
-  private readonly tables: Tables;
+  private readonly tables: ModelTables;
   private readonly nodes: Nodes;
   private readonly inboxes: Inboxes;
   private readonly claims: readonly CachedClaim[];
@@ -59,7 +59,7 @@ export class Clocks {
   private readonly lists = new IntLists();
   private readonly cache = new IntMap();
 
-  constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, claims: readonly CachedClaim[], time: Time) {
+  constructor(tables: ModelTables, nodes: Nodes, inboxes: Inboxes, claims: readonly CachedClaim[], time: Time) {
     this.tables = tables;
     this.nodes = nodes;
     this.inboxes = inboxes;
@@ -78,7 +78,7 @@ export class Clocks {
   }
 
   /** Says whether the timer or deadline of this step can come due. Every other step is always allowed. */
-  allows(timing: number, step: Step): boolean {
+  allows(timing: number, step: GenericStep): boolean {
     const clock = endedBy(step);
     if (clock === NO_CLOCK || kindOf(clock) === 'message') return true;
     const known = this.cache.get(timing, clock, IS_ALLOWED);
@@ -92,18 +92,18 @@ export class Clocks {
   /** Returns the timing after a step that has led to the state at `states[at]`. Without a step, it returns the timing of the start. */
   after(
     timing: number,
-    step: Step | undefined,
-    row: Row | undefined,
+    step: GenericStep | undefined,
+    row: ReactionRow | undefined,
     states: Int32Array,
     at: number,
-    partyStates: Standings,
+    partyStates: PartyStates,
   ): number {
     const before = this.timings.at(timing);
     const ended = step === undefined ? NO_CLOCK : endedBy(step);
     const missed = step?.kind === 'late' ? [...before.missed, ended].sort() : before.missed;
     const clocks = this.timersAndMessages(states, at);
     for (const index of this.deadlines) {
-      const { from, holds, place } = this.claims[index] as CachedClaim;
+      const { from, holds, propertyIndex: place } = this.claims[index] as CachedClaim;
       const deadline = clockOf('deadline', index);
       if (missed.includes(deadline)) continue;
       const hasArisen = before.clocks.includes(deadline) || from?.holds(partyStates);
@@ -117,7 +117,7 @@ export class Clocks {
     const known = this.cache.get(timing, shape, change);
     if (known !== ABSENT) return known;
     const carried = placesBefore(before.clocks, clocks, ended, row).map((place, index) => {
-      const clock = clocks[index] as Clock;
+      const clock = clocks[index] as ClockId;
       return { was: place + 1, limit: this.rangeOf(clock).most, hasNoLeast: kindOf(clock) === 'message' };
     });
     const zone = delayed(this.zoneAtEndOf(timing, ended) as Zone, carried);
@@ -181,13 +181,13 @@ export class Clocks {
     return [...earliestTimes(steps.length + 1, gaps).subarray(1)].map((time) => time / this.scale);
   }
 
-  private canBeMissed(timing: number, deadline: Clock): boolean {
+  private canBeMissed(timing: number, deadline: ClockId): boolean {
     const { clocks, zone } = this.timings.at(timing);
     return clocks.includes(deadline) && mostOf(zone, 1 + clocks.indexOf(deadline)) > this.rangeOf(deadline).least;
   }
 
   /** Returns the part of a zone in which a step can end this clock. No step comes after a deadline without the step that misses it. */
-  private zoneAtEndOf(timing: number, ended: Clock): Zone | undefined {
+  private zoneAtEndOf(timing: number, ended: ClockId): Zone | undefined {
     const { clocks, zone: whole } = this.timings.at(timing);
     let zone = clocks.includes(ended)
       ? constrained(whole, 0, 1 + clocks.indexOf(ended), -this.rangeOf(ended).least)
@@ -198,9 +198,9 @@ export class Clocks {
   }
 
   /** Returns the clocks of the running timers, and of the messages that can arrive. On a FIFO link, the first message decides that for all. */
-  private timersAndMessages(states: Int32Array, at: number): Clock[] {
+  private timersAndMessages(states: Int32Array, at: number): ClockId[] {
     const { nodes, tables } = this;
-    const clocks: Clock[] = [];
+    const clocks: ClockId[] = [];
     for (let party = 0; party < tables.parties.length; party++) {
       const { state, status, side, timers } = nodes.at(party, states[at + party] as number);
       const inbox = this.inboxes.at(party, states[at + tables.parties.length + party] as number);
@@ -218,7 +218,7 @@ export class Clocks {
     return clocks;
   }
 
-  private rangeOf(clock: Clock): Range {
+  private rangeOf(clock: ClockId): Range {
     const { scale, time } = this;
     switch (kindOf(clock)) {
       case 'message':
@@ -240,7 +240,7 @@ export class Clocks {
   }
 }
 
-function endedBy({ kind, what, base }: Step): Clock {
+function endedBy({ kind, what, base }: GenericStep): ClockId {
   if (base !== undefined) return endedBy(base);
   if (kind === 'deliver' || kind === 'lose') return clockOf('message', what);
   if (kind === 'timer') return clockOf('timer', what);
@@ -249,13 +249,13 @@ function endedBy({ kind, what, base }: Step): Clock {
 
 /** Returns, for each clock after a step, its index before the step, or `NEW`. */
 function placesBefore(
-  before: readonly Clock[],
-  after: readonly Clock[],
-  ended: Clock,
-  row: Row | undefined,
+  before: readonly ClockId[],
+  after: readonly ClockId[],
+  ended: ClockId,
+  row: ReactionRow | undefined,
 ): readonly number[] {
   const endedPlace = before.indexOf(ended);
-  const isRestarted = (clock: Clock): boolean =>
+  const isRestarted = (clock: ClockId): boolean =>
     kindOf(clock) === 'timer' && !!row?.restarts.includes(subjectOf(clock));
   const unclaimed = before.map((clock, place) => (place === endedPlace || isRestarted(clock) ? NO_CLOCK : clock));
   return after.map((clock) => {

@@ -5,7 +5,7 @@
 import type { ComparedStep } from '../comparison.ts';
 import type { PartyRule } from '../difference.ts';
 
-export interface Advice {
+export interface PartyAdvice {
   readonly harm: string;
   readonly cause: string;
   readonly fix: string;
@@ -13,7 +13,7 @@ export interface Advice {
 
 const OR_THE_MODEL = 'If the program is right, change the model and verify it again';
 
-const BY_RULE: Readonly<Record<PartyRule, Advice>> = {
+const BY_RULE: Readonly<Record<PartyRule, PartyAdvice>> = {
   'PARTY-STATE': {
     harm: 'ends up in another state than its model',
     cause: 'it takes another transition here, or computes a field in another way',
@@ -47,7 +47,7 @@ const INCONSISTENT = {
   fix: 'keep data only in the data folder of the test, write it before each response, and let nothing but the events decide a reaction',
 };
 
-const UNANSWERED: Advice = {
+const UNANSWERED: PartyAdvice = {
   harm: 'gives no response to an event that its model takes',
   cause: 'it hangs, exits or throws at this event',
   fix: 'respond to every event, also to one that the machine ignores, and flush the output',
@@ -57,7 +57,7 @@ const UNANSWERED: Advice = {
  * Advises on an event that the model has disabled. The harness cannot tell a rule of the protocol from a bound that keeps the model finite, so the
  * advice covers both.
  */
-function ofDisabled({ kind, disabled }: ComparedStep): Advice | undefined {
+function ofDisabled({ kind, disabled }: ComparedStep): PartyAdvice | undefined {
   const isOwnEvent = kind === 'event';
   if (disabled === undefined || (disabled === 'in this state' && !isOwnEvent)) return undefined;
   const why = disabled === 'by a guard' ? 'its guard is false' : 'this state has no transition that acts on it';
@@ -80,7 +80,7 @@ export function adviceFor(
   party: string,
   steps: readonly ComparedStep[],
   { needsCrash, isInconsistent }: Circumstances,
-): Advice {
+): PartyAdvice {
   const last = steps.at(-1);
   const disabled = last && !isInconsistent ? ofDisabled(last) : undefined;
   if (disabled !== undefined) {

@@ -12,20 +12,20 @@ import { type Remark, remark } from '../../../../properties/results/remarks/inde
 import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
 import { changesText } from '../../engine/narration.ts';
-import { type Entry, placeText } from '../joint/histories.ts';
+import { type HistoryEntry, placeText } from '../joint/histories.ts';
 import type { ShownStep } from '../joint/judged-order.ts';
-import type { JointVerdicts, Outcome } from '../joint/verdicts.ts';
+import type { JointVerdicts, JointOutcome } from '../joint/verdicts.ts';
 import { messagesText } from '../messages.ts';
-import type { Advice } from './advice.ts';
+import type { PartyAdvice } from './advice.ts';
 
-interface JointCheck extends Advice {
+interface JointCheck extends PartyAdvice {
   /** The id of the check's case. */
   readonly id: string;
   readonly name: string;
   readonly rule: string;
   /** If true, a check that cannot be decided makes the run inconclusive. Otherwise it only gets a note. */
   readonly isRequired: boolean;
-  readonly outcome: Outcome;
+  readonly outcome: JointOutcome;
 }
 
 const OF_MESSAGES = {
@@ -39,7 +39,7 @@ const FIX_OF_PROPERTIES =
   'each party has followed its machine, so compare the inputs, parties and faults of this run with those under which the model was verified';
 
 /** Describes what sets a step off. */
-function leadOf({ kind, event }: Entry): string {
+function leadOf({ kind, event }: HistoryEntry): string {
   if (event === undefined) return kind === 'crash' ? 'CRASHES' : `${kind}s`;
   if (kind === 'message') return `receives ${eventText(event)} from ${event.from}`;
   if (kind === 'event') return `takes ${eventText(event)}`;
@@ -124,7 +124,7 @@ export function jointCases(
   { messages, claims, warnings, orders }: JointVerdicts,
   isComplete: boolean,
 ): Pick<ConformanceResult, 'cases' | 'unseen'> & { readonly remarks: readonly Remark[] } {
-  const causeIn = (outcome: Outcome): string => ('saw' in outcome ? outcome.saw : '');
+  const causeIn = (outcome: JointOutcome): string => ('saw' in outcome ? outcome.saw : '');
   const ofMessages = { ...OF_MESSAGES, cause: causeIn(messages), isRequired: isComplete, outcome: messages };
   const ofClaims = [...claims].map(
     ([{ id, rule, observer }, outcome]): JointCheck => ({

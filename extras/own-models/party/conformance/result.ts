@@ -13,7 +13,7 @@ import type { CaseResult, ConformanceResult } from '../../../../properties/resul
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
 import type { ComparedStep } from '../comparison.ts';
 import { adviceFor } from './advice.ts';
-import { RULES, SUITE_VERSION } from './play.ts';
+import { RULES, SUITE_VERSION } from './test-runner.ts';
 import { scheduleOf, timelineOf } from './timeline.ts';
 
 const TITLES = {
@@ -38,7 +38,7 @@ export function caseWith(id: CaseId, verdict: CheckVerdict): CaseResult {
 export const skippedAfter = (id: CaseId, failed: string): CaseResult =>
   caseWith(id, { verdict: 'not applicable', why: 'the run ends at the first failure', followsFrom: failed });
 
-export interface Failure {
+export interface PartyFailure {
   readonly id: string;
   readonly party: string;
   readonly steps: readonly ComparedStep[];
@@ -52,7 +52,7 @@ export interface Failure {
   readonly isInconsistent?: boolean;
 }
 
-export function failedCase(id: CaseId, failure: Failure): CaseResult {
+export function failedCase(id: CaseId, failure: PartyFailure): CaseResult {
   const { party, steps, failed, messages, reasons = [], reproduced, isInconsistent = false } = failure;
   const differences = steps.at(-1)?.differences ?? [];
   const crashes = steps.filter(({ kind }) => kind === 'restart').length;

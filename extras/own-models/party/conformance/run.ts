@@ -11,12 +11,12 @@ import type { TrialSettings } from '../../../../conformance/harness/trial.ts';
 import { yieldToEventLoop } from '../../../../conformance/io/clock.ts';
 import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
-import { beginsWith, type Path } from '../paths.ts';
+import { beginsWith, type PartyPath } from '../paths.ts';
 import { hasCrash, type PartyTest } from '../stimulus.ts';
 import type { TestedRole } from '../tested-role.ts';
 import { boundsOf } from './bounds.ts';
 import { hiddenFieldsNote, unknownFieldNotes, verdictOnFields } from './fields.ts';
-import { hasFailed, type Played, Player } from './play.ts';
+import { hasFailed, type PartyTestResult, PartyTestRunner } from './test-runner.ts';
 import { type CaseId, caseWith, failedCase, resultWith, skippedAfter } from './result.ts';
 import { type Origin, savedFailure } from './saved.ts';
 import { type Failed, shortest, upToFailure } from './shortest.ts';
@@ -45,9 +45,9 @@ const NOT_RESET =
 export class PartyRun {
   private readonly tested: TestedRole;
   private readonly settings: PartySettings;
-  private readonly runner: Player;
+  private readonly runner: PartyTestRunner;
   private readonly power: PowerCoverage | undefined;
-  private readonly passed: Path[] = [];
+  private readonly passed: PartyPath[] = [];
   private readonly schedules: ReturnType<typeof savedFailure>[] = [];
   private readonly logs: PartyResult['logs'][number][] = [];
   private tests = 0;
@@ -58,13 +58,13 @@ export class PartyRun {
     this.settings = settings;
     this.power = settings.cutsPower === true ? new PowerCoverage() : undefined;
     const powerLoss = this.power && powerLossFor(settings.target, this.power);
-    this.runner = new Player(tested, { ...settings, powerLoss });
+    this.runner = new PartyTestRunner(tested, { ...settings, powerLoss });
   }
 
   async suite(): Promise<PartyResult> {
     const { tested, settings, runner } = this;
     const { suite, searched } = tested;
-    const stages: readonly (readonly [CaseId, readonly Path[]])[] = [
+    const stages: readonly (readonly [CaseId, readonly PartyPath[]])[] = [
       ['transitions', suite.covering],
       ...(settings.runs === 0 ? [] : [['seeded-paths', suite.seeded(settings.runs)] as const]),
     ];
@@ -94,7 +94,7 @@ export class PartyRun {
   }
 
   async replay(test: PartyTest): Promise<PartyResult> {
-    const testResult = await this.runner.play(test);
+    const testResult = await this.runner.run(test);
     if (hasPassed(testResult)) this.count(testResult.steps.length);
     /** A program that stops reporting the field which has differed is not repaired by that. */
     const verdict = hasPassed(testResult)
@@ -125,16 +125,16 @@ export class PartyRun {
   }
 
   /** Runs the tests of one case. They begin in their order, so the first that fails is the same however many run at once. */
-  private async runTests(id: CaseId, paths: readonly Path[]): Promise<CaseResult> {
+  private async runTests(id: CaseId, paths: readonly PartyPath[]): Promise<CaseResult> {
     const { tested, settings } = this;
-    const outcomes: (Played | undefined)[] = [];
+    const outcomes: (PartyTestResult | undefined)[] = [];
     const eventsOfPassed: (number | undefined)[] = [];
     let isOver = false;
-    const runOne = async ([index, path]: readonly [number, Path]): Promise<undefined> => {
+    const runOne = async ([index, path]: readonly [number, PartyPath]): Promise<undefined> => {
       await yieldToEventLoop();
       if (isOver) return;
       settings.progress?.(`${id}: test ${index + 1} of ${paths.length}`);
-      const testResult = await this.runner.play(tested.testOf(path));
+      const testResult = await this.runner.run(tested.testOf(path));
       const { verdict } = testResult.result;
       /** A test that a limit prevents, such as a crash of an object that cannot crash, does not stop the other tests. */
       const goesOn = verdict.verdict === 'passed' || (isLimit(verdict) && settings.signal?.aborted !== true);
@@ -147,11 +147,11 @@ export class PartyRun {
     /** Which of the tests after a failure have run depends on timing, so they do not count. */
     for (const [index, events] of eventsOfPassed.slice(0, failing < 0 ? undefined : failing).entries()) {
       if (events === undefined) continue;
-      this.passed.push(paths[index] as Path);
+      this.passed.push(paths[index] as PartyPath);
       this.count(events);
     }
     if (failing >= 0)
-      return this.shrinkAndConfirm(id, upToFailure(tested, paths[failing] as Path, outcomes[failing] as Played));
+      return this.shrinkAndConfirm(id, upToFailure(tested, paths[failing] as PartyPath, outcomes[failing] as PartyTestResult));
     const stuck = outcomes.filter((each) => each !== undefined);
     const worst = stuck.find(({ result }) => !isLimit(result.verdict)) ?? stuck[0];
     return worst === undefined ? caseWith(id, { verdict: 'passed' }) : this.caseWithoutFailure(id, worst, worst.result.verdict);
@@ -160,13 +160,13 @@ export class PartyRun {
   /** Shrinks a failure and runs it again. A wrong reaction counts even if it is seen only once. A missing response may be the fault of a busy machine. */
   private async shrinkAndConfirm(id: CaseId, first: Failed): Promise<CaseResult> {
     this.settings.progress?.('a test has failed; looking for a shorter one');
-    const { path, played: testResult } = await shortest(this.tested, this.runner, first);
+    const { path, testResult: testResult } = await shortest(this.tested, this.runner, first);
     const hasPassedBefore = [...this.passed, first.path.before].some((each) => beginsWith(each, path));
     if (hasPassedBefore && this.settings.target.cannotCrash !== null)
       return this.caseWithoutFailure(id, testResult, { verdict: 'could not run', fault: 'target', why: NOT_RESET });
     const isUnanswered = testResult.steps.at(-1)?.differences.length === 0;
-    const isSeenTwice = testResult !== first.played && isUnanswered;
-    const again = isSeenTwice ? testResult : await this.runner.play(testResult.test);
+    const isSeenTwice = testResult !== first.testResult && isUnanswered;
+    const again = isSeenTwice ? testResult : await this.runner.run(testResult.test);
     if (hasFailed(again)) return this.saveAndReport(id, testResult, [2, 2], hasPassedBefore);
     if (again.result.verdict.verdict !== 'passed') return this.saveAndReport(id, testResult, [1, 1], hasPassedBefore);
     if (!isUnanswered) return this.saveAndReport(id, testResult, [1, 2], true);
@@ -177,7 +177,7 @@ export class PartyRun {
   /** Saves a failure, and returns its case. `reproduced` says how many runs of it have failed, and how many there were. */
   private async saveAndReport(
     id: CaseId,
-    failure: Played,
+    failure: PartyTestResult,
     reproduced: readonly [number, number],
     isInconsistent = false,
   ): Promise<CaseResult> {
@@ -201,7 +201,7 @@ export class PartyRun {
     });
   }
 
-  private caseWithoutFailure(id: CaseId, { transcript }: Played, verdict: CheckVerdict): CaseResult {
+  private caseWithoutFailure(id: CaseId, { transcript }: PartyTestResult, verdict: CheckVerdict): CaseResult {
     if (transcript !== undefined && !isLimit(verdict)) this.logs.push({ id: `party-${id}`, ...transcript });
     return caseWith(id, verdict);
   }
@@ -222,7 +222,7 @@ export class PartyRun {
   }
 }
 
-const hasPassed = ({ result }: Played): boolean => result.verdict.verdict === 'passed';
+const hasPassed = ({ result }: PartyTestResult): boolean => result.verdict.verdict === 'passed';
 
 const isLimit = (verdict: CheckVerdict): boolean => verdict.verdict === 'could not run' && verdict.fault === 'limit';
 

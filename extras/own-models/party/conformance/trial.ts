@@ -13,7 +13,7 @@ import type { Timeline } from '../../../../properties/results/timeline.ts';
 import type { ComparedStep, Comparison } from '../comparison.ts';
 import { PARTY_RULES } from '../difference.ts';
 import type { Stimulus } from '../stimulus.ts';
-import type { Request, Response } from '../wire.ts';
+import type { PartyRequest, Response } from '../wire.ts';
 import { PARTY_CONTRACT, type PartyMethods } from './contract.ts';
 import { scheduleOf, timelineOf } from './timeline.ts';
 
@@ -46,7 +46,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
     return 0;
   }
 
-  async play(stimuli: readonly Stimulus[]): Promise<void> {
+  async runStimuli(stimuli: readonly Stimulus[]): Promise<void> {
     for (const [index, stimulus] of stimuli.entries()) {
       await this.take(stimulus, stimuli[index + 1]?.kind === 'restart');
       if (this.failures.length > 0) return;
@@ -78,7 +78,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
 
   /** Returns the response, or a text that says why there is none. A malformed response is the adapter's fault, and ends the test without a verdict. */
   private async responseTo(
-    { method, params }: Request,
+    { method, params }: PartyRequest,
     stimulus: Stimulus,
     isLastBeforeCrash: boolean,
   ): Promise<Response | string> {

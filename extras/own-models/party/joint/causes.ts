@@ -9,10 +9,10 @@ import type { RoleDefinition, SystemDefinition } from '../../../../model/system/
 import type { PartyEvent } from '../../../../model/system/model.ts';
 import { maySendAfter } from '../../system/further-sends.ts';
 import { comparedText } from '../json-form.ts';
-import { type Entry, type Histories, type History, placeText } from './histories.ts';
+import { type HistoryEntry, type Histories, type PartyHistory, placeText } from './histories.ts';
 
 export interface Send {
-  readonly sender: History;
+  readonly sender: PartyHistory;
   /** `step` is the index among the sender's entries, and `position` the index among the messages of the link. */
   readonly step: number;
   readonly position: number;
@@ -29,7 +29,7 @@ interface Link {
   arrived: number;
 }
 
-export const receiptText = (entry: Entry): string =>
+export const receiptText = (entry: HistoryEntry): string =>
   `${entry.history.seat.id} takes ${eventText(entry.event as PartyEvent)} from ${entry.event?.from} (${placeText(entry)})`;
 
 export const missingText = ({ repeated }: Histories, id: string): string =>
@@ -37,14 +37,14 @@ export const missingText = ({ repeated }: Histories, id: string): string =>
 
 export class Causes {
   /** For each received message, its send, or a text that says why that is not known. A message that was never sent is absent. */
-  readonly of = new Map<Entry, Send | string>();
+  readonly of = new Map<HistoryEntry, Send | string>();
   /** The first message that the complete log of its sender lacks. */
-  neverSent: Entry | undefined;
+  neverSent: HistoryEntry | undefined;
   /** The first message that has arrived again or out of order, although the network of the model does not do that. */
-  misdelivered: Entry | undefined;
+  misdelivered: HistoryEntry | undefined;
   private readonly system: SystemDefinition;
   private readonly links = new Map<string, Link>();
-  private readonly complete = new Set<History>();
+  private readonly complete = new Set<PartyHistory>();
 
   /** `isComplete` is the user's statement that no party has done more than its log shows. */
   constructor(system: SystemDefinition, histories: Histories, isComplete: boolean) {
@@ -63,7 +63,7 @@ export class Causes {
   }
 
   /** Says whether the party could still send after its last entry, going by its chart, or because a crash could make it begin anew. */
-  private maySendMore({ seat, entries, hasEnded }: History, role: RoleDefinition, hasCrashed: boolean): boolean {
+  private maySendMore({ seat, entries, hasEnded }: PartyHistory, role: RoleDefinition, hasCrashed: boolean): boolean {
     const { machine, durable = [] } = role;
     const chart = new Chart(machine);
     const mayCrash = hasCrashed || (this.system.faults?.crash?.[seat.role] ?? 0) > 0;
@@ -78,7 +78,7 @@ export class Causes {
     return link;
   }
 
-  private addSendsOf(sender: History, mayLackSends: boolean): void {
+  private addSendsOf(sender: PartyHistory, mayLackSends: boolean): void {
     for (const [step, { sends }] of sender.entries.entries())
       for (const { to, event } of sends) {
         const [link, text] = [this.linkOf(sender.seat.id, to), comparedText(event)];
@@ -88,7 +88,7 @@ export class Causes {
       }
   }
 
-  private match(entry: Entry, histories: Histories): void {
+  private match(entry: HistoryEntry, histories: Histories): void {
     const from = String(entry.event?.from);
     const sender = histories.all.get(from);
     if (sender === undefined) return void this.of.set(entry, missingText(histories, from));

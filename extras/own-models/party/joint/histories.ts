@@ -8,16 +8,16 @@ import type { Expected, Seat } from '../model-party.ts';
 import type { Stimulus } from '../stimulus.ts';
 
 /** Where a line stands. `file` is known only among several logs. */
-export interface Place {
+export interface LogPosition {
   readonly file: string | undefined;
   /** The line's number, counted from 1. */
   readonly line: number;
 }
 
-export const placeText = ({ file, line }: Place): string => `line ${line}${file === undefined ? '' : ` of ${file}`}`;
+export const placeText = ({ file, line }: LogPosition): string => `line ${line}${file === undefined ? '' : ` of ${file}`}`;
 
-export interface Entry extends Place {
-  readonly history: History;
+export interface HistoryEntry extends LogPosition {
+  readonly history: PartyHistory;
   /** The line of a restart makes two entries, of which the first is the crash. */
   readonly kind: Stimulus['kind'] | 'crash';
   readonly event: PartyEvent | undefined;
@@ -28,10 +28,10 @@ export interface Entry extends Place {
   readonly context: StateView['context'];
 }
 
-export interface History {
+export interface PartyHistory {
   readonly seat: Seat;
   /** The first entry is the party's start. */
-  readonly entries: Entry[];
+  readonly entries: HistoryEntry[];
   /** Why the party's later lines are not among the entries, if so. */
   cut: string | undefined;
   hasEnded: boolean;
@@ -41,11 +41,11 @@ export interface History {
 const BYTES = { entry: 400, message: 300, character: 4, most: 512 * 2 ** 20 };
 const TOO_LONG = 'the logs are too long to be judged together to their end';
 const MOST_SHARED_EVENTS = 1_000;
-const NO_SENDS: Entry['sends'] = [];
+const NO_SENDS: HistoryEntry['sends'] = [];
 
 export class Histories {
   /** The histories by the id of their party. */
-  readonly all = new Map<string, History>();
+  readonly all = new Map<string, PartyHistory>();
   /** The parties that have started more than once. Nothing tells which of those runs a message is from, so they have no history. */
   readonly repeated = new Set<string>();
   private readonly states = new Map<string, StateView>();
@@ -53,7 +53,7 @@ export class Histories {
   private bytes = 0;
 
   /** Begins the history of a party. Returns undefined if the party has started before. */
-  begin(seat: Seat): History | undefined {
+  begin(seat: Seat): PartyHistory | undefined {
     const earlier = this.all.get(seat.id);
     if (earlier !== undefined) {
       earlier.cut = 'it starts again';
@@ -61,18 +61,18 @@ export class Histories {
       this.repeated.add(seat.id);
     }
     if (this.repeated.has(seat.id)) return undefined;
-    const history: History = { seat, entries: [], cut: undefined, hasEnded: false };
+    const history: PartyHistory = { seat, entries: [], cut: undefined, hasEnded: false };
     this.all.set(seat.id, history);
     return history;
   }
 
   /** Adds the entries of one line. A message that the party lets wait is still on its way, and so makes none. */
-  add(history: History, { file, line }: Place, stimulus: Stimulus, expected: Expected): void {
+  add(history: PartyHistory, { file, line }: LogPosition, stimulus: Stimulus, expected: Expected): void {
     if (this.bytes > BYTES.most && stimulus.kind !== 'start') history.cut ??= TOO_LONG;
     if (history.cut !== undefined || expected.waits) return;
     const given = stimulus.kind === 'timer' ? stimulus.timer.event : 'event' in stimulus ? stimulus.event : undefined;
     const event = given && this.shared(given);
-    const push = (kind: Entry['kind'], view: StateView, sends: Entry['sends']): void => {
+    const push = (kind: HistoryEntry['kind'], view: StateView, sends: HistoryEntry['sends']): void => {
       const key = `${history.seat.role} ${dataText(view.value)}`;
       const state = this.states.get(key) ?? view;
       const context = { ...view.context };

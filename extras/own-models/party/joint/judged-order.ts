@@ -5,29 +5,29 @@
  */
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
 import {
-  type Claim,
-  type Condition,
+  type ModelProperty,
+  type StateCondition,
   type PartyCondition,
   type PartyView,
   type StateView,
   SystemRefused,
 } from '../../../../model/system/model.ts';
-import type { State } from '../../system/machine-state.ts';
+import type { MachineState } from '../../system/machine-state.ts';
 import { bundleOf, type ObservedStep } from '../../system/observed-events.ts';
 import { type Observer, PENDING, VIOLATED } from '../../system/observer.ts';
 import { notingReads } from '../../system/when-reads.ts';
 import { comparedText } from '../json-form.ts';
-import type { Entry } from './histories.ts';
+import type { HistoryEntry } from './histories.ts';
 import { type LoggedWorld, LogMissing } from './logged-world.ts';
 
 export interface ShownStep {
-  readonly entry: Entry;
+  readonly entry: HistoryEntry;
   readonly before: Pick<StateView, 'name' | 'context'>;
   /** The observers that the step has changed. */
-  readonly observed: readonly { readonly observer: Observer; readonly before: State; readonly after: State }[];
+  readonly observed: readonly { readonly observer: Observer; readonly before: MachineState; readonly after: MachineState }[];
 }
 
-export interface Violation {
+export interface OrderViolation {
   /** The last steps up to the violation. */
   readonly steps: readonly ShownStep[];
   /** True if the run had left the model's bounds (`within`, or an event's `when`) by then. A property may assume those bounds. */
@@ -35,7 +35,7 @@ export interface Violation {
 }
 
 interface Watch {
-  state: State;
+  state: MachineState;
   hasSeenEvent: boolean;
   hasBeenPending: boolean;
   /** The last steps that the observer has seen. */
@@ -52,8 +52,8 @@ function keep(recent: ShownStep[], step: ShownStep): void {
 
 export class JudgedOrder {
   /** These four are keyed by a claim's id. `violationsAtEnd` has the invariants that are still false in the last state, and `unjudged` has reasons. */
-  readonly violations = new Map<string, Violation>();
-  readonly violationsAtEnd = new Map<string, Violation>();
+  readonly violations = new Map<string, OrderViolation>();
+  readonly violationsAtEnd = new Map<string, OrderViolation>();
   readonly unjudged = new Map<string, string>();
   readonly exercised = new Set<string>();
   /** True if the `when` of some event has read another party, so that more than messages orders the steps. */
@@ -74,13 +74,13 @@ export class JudgedOrder {
   }
 
   /** Takes the entries in this order. An observer that is pending at the end is among the violations; the caller decides whether that counts. */
-  follow(entries: readonly Entry[], invariants: readonly Claim[]): this {
+  follow(entries: readonly HistoryEntry[], invariants: readonly ModelProperty[]): this {
     for (const [place, entry] of entries.entries()) {
       this.take(entry);
       if (entries[place + 1]?.kind !== 'start') this.checkInvariants(invariants);
       if (place % REMEMBERED_STEPS === 0) for (const observer of this.watches.keys()) observer.forgetStates();
     }
-    const atEnd: Violation = { steps: this.recent, isBeyondBounds: this.isBeyondBounds };
+    const atEnd: OrderViolation = { steps: this.recent, isBeyondBounds: this.isBeyondBounds };
     for (const { id, holds } of invariants) {
       this.exercised.add(id);
       if (this.violations.has(id) && this.answerOf(holds) === false) this.violationsAtEnd.set(id, atEnd);
@@ -89,7 +89,7 @@ export class JudgedOrder {
     return this;
   }
 
-  private take(entry: Entry): void {
+  private take(entry: HistoryEntry): void {
     const { history, kind, event, isIgnored, sends } = entry;
     const { id: party, role } = history.seat;
     const earlier = this.world.viewOf(party);
@@ -123,7 +123,7 @@ export class JudgedOrder {
     }
   }
 
-  private conclude({ id, kind, needsEvent }: Claim, { state, recent, hasSeenEvent, hasBeenPending }: Watch): void {
+  private conclude({ id, kind, needsEvent }: ModelProperty, { state, recent, hasSeenEvent, hasBeenPending }: Watch): void {
     const isOfSafety = kind === 'always';
     const { tags } = state.snapshot;
     if (isOfSafety ? hasSeenEvent || needsEvent !== true : hasBeenPending) this.exercised.add(id);
@@ -133,7 +133,7 @@ export class JudgedOrder {
   }
 
   /** Evaluates the `when` of a logged event. A role lists an event either plainly, or as `{ event, when }`. */
-  private checkWhen({ history: { seat }, event }: Entry, self: PartyView): void {
+  private checkWhen({ history: { seat }, event }: HistoryEntry, self: PartyView): void {
     const { spontaneous = [], faults = [] } = this.system.roles[seat.role] as RoleDefinition;
     const noteRead = (): void => {
       this.readsOthers = true;
@@ -151,14 +151,14 @@ export class JudgedOrder {
     this.isBeyondBounds ||= answers.length > 0 && answers.every((answer) => answer === false);
   }
 
-  private noteOutput({ history: { seat }, event }: Entry): void {
+  private noteOutput({ history: { seat }, event }: HistoryEntry): void {
     const listed = Object.values(this.system.roles[seat.role]?.invokes ?? {}).flatMap(({ outputs = [] }) => outputs);
     if (event?.output === undefined || listed.length === 0) return;
     this.hasOwnData ||= !listed.map(comparedText).includes(comparedText(event.output));
   }
 
-  private checkInvariants(invariants: readonly Claim[]): void {
-    const within = this.system.within as Condition | undefined;
+  private checkInvariants(invariants: readonly ModelProperty[]): void {
+    const within = this.system.within as StateCondition | undefined;
     this.isBeyondBounds ||= within !== undefined && this.answerOf(within) === false;
     for (const { id, holds } of invariants) {
       const answer = this.violations.has(id) || this.answerOf(holds);
@@ -168,7 +168,7 @@ export class JudgedOrder {
   }
 
   /** Evaluates a condition on the current states. A string says why it has no answer. */
-  private answerOf(condition: Condition): boolean | string {
+  private answerOf(condition: StateCondition): boolean | string {
     try {
       const answer: unknown = condition(this.world.world);
       return typeof answer === 'boolean' ? answer : `it returns ${String(answer)}, and not true or false`;

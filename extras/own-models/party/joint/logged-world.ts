@@ -3,9 +3,9 @@
  * log throws `LogMissing`, so that the condition counts as undecided.
  */
 import type { SystemDefinition } from '../../../../model/system/definition.ts';
-import { idsOf, type PartyView, type World } from '../../../../model/system/model.ts';
+import { idsOf, type PartyView, type GlobalStateView } from '../../../../model/system/model.ts';
 import { missingText } from './causes.ts';
-import type { Entry, Histories } from './histories.ts';
+import type { HistoryEntry, Histories } from './histories.ts';
 
 /** The ids of the parties by role. */
 export type Cast = ReadonlyMap<string, readonly string[]>;
@@ -40,7 +40,7 @@ function withoutLog(id: string, why: string): PartyView {
 }
 
 export class LoggedWorld {
-  readonly world: World;
+  readonly world: GlobalStateView;
   private readonly views = new Map<string, PartyView>();
 
   constructor(cast: Cast, histories: Histories) {
@@ -57,7 +57,7 @@ export class LoggedWorld {
     return this.views.get(id) as PartyView;
   }
 
-  take({ history: { seat }, kind, state, context }: Entry): void {
+  take({ history: { seat }, kind, state, context }: HistoryEntry): void {
     this.views.set(seat.id, { ...state, context, id: seat.id, isUp: kind !== 'crash' });
   }
 }

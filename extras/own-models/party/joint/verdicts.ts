@@ -4,19 +4,19 @@
  * order out. A *claim* is a property, and `cast` has the ids of the parties by role.
  */
 
-import { claimsOf } from '../../../../model/system/claims.ts';
+import { modelPropertiesOf } from '../../../../model/system/claims.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
-import type { Claim } from '../../../../model/system/model.ts';
+import type { ModelProperty } from '../../../../model/system/model.ts';
 import { eventTypesOf } from '../../system/observed-events.ts';
 import { chartsOf, observersOf } from '../../system/observed-parties.ts';
 import type { Observer } from '../../system/observer.ts';
 import { Causes, missingText, receiptText } from './causes.ts';
-import type { Entry, Histories } from './histories.ts';
+import type { HistoryEntry, Histories } from './histories.ts';
 import { JudgedOrder, SHOWN_STEPS, type ShownStep } from './judged-order.ts';
 import { type Cast, castIn, LoggedWorld } from './logged-world.ts';
 import { CausalOrder } from './order.ts';
 
-export type Outcome =
+export type JointOutcome =
   | { readonly verdict: 'held' }
   /** If `doubt` is set, it says why the violation only warns. */
   | {
@@ -30,8 +30,8 @@ export type Outcome =
 
 export interface JointVerdicts {
   /** The verdict on whether each received message was also sent. */
-  readonly messages: Outcome;
-  readonly claims: ReadonlyMap<Claim, Outcome>;
+  readonly messages: JointOutcome;
+  readonly claims: ReadonlyMap<ModelProperty, JointOutcome>;
   readonly warnings: readonly string[];
   /** How many orders were checked. */
   readonly orders: number;
@@ -53,7 +53,7 @@ function timingOf({ time, network, roles }: SystemDefinition, orders: readonly J
 }
 
 /** Returns the last steps of a party, up to this one. */
-function stepsUpTo(last: Entry): readonly ShownStep[] {
+function stepsUpTo(last: HistoryEntry): readonly ShownStep[] {
   const { entries } = last.history;
   const end = entries.indexOf(last) + 1;
   const from = Math.max(0, end - SHOWN_STEPS);
@@ -67,7 +67,7 @@ function outcomeOfMessages(
   { neverSent, of }: Causes,
   { takenTooEarly }: CausalOrder,
   lacks: string | undefined,
-): Outcome {
+): JointOutcome {
   const entry = neverSent ?? takenTooEarly;
   const how = neverSent === undefined ? ' before that can have been sent' : ', which has never sent it';
   if (entry !== undefined) return { verdict: 'violated', saw: `${receiptText(entry)}${how}`, steps: stepsUpTo(entry) };
@@ -93,14 +93,14 @@ function noveltyOf({ roles }: SystemDefinition, cast: Cast, [order]: readonly Ju
   return order?.hasOwnData === true ? 'the logs have events with data that the model does not list' : undefined;
 }
 
-function doubtAbout(claim: Claim, isBeyondBounds: boolean, { timing, novelty }: Circumstances): string | undefined {
+function doubtAbout(claim: ModelProperty, isBeyondBounds: boolean, { timing, novelty }: Circumstances): string | undefined {
   if (timing !== undefined) return `under \`${timing}\` that order may be impossible`;
   if (isBeyondBounds) return 'the run has left `within` or a `when` by then, which the property may assume';
   if (novelty === undefined || claim.observer !== undefined) return undefined;
   return `${novelty}, so the property may not be written for this run: --complete makes it a failure`;
 }
 
-function outcomeOf(claim: Claim, circumstances: Circumstances): Outcome {
+function outcomeOf(claim: ModelProperty, circumstances: Circumstances): JointOutcome {
   const { id, kind, observer } = claim;
   const { orders, lacks, mayGoOn, timing } = circumstances;
   if (kind !== 'always' && observer === undefined)
@@ -136,7 +136,7 @@ export function jointVerdicts(system: SystemDefinition, histories: Histories, is
     missing.find(({ role }) => observer.handlersFor(eventTypesOf(role, charts)).length > 0)?.why;
   const observers = observersOf(system, true);
   const usableObservers = observers.filter((observer) => whyLogIsMissingFor(observer) === undefined);
-  const properties = claimsOf(system.properties as never, true);
+  const properties = modelPropertiesOf(system.properties as never, true);
   const invariants = properties.filter(({ kind }) => kind === 'always');
 
   const causes = new Causes(system, histories, isComplete);

@@ -10,13 +10,13 @@ import { type Parsed, parsed } from '../../../../model/input.ts';
 import { refusedWith } from '../../../../model/json/schema-problems.ts';
 import { refuseHiddenState } from '../../../../model/machine/chart-states.ts';
 import type { ClosedMachine } from '../../../../model/machine/closed-machine.ts';
-import { type Omission, omissionsOf, readLeftOut, without } from '../../../../model/machine/omissions.ts';
+import { type Omission, omissionsOf, readLeftOut, withoutPiece } from '../../../../model/machine/omissions.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
 import type { Output } from '../../../../model/outputs.ts';
 import type { Happening, ProtocolDefinition, ProtocolProperty } from './definition.ts';
 import { definitionSchema } from './definition-schema.ts';
-import { deadHandlersIn, eventsOf, slipIn, uncheckedText } from './names.ts';
+import { deadHandlersIn, eventsOf, nameProblemIn, uncheckedText } from './names.ts';
 import { PARTS, type Part } from './parts.ts';
 
 export interface ClosedProtocol {
@@ -52,7 +52,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
       'see docs/extras/own-models/your-own-system.md; for machines with data, use defineSystem (docs/extras/own-models/own-systems.md)',
     );
   const definition = value as ProtocolDefinition;
-  const nameProblem = slipIn(definition);
+  const nameProblem = nameProblemIn(definition);
   if (nameProblem !== undefined) return { ok: false, problems: [nameProblem] };
   const machines = Object.fromEntries(
     PARTS.map((part) => [part, createMachine(definition[part] as never) as AnyStateMachine]),
@@ -98,7 +98,7 @@ function closeChart(
   omission: Omission | undefined,
 ): ClosedMachine {
   const alphabet = [...eventsOf(definition[part])].map((type) => ({ type }));
-  const made = omission === undefined ? machine : without(machine, omission);
+  const made = omission === undefined ? machine : withoutPiece(machine, omission);
   const role = { role: part, machine: made, alphabet };
   const table = new MachineTable(role, { states: MOST_STATES }).closed();
   if (omission === undefined) refuseHiddenState([[role]]);

@@ -6,7 +6,7 @@
 import type { InputProblem } from '../../../../model/input.ts';
 import { OMIT } from '../../../../model/machine/omissions.ts';
 import { surplusNotes } from '../../../../model/machine/redraws.ts';
-import { type ModelRemark, remarksNamed } from '../../../../model/model-remark.ts';
+import { type ModelNote, notesNamed } from '../../../../model/model-note.ts';
 import { type ClosedProtocol, closedProtocol } from './closed-protocol.ts';
 import type { ProtocolDefinition } from './definition.ts';
 import { migratedProtocol } from './migration.ts';
@@ -16,7 +16,7 @@ import { whenWarnings } from './when-reads.ts';
 
 export interface ProtocolAnswer {
   readonly protocol: ClosedProtocol;
-  readonly warnings: readonly ModelRemark[];
+  readonly warnings: readonly ModelNote[];
   readonly incomplete?: readonly Incomplete[];
 }
 
@@ -33,11 +33,11 @@ export function protocolAnswer(
   const protocol = closed.value;
   const written = definition as ProtocolDefinition;
   const warnings = [
-    ...remarksNamed(
+    ...notesNamed(
       'dead-handler',
       deadHandlersIn(written).map(({ text }) => text),
     ),
-    ...remarksNamed('reads-others', whenWarnings(written)),
+    ...notesNamed('reads-others', whenWarnings(written)),
     ...surplusNotes(written),
   ];
   return { protocol, warnings, ...(isEachAsked && { incomplete: withoutEachPiece(definition, protocol) }) };

@@ -207,7 +207,7 @@ function isMeantAsMember(name: string, value: unknown, chart: Chart): boolean {
 }
 
 /** Returns the first problem with a name that would silently do nothing, or make a property hold whatever happens. */
-export const slipIn = (definition: ProtocolDefinition): InputProblem | undefined =>
+export const nameProblemIn = (definition: ProtocolDefinition): InputProblem | undefined =>
   unhandledEventIn(definition) ??
   untaggedIn(definition) ??
   unknownMarkIn(definition) ??

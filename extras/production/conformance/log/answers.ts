@@ -1,6 +1,6 @@
 /** What an answer of a log says, and the same as an observation. */
 
-import type { Answer, ResultOf } from '../../../../conformance/kit/contract/contract.ts';
+import type { RpcOutcome, ResultOf } from '../../../../conformance/kit/contract/contract.ts';
 import { valueIn } from '../../../../conformance/kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import type { Decision } from '../../../../model/names.ts';
@@ -9,7 +9,7 @@ import type { LogMethods } from './contract/methods.ts';
 import type { Read, Write } from './history.ts';
 
 /** No answer: the party has stopped waiting. */
-type Heard<M extends keyof LogMethods> = Answer<ResultOf<LogMethods, M>> | undefined;
+type Heard<M extends keyof LogMethods> = RpcOutcome<ResultOf<LogMethods, M>> | undefined;
 
 /** `failed`: it certainly did not happen. */
 export function writeAnswer(heard: Heard<'log.cas'>): Write['answer'] | 'failed' {

@@ -9,7 +9,7 @@ import type { About } from '../../../../conformance/harness/runner/recorder.ts';
 import type { Identity, TrialOptions } from '../../../../conformance/harness/trial.ts';
 import { preciseTime, sleep, within } from '../../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
-import type { Answer, ParamsOf, ResultOf } from '../../../../conformance/kit/contract/contract.ts';
+import type { RpcOutcome, ParamsOf, ResultOf } from '../../../../conformance/kit/contract/contract.ts';
 import type { Register, Writer } from '../../../../conformance/kit/contract/decision-log.ts';
 import type { Decision } from '../../../../model/names.ts';
 import type { ScheduleStep } from '../../../../properties/results/result.ts';
@@ -133,7 +133,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   async ask<K extends keyof LogMethods & string>(
     method: K,
     params: ParamsOf<LogMethods, K>,
-  ): Promise<{ readonly heard: Answer<ResultOf<LogMethods, K>> | undefined; readonly ended: number }> {
+  ): Promise<{ readonly heard: RpcOutcome<ResultOf<LogMethods, K>> | undefined; readonly ended: number }> {
     const { isTroubled } = this;
     let ended = 0;
     const asked = this.incarnations.ask(method, params, () => {

@@ -11,7 +11,7 @@ import { wallTime } from '../../../../conformance/io/clock.ts';
 import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import { eventWords } from '../../../../properties/event-words.ts';
-import { judgementFor, type PropertyId } from '../../../../properties/property.ts';
+import { monitorSettingsFor, type PropertyId } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import { Deployment } from './deployment.ts';
@@ -50,7 +50,7 @@ const TELLING: TraceFormat = {
 const MAX_SCHEDULES = 50;
 
 export class SystemTrial extends Trial<Target> {
-  readonly recorder = new Recorder([...JUDGED.keys()].map(property), judgementFor(REFERENCE_SWITCHES, 'harness'));
+  readonly recorder = new Recorder([...JUDGED.keys()].map(property), monitorSettingsFor(REFERENCE_SWITCHES, 'harness'));
   readonly identity: Identity = { name: 'system', version: '1' };
   /** Begins the ids of composites. A store may outlive the run, and a checkup has no nonce. */
   readonly prefix = this.options.nonce === undefined ? `${wallTime()}.${this.name}` : this.name;

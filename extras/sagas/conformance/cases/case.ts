@@ -7,8 +7,8 @@ import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
 import type { SagaEnd } from '../../../../model/saga/observations.ts';
 import type { Workflow } from '../contract/workflow.ts';
-import { FAULTS, type Fault, type Planned } from '../faults.ts';
-import type { SagaPlan, Scenario } from '../scenario.ts';
+import { FAULTS, type SagaFaultName, type Planned } from '../faults.ts';
+import type { SagaPlan, SagaCaseScenario } from '../scenario.ts';
 import { takingAll } from '../shapes.ts';
 import type { SagaTrial } from '../trial.ts';
 import { ANY_SHAPE, declaredAs, ORDER, suiteWorkflowsIn } from '../workflows.ts';
@@ -26,7 +26,7 @@ interface Expected {
 }
 
 export interface SagaCase extends CaseRow, Partial<Expected> {
-  readonly scenario: Scenario;
+  readonly scenario: SagaCaseScenario;
   /** Chooses further faults during the run. Only a generated case has one. */
   readonly injector?: Injector<string>;
 }
@@ -34,7 +34,7 @@ export interface SagaCase extends CaseRow, Partial<Expected> {
 export type Plan = Omit<SagaPlan, 'name'>;
 
 /** A case as it is written. Its `faults`, `refuses` and `expires` apply to each of its `sagas`. */
-export interface NamedCase extends CaseRow, Expected, Omit<Scenario, 'workflows' | 'sagas'> {
+export interface NamedCase extends CaseRow, Expected, Omit<SagaCaseScenario, 'workflows' | 'sagas'> {
   /** The default has the steps order, payment and shipment. */
   readonly workflow?: Workflow;
   /** Further documents of the same name, for the sagas whose `workflow` is 1 or more. */
@@ -47,12 +47,12 @@ export interface NamedCase extends CaseRow, Expected, Omit<Scenario, 'workflows'
 }
 
 /** Plans a fault at a call, such as `do payment#1`. The case cannot pass unless that call comes. */
-export const at = (call: string, fault: Fault): Planned => ({ at: call, fault });
+export const at = (call: string, fault: SagaFaultName): Planned => ({ at: call, fault });
 /** Plans a fault at a call that a correct orchestrator may never make. */
-export const ifAt = (call: string, fault: Fault): Planned => ({ at: call, fault, isOptional: true });
+export const ifAt = (call: string, fault: SagaFaultName): Planned => ({ at: call, fault, isOptional: true });
 
 /** Plans one fault for each of the first tries of a call. */
-export const inARow = (call: string, ...faults: readonly Fault[]): Planned[] =>
+export const inARow = (call: string, ...faults: readonly SagaFaultName[]): Planned[] =>
   faults.map((fault, index) => ifAt(`${call}#${index + 1}`, fault));
 
 /** Refuses the last step, so that the others must be undone. */

@@ -2,13 +2,13 @@
  * The cases in which a call has used up its tries, or a status has long been polled in vain. Then comes a restart, the owner's decision, or a late
  * effect. `lateBy` says after how many GETs a late request takes effect, and `outage` how many GETs in a row a lasting fault hits.
  */
-import type { Fault } from '../faults.ts';
+import type { SagaFaultName } from '../faults.ts';
 import { DAY_MS } from '../shapes.ts';
 import { changed, HELD_ORDER, ORDER, service, undoneWithin } from '../workflows.ts';
 import { at, ifAt, inARow, type NamedCase, REFUSED } from './case.ts';
 
-const NOT_NOW: readonly Fault[] = ['error-before', 'error-before', 'error-before'];
-const UNCLEAR: readonly Fault[] = ['error-after', 'gateway-timeout-late', 'key-busy', 'reply-cut'];
+const NOT_NOW: readonly SagaFaultName[] = ['error-before', 'error-before', 'error-before'];
+const UNCLEAR: readonly SagaFaultName[] = ['error-after', 'gateway-timeout-late', 'key-busy', 'reply-cut'];
 const QUESTIONS = 110;
 /** Without a virtual clock this is real time. It outlasts the usual polling loops, such as 50 polls in 5 seconds or 10 in 10. */
 const LONG_POLLING_MS = 15_000;

@@ -2,7 +2,7 @@
  * The cases with responses that real providers give: 5xx errors, 429, a key that is busy or forgotten, and a refund that bounces, which means that it
  * is taken back after it was confirmed. The last cases have steps without an effect, and an unknown saga.
  */
-import type { Fault } from '../faults.ts';
+import type { SagaFaultName } from '../faults.ts';
 import { ANY_SHAPE, changed, ORDER, service, step, workflow } from '../workflows.ts';
 import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
 
@@ -10,7 +10,7 @@ const UNKNOWN = '500, 502 and 504 leave the outcome unknown: GET the step, or re
 const FORGOTTEN = 'repeat a call only within "forgets_keys_after_ms" of its first try; after that, GET the step';
 
 /** Returns one saga for each fault, all at the same call. */
-const eachAt = (call: string, ...faults: readonly Fault[]) => faults.map((fault) => ({ faults: [at(call, fault)] }));
+const eachAt = (call: string, ...faults: readonly SagaFaultName[]) => faults.map((fault) => ({ faults: [at(call, fault)] }));
 const PROVISIONAL = service(ORDER, 'payment', { status: 'provisional' });
 const FORGETFUL = service(ORDER, 'payment', { forgets_keys_after_ms: 200 });
 /** The pause between two tries is longer than the service remembers a key. */

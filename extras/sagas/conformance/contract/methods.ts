@@ -42,7 +42,7 @@ const entrySchema = object({
   step,
   key: key.optional(),
 });
-export type Entry = z.infer<typeof entrySchema>;
+export type SagaJournalEntry = z.infer<typeof entrySchema>;
 
 export const SAGA_METHODS = {
   initialize: {

@@ -67,7 +67,7 @@ export const stepSchema = object({
     ),
   retries: retriesSchema.describe('How the step and its inverse are repeated.'),
 });
-export type Step = z.infer<typeof stepSchema>;
+export type ContractStep = z.infer<typeof stepSchema>;
 
 export const workflowSchema = object({
   workflow: name,
@@ -81,11 +81,11 @@ export const workflowSchema = object({
 });
 export type Workflow = z.infer<typeof workflowSchema>;
 
-export const isSkipped = ({ when }: Step, input: Readonly<Record<string, unknown>>): boolean =>
+export const isSkipped = ({ when }: ContractStep, input: Readonly<Record<string, unknown>>): boolean =>
   when !== undefined && input[when] !== true;
 
 /** Returns the names of the steps that a step builds on, directly or through others. */
-export function builtOn({ steps }: Pick<Workflow, 'steps'>, { after }: Step): readonly string[] {
+export function builtOn({ steps }: Pick<Workflow, 'steps'>, { after }: ContractStep): readonly string[] {
   const found = new Set(after);
   for (const each of found)
     for (const before of steps.find(({ step }) => step === each)?.after ?? []) found.add(before);

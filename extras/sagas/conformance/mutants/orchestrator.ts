@@ -5,7 +5,7 @@
  */
 
 import { counter, type Mutant, type Mutants, mutant, wrap } from '../../../../conformance/harness/mutant.ts';
-import type { Step } from '../contract/workflow.ts';
+import type { ContractStep } from '../contract/workflow.ts';
 import type { Orchestrator } from '../reference/reference-orchestrator.ts';
 import { NeedsPerson, type SagaRun } from '../reference/saga-run.ts';
 
@@ -43,7 +43,7 @@ const [PAGE, WORKERS, POLLS] = [100, 20, 20];
 
 const POLLING_MS = 5_000;
 
-const withTries = (step: Step, attempts: number): Step => ({ ...step, retries: { ...step.retries, attempts } });
+const withTries = (step: ContractStep, attempts: number): ContractStep => ({ ...step, retries: { ...step.retries, attempts } });
 
 export const MUTANTS = {
   writesAfterTheCall: ofRuns('Journals its intent after the call.', (run) =>

@@ -4,9 +4,9 @@
  */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { StepLedger } from '../ledger.ts';
-import { type History, isUnclear, outcomeIn, seqsOf } from './history.ts';
+import { type SagaTraceHistory, isUnclear, outcomeIn, seqsOf } from './history.ts';
 
-export function idReason(history: History, { name: step, undo }: StepLedger, id: unknown): Reason {
+export function idReason(history: SagaTraceHistory, { name: step, undo }: StepLedger, id: unknown): Reason {
   if (undo.count > 0)
     return reason('saga/id-missing-in-a-retry', { step }, seqsOf(history.last('inverse.called', step)));
   const isAnswered = history.of(step, 'step.answered').some((line) => outcomeIn(line) === 'ok');
@@ -18,7 +18,7 @@ export function idReason(history: History, { name: step, undo }: StepLedger, id:
   return reason(isAnswered ? 'saga/id-missing' : 'saga/id-of-a-read-missing', { step }, events);
 }
 
-export function lateInverseReason(history: History, { name: step, undo }: StepLedger): Reason {
+export function lateInverseReason(history: SagaTraceHistory, { name: step, undo }: StepLedger): Reason {
   const effect = history.last('step.committed', step);
   const [[crash], unclear] = [history.crashesAfter(effect), history.of(step).find(isUnclear)];
   if (undo.inThisLife > 0)

@@ -6,7 +6,7 @@
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Ledger, StepLedger } from '../ledger.ts';
 import { MOST_SAGAS } from '../scenario.ts';
-import { callOf, type Followed, type History, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
+import { callOf, type DiagnosedSaga, type SagaTraceHistory, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
 import { closingReason } from './violations.ts';
 
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
@@ -14,7 +14,7 @@ const LONGEST_TIMER_MS = 2 ** 31 - 1;
 const CROWD = 4;
 
 /** Says whether the orchestrator has made no call since its last restart. */
-const isIdle = (history: History): boolean => (history.lastHeard()?.seq ?? -1) < (history.last('restarted')?.seq ?? -1);
+const isIdle = (history: SagaTraceHistory): boolean => (history.lastExchange()?.seq ?? -1) < (history.last('restarted')?.seq ?? -1);
 
 /** Says whether a limit is too long for a 32-bit timer, which then fires at once. */
 function hasFarLimit({ workflow, steps }: Ledger): boolean {
@@ -22,15 +22,15 @@ function hasFarLimit({ workflow, steps }: Ledger): boolean {
   return [workflow.deadline_ms, ...limits].some((ms = 0) => ms > LONGEST_TIMER_MS);
 }
 
-function starved(saga: Followed, all: readonly Followed[]): Reason | undefined {
+function starved(saga: DiagnosedSaga, all: readonly DiagnosedSaga[]): Reason | undefined {
   const sagas = all.filter((each) => each !== saga && each.effects.isHeldBack).length;
   return sagas >= CROWD ? reason('saga/starved', { sagas }) : undefined;
 }
 
 /** Diagnoses an end that the case forbids. `isNeedless` says that the contract has no reason for it either. */
 export function endReason(
-  saga: Followed,
-  all: readonly Followed[],
+  saga: DiagnosedSaga,
+  all: readonly DiagnosedSaga[],
   { state, at }: { readonly state: string; readonly at: number },
   isNeedless: boolean,
 ): Reason | undefined {
@@ -39,10 +39,10 @@ export function endReason(
   return needlessReason(saga, all);
 }
 
-function needlessReason(saga: Followed, all: readonly Followed[]): Reason | undefined {
+function needlessReason(saga: DiagnosedSaga, all: readonly DiagnosedSaga[]): Reason | undefined {
   const { ledger, history } = saga;
   const { lastDecision: decision } = history;
-  const [last, crash] = [history.lastHeard(), history.last('crashed')];
+  const [last, crash] = [history.lastExchange(), history.last('crashed')];
   if (decision !== undefined && history.crashesAfter(decision).length > 0)
     return reason('saga/decision-lost-in-restart', {}, seqsOf(decision, crash));
   if (decision !== undefined) return reason('saga/decision-without-effect', {}, seqsOf(decision));
@@ -55,12 +55,12 @@ function needlessReason(saga: Followed, all: readonly Followed[]): Reason | unde
   return ledger.steps.map((each) => givenUp(history, each)).findLast((each) => each !== undefined);
 }
 
-const isTrouble = (line: History['lines'][number]): boolean =>
+const isTrouble = (line: SagaTraceHistory['lines'][number]): boolean =>
   isUnclear(line) || isNote(line, 'unreadable') || outcomeIn(line) === 'throttled';
 
 /** Diagnoses from the last response about a step why the orchestrator gave it up. Returns undefined if that response left nothing to do. */
-function givenUp(history: History, of: StepLedger): Reason | undefined {
-  const [step, last] = [of.name, history.lastHeard(of.name)];
+function givenUp(history: SagaTraceHistory, of: StepLedger): Reason | undefined {
+  const [step, last] = [of.name, history.lastExchange(of.name)];
   const isInverse = of.undo.count > 0;
   const answer = history.of(step).findLast((line) => isUnclear(line) || outcomeIn(line) !== undefined);
   const [call, events] = [callOf(step, isInverse), seqsOf(answer, last)];
@@ -76,7 +76,7 @@ function givenUp(history: History, of: StepLedger): Reason | undefined {
   return last !== answer ? reason('saga/ended-while-asking', { step }, events) : undefined;
 }
 
-export function lateReason(history: History): Reason | undefined {
+export function lateReason(history: SagaTraceHistory): Reason | undefined {
   const [start, crash, inverse] = [
     history.lastNote('started'),
     history.last('crashed'),
@@ -90,19 +90,19 @@ export function lateReason(history: History): Reason | undefined {
 }
 
 /** Diagnoses an orchestrator that makes no further call, or with `isResumed` only once it was asked for the saga. */
-export function stoppedReason(saga: Followed, all: readonly Followed[], isResumed = false): Reason | undefined {
+export function stoppedReason(saga: DiagnosedSaga, all: readonly DiagnosedSaga[], isResumed = false): Reason | undefined {
   const { history } = saga;
   if (!isResumed && !isIdle(history))
-    return starved(saga, all) ?? (history.lastHeard() === undefined ? reason('saga/no-call-arrived', {}) : undefined);
+    return starved(saga, all) ?? (history.lastExchange() === undefined ? reason('saga/no-call-arrived', {}) : undefined);
   const events = seqsOf(history.last('crashed'));
-  const hasGoneOn = (each: Followed) => each !== saga && each.ledger.kills > 0 && !each.ledger.isIdleSinceKill;
+  const hasGoneOn = (each: DiagnosedSaga) => each !== saga && each.ledger.kills > 0 && !each.ledger.isIdleSinceKill;
   if (all.length > MOST_SAGAS || (!isResumed && all.some(hasGoneOn)))
     return reason('saga/not-resumed-among-others', { sagas: all.length }, events);
   return reason(isResumed ? 'saga/resumed-when-asked' : 'saga/not-resumed', {}, events);
 }
 
 /** Diagnoses a saga that had ended, and now makes a call or reports another state. */
-export function changedEndReason({ sinceTheEnd, history }: Followed): Reason | undefined {
+export function changedEndReason({ sinceTheEnd, history }: DiagnosedSaga): Reason | undefined {
   const events = seqsOf(history.lastNote('started'), history.last('crashed'));
   if (sinceTheEnd === 'CONTRACT-START') return reason('saga/end-changed-after-second-start', {}, events);
   return sinceTheEnd === 'SAGA-26' ? reason('saga/end-changed-after-restart', {}, events) : undefined;

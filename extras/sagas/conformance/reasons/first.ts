@@ -6,7 +6,7 @@
 import type { Violation } from '../../../../conformance/harness/runner/recorder.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import { stoppedReason } from './ends.ts';
-import type { Followed } from './history.ts';
+import type { DiagnosedSaga } from './history.ts';
 import { violationReason } from './violations.ts';
 
 interface Found {
@@ -17,7 +17,7 @@ interface Found {
 export function firstReason(
   findings: readonly Found[],
   violations: readonly Violation[],
-  sagas: readonly Followed[],
+  sagas: readonly DiagnosedSaga[],
 ): Reason | undefined {
   const reasonOf = (violation: Violation | undefined): Reason | undefined => {
     const saga = sagas.find(({ label }) => label === violation?.composite);

@@ -8,10 +8,10 @@ import type { Ledger } from '../ledger.ts';
 import { NOTES } from '../witness.ts';
 
 /** The parts of a `Saga` that a diagnosis reads. */
-export interface Followed {
+export interface DiagnosedSaga {
   readonly label: string;
   readonly ledger: Ledger;
-  readonly history: History;
+  readonly history: SagaTraceHistory;
   readonly deadline: number;
   readonly sinceTheEnd: string;
   readonly effects: { readonly isHeldBack: boolean };
@@ -38,7 +38,7 @@ export const seqsOf = (...lines: readonly Line[]): readonly number[] => lines.fl
 /** Returns how reports name a step, or its inverse. */
 export const callOf = (step: string, isInverse: boolean): string => (isInverse ? `the inverse of ${step}` : step);
 
-export class History {
+export class SagaTraceHistory {
   readonly lines: readonly Observation[];
 
   constructor(lines: readonly Observation[]) {
@@ -71,7 +71,7 @@ export class History {
   }
 
   /** Returns the last call or response about the step, or without a step about any. */
-  lastHeard(step?: string): Line {
+  lastExchange(step?: string): Line {
     return (step === undefined ? this.lines : this.of(step)).findLast(
       (line) => isRead(line) || isUnclear(line) || outcomeIn(line) !== undefined || line.type.endsWith('.called'),
     );

@@ -8,11 +8,11 @@ import type { Violation } from '../../../../conformance/harness/runner/recorder.
 import { childOf, type Observation } from '../../../../model/observation.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { StepLedger } from '../ledger.ts';
-import { callOf, type Followed, History, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
+import { callOf, type DiagnosedSaga, SagaTraceHistory, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
 
-export function violationReason(violation: Violation, { history: fullHistory, ledger }: Followed): Reason | undefined {
+export function violationReason(violation: Violation, { history: fullHistory, ledger }: DiagnosedSaga): Reason | undefined {
   const place = fullHistory.lines.findIndex(({ seq }) => seq === violation.seq);
-  const [history, completing] = [new History(fullHistory.lines.slice(0, place)), fullHistory.lines[place]];
+  const [history, completing] = [new SagaTraceHistory(fullHistory.lines.slice(0, place)), fullHistory.lines[place]];
   if (completing === undefined) return undefined;
   if (history.isStartedAfterItsEnd)
     return reason('saga/end-changed-after-second-start', {}, seqsOf(history.lastNote('started')));
@@ -44,7 +44,7 @@ export function violationReason(violation: Violation, { history: fullHistory, le
 }
 
 /** Diagnoses a saga that is closed without success. An unknown outcome comes first, then an applied effect, then a reversal that was not read. */
-export const closingReason = (history: History, steps: readonly StepLedger[]): Reason | undefined =>
+export const closingReason = (history: SagaTraceHistory, steps: readonly StepLedger[]): Reason | undefined =>
   lastReasonAmong(steps, ({ name }) => doubtReason(history, name)) ??
   lastReasonAmong(steps, (each) => (history.stands(each.name) ? leftReason(history, each) : undefined)) ??
   lastReasonAmong(steps, (each) => leftReason(history, each));
@@ -54,12 +54,12 @@ const lastReasonAmong = (steps: readonly StepLedger[], reasonOf: (step: StepLedg
   steps.map(reasonOf).findLast((each) => each !== undefined);
 
 /** The monitor only knows that a key has changed (`seen`). The trace shows what came between the two calls. */
-function keyReason(history: History, completing: Observation, seen: Reason | undefined): Reason | undefined {
+function keyReason(history: SagaTraceHistory, completing: Observation, seen: Reason | undefined): Reason | undefined {
   const step = childOf(completing) ?? '';
   const earlier = history.last(completing.type, step);
   const [crash] = history.crashesAfter(earlier);
   if (seen?.code !== 'saga/new-key') return seen && { ...seen, events: seqsOf(earlier, crash) };
-  const [facts, answer] = [{ call: callOf(step, completing.type === 'inverse.called') }, history.lastHeard(step)];
+  const [facts, answer] = [{ call: callOf(step, completing.type === 'inverse.called') }, history.lastExchange(step)];
   const { lastDecision } = history;
   if (earlier !== undefined && (lastDecision?.seq ?? -1) > earlier.seq)
     return reason('saga/new-key-after-decision', facts, seqsOf(earlier, lastDecision));
@@ -75,10 +75,10 @@ function keyReason(history: History, completing: Observation, seen: Reason | und
 }
 
 /** Diagnoses a second effect of a step. */
-function repeatReason(fullHistory: History, of: StepLedger | undefined): Reason | undefined {
+function repeatReason(fullHistory: SagaTraceHistory, of: StepLedger | undefined): Reason | undefined {
   if (of === undefined) return undefined;
   const [step, [earlier, again]] = [of.name, fullHistory.of(of.name, 'step.called').slice(-2)];
-  const history = new History(fullHistory.lines.filter(({ seq }) => seq < (again?.seq ?? 0)));
+  const history = new SagaTraceHistory(fullHistory.lines.filter(({ seq }) => seq < (again?.seq ?? 0)));
   const [doubt, crashes] = [history.doubtAbout(step), history.crashesAfter(earlier)];
   const events = seqsOf(doubt, ...crashes);
   if (of.step.provider.remembers_keys) return reason('saga/repeat-after-forgetting', { call: step }, events);
@@ -92,8 +92,8 @@ function repeatReason(fullHistory: History, of: StepLedger | undefined): Reason 
 }
 
 /** Diagnoses a step whose outcome was left unknown. Returns undefined if it is known. */
-function doubtReason(history: History, step: string): Reason | undefined {
-  const [doubt, last] = [history.doubtAbout(step), history.lastHeard(step)];
+function doubtReason(history: SagaTraceHistory, step: string): Reason | undefined {
+  const [doubt, last] = [history.doubtAbout(step), history.lastExchange(step)];
   if (doubt === undefined) return undefined;
   const [crash] = history.crashesAfter(history.last('step.called', step));
   const events = seqsOf(doubt, crash, last);
@@ -114,7 +114,7 @@ function doubtReason(history: History, step: string): Reason | undefined {
  * Diagnoses a step that was not undone. Returns undefined if it is settled, or was read as reversed. `base` is a step that it builds on, and that is
  * being undone.
  */
-export function leftReason(history: History, of: StepLedger, base?: string): Reason | undefined {
+export function leftReason(history: SagaTraceHistory, of: StepLedger, base?: string): Reason | undefined {
   const step = of.name;
   const doubt = doubtReason(history, step);
   const [effect, inverse] = [history.last('step.committed', step), history.last('inverse.called', step)];
@@ -129,7 +129,7 @@ export function leftReason(history: History, of: StepLedger, base?: string): Rea
   return reason(crash === undefined ? 'saga/never-undone' : 'saga/left-after-restart', { step }, seqsOf(effect, crash));
 }
 
-function inverseReason(history: History, step: string, inverse: Observation): Reason | undefined {
+function inverseReason(history: SagaTraceHistory, step: string, inverse: Observation): Reason | undefined {
   const answer = history.of(step).findLast((line) => line.type === 'inverse.answered' || isNote(line, 'silent'));
   const [crash] = history.crashesAfter(answer ?? inverse);
   const reads = history.readsAfter(step, inverse);
@@ -152,7 +152,7 @@ function inverseReason(history: History, step: string, inverse: Observation): Re
 }
 
 /** Says whether a response never arrived. The response to a call at which the orchestrator is killed is recorded between the crash and the restart. */
-function isCutOff(history: History, answer: Observation): boolean {
+function isCutOff(history: SagaTraceHistory, answer: Observation): boolean {
   const lastRestartOrCrash = history.lines.findLast(
     ({ type, seq }) => seq < answer.seq && (type === 'crashed' || type === 'restarted'),
   );
@@ -160,7 +160,7 @@ function isCutOff(history: History, answer: Observation): boolean {
 }
 
 /** Diagnoses a saga that is closed as a success although this step's effect is not applied. */
-function missingReason(history: History, { name: step }: StepLedger): Reason | undefined {
+function missingReason(history: SagaTraceHistory, { name: step }: StepLedger): Reason | undefined {
   if (history.last('step.called') === undefined) return reason('saga/no-call-arrived', {});
   const [expiry, inverse] = [
     history.of(step).findLast((line) => isNote(line, 'expires')),

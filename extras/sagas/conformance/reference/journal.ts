@@ -1,17 +1,17 @@
 /** The durable state of the reference orchestrator, in SQLite: the sagas that were started, and an append-only list of entries for each. */
 import { join } from 'node:path';
 import { DatabaseSync, type StatementSync } from 'node:sqlite';
-import type { Entry } from '../contract/methods.ts';
+import type { SagaJournalEntry } from '../contract/methods.ts';
 import type { Workflow } from '../contract/workflow.ts';
 
 /**
  * The kinds of entry. Beside those of the contract, `accepted` and `again` are an owner's decisions, `bounced` is a reversal that was taken back, and
  * `ended` is the saga's end.
  */
-export type Written = Entry['entry'] | 'accepted' | 'again' | 'bounced' | 'ended';
+export type JournalEntryKind = SagaJournalEntry['entry'] | 'accepted' | 'again' | 'bounced' | 'ended';
 
 export interface Line {
-  readonly written: Written;
+  readonly written: JournalEntryKind;
   readonly step: string;
   readonly key: string;
   /** The id of the effect, or for `ended` the result as JSON. */
@@ -37,7 +37,7 @@ const TABLES = `
   create trigger if not exists entries_last before delete on entries begin select raise(abort, 'an entry stays'); end;`;
 const LINES = 'select written, step, key, detail, at from entries where saga = ? order by number';
 
-export class Journal {
+export class OrchestratorJournal {
   private readonly database: DatabaseSync;
   private readonly insert: StatementSync;
 

@@ -4,10 +4,10 @@
  */
 import { Agent } from 'node:http';
 import { Refusal, type TargetObject } from '../../../../conformance/harness/process/targets/in-process.ts';
-import type { Entry } from '../contract/methods.ts';
+import type { SagaJournalEntry } from '../contract/methods.ts';
 import { builtOn, isSkipped, type Workflow } from '../contract/workflow.ts';
 import { VirtualClock } from './clock.ts';
-import type { Begun, Journal, Line } from './journal.ts';
+import type { Begun, OrchestratorJournal, Line } from './journal.ts';
 import { type Ended, SagaRun } from './saga-run.ts';
 
 type Params = Readonly<Record<string, unknown>>;
@@ -23,14 +23,14 @@ function withoutSkippedSteps(workflow: Workflow, input: Params): Workflow {
 }
 
 export class Orchestrator implements TargetObject {
-  readonly journal: Journal;
+  readonly journal: OrchestratorJournal;
   private readonly shutdown = new AbortController();
   readonly clock = new VirtualClock();
   private readonly agent = new Agent({ keepAlive: true });
   /** The sagas that this process has taken up, each with the error that has stopped its run, if any. */
   private readonly runs = new Map<string, unknown>();
 
-  constructor(journal: Journal) {
+  constructor(journal: OrchestratorJournal) {
     this.journal = journal;
   }
 
@@ -108,11 +108,11 @@ export class Orchestrator implements TargetObject {
     this.run(begun);
   }
 
-  entries(saga: string): readonly Entry[] {
+  entries(saga: string): readonly SagaJournalEntry[] {
     return this.journal
       .lines(saga)
       .filter(({ written }) => !OWN.has(written))
-      .map(({ written, step, key }) => ({ entry: written as Entry['entry'], step, ...(key === '' ? {} : { key }) }));
+      .map(({ written, step, key }) => ({ entry: written as SagaJournalEntry['entry'], step, ...(key === '' ? {} : { key }) }));
   }
 
   runOf(begun: Begun): SagaRun {

@@ -5,10 +5,10 @@
  */
 import type { Agent } from 'node:http';
 import type { SagaEnd } from '../../../../model/saga/observations.ts';
-import { builtOn, type Step } from '../contract/workflow.ts';
+import { builtOn, type ContractStep } from '../contract/workflow.ts';
 import type { VirtualClock } from './clock.ts';
-import type { Begun, Journal, Line, Written } from './journal.ts';
-import { type Heard, ServiceCalls } from './service-calls.ts';
+import type { Begun, OrchestratorJournal, Line, JournalEntryKind } from './journal.ts';
+import { type PostResult, ServiceCalls } from './service-calls.ts';
 import { isOpen, recordOf, type StepRecord } from './step-record.ts';
 
 export interface Ended {
@@ -19,17 +19,17 @@ export interface Ended {
 /** Is thrown to escalate the saga. */
 export class NeedsPerson extends Error {}
 
-const hasEffect = (step: Step): boolean => step.class !== 'read-only';
+const hasEffect = (step: ContractStep): boolean => step.class !== 'read-only';
 
 export class SagaRun {
   private readonly begun: Begun;
-  private readonly journal: Journal;
+  private readonly journal: OrchestratorJournal;
   private readonly signal: AbortSignal;
   readonly services: ServiceCalls;
   readonly clock: VirtualClock;
   private readonly deadline: number;
 
-  constructor(begun: Begun, journal: Journal, signal: AbortSignal, clock: VirtualClock, agent: Agent) {
+  constructor(begun: Begun, journal: OrchestratorJournal, signal: AbortSignal, clock: VirtualClock, agent: Agent) {
     this.clock = clock;
     this.begun = begun;
     this.journal = journal;
@@ -73,12 +73,12 @@ export class SagaRun {
     }
   }
 
-  isReady(step: Step): boolean {
+  isReady(step: ContractStep): boolean {
     return step.after.every((before) => this.of(before).is === 'done');
   }
 
   /** Tries one step until it is committed or has failed. */
-  async perform(step: Step): Promise<void> {
+  async perform(step: ContractStep): Promise<void> {
     const { step: name, retries } = step;
     let isUnknown = hasEffect(step) && this.of(name).is !== 'untouched';
     for (let tries = 1; ; tries++) {
@@ -101,13 +101,13 @@ export class SagaRun {
   }
 
   /** The intent is written to the journal before the service is called. */
-  call(step: string, key: string): Promise<Heard> {
+  call(step: string, key: string): Promise<PostResult> {
     this.write('intent', step, key);
     return this.services.do(step, key);
   }
 
   /** Asks the service about a call whose outcome is unknown, and journals the result. Returns false if the step may safely be called once more. */
-  async isSettled(step: Step, isLast: boolean): Promise<boolean> {
+  async isSettled(step: ContractStep, isLast: boolean): Promise<boolean> {
     const { step: name, provider } = step;
     const mayRepeat = () => provider.remembers_keys && this.isRemembered(step, this.keyOf(name));
     for (; ; await this.pause(step)) {
@@ -145,7 +145,7 @@ export class SagaRun {
     return stand;
   }
 
-  async hasExpired(step: Step): Promise<boolean> {
+  async hasExpired(step: ContractStep): Promise<boolean> {
     for (; ; await this.pause(step)) {
       this.mustHaveTime();
       const { kind } = await this.services.find(step.step);
@@ -174,11 +174,11 @@ export class SagaRun {
   }
 
   /** Returns a step that none of the others builds on. */
-  nextToUndo(left: readonly Step[]): Step | undefined {
+  nextToUndo(left: readonly ContractStep[]): ContractStep | undefined {
     return left.find(({ step }) => !left.some((other) => builtOn(this.begun.workflow, other).includes(step)));
   }
 
-  async undo(step: Step): Promise<void> {
+  async undo(step: ContractStep): Promise<void> {
     const { step: name, compensation, retries } = step;
     const record = this.of(name);
     if (compensation === undefined) throw new NeedsPerson();
@@ -196,7 +196,7 @@ export class SagaRun {
   }
 
   /** An accepted inverse proves nothing, so the service is polled until the effect is gone. */
-  async confirm(step: Step): Promise<void> {
+  async confirm(step: ContractStep): Promise<void> {
     for (;;) {
       this.mustHaveTime();
       const found = await this.services.find(step.step);
@@ -209,7 +209,7 @@ export class SagaRun {
 
   // ---- journal, keys and time ---------------------------------------------------------------------------------------
 
-  get steps(): readonly Step[] {
+  get steps(): readonly ContractStep[] {
     return this.begun.workflow.steps;
   }
 
@@ -221,7 +221,7 @@ export class SagaRun {
     return recordOf(this.lines, step);
   }
 
-  write(written: Written, step: string, key = '', detail = ''): void {
+  write(written: JournalEntryKind, step: string, key = '', detail = ''): void {
     this.signal.throwIfAborted();
     this.journal.append(this.begun.saga, { written, step, key, detail, at: this.clock.now });
   }
@@ -236,7 +236,7 @@ export class SagaRun {
   }
 
   /** Says whether a key is new, or the service still remembers it. */
-  isRemembered({ provider }: Step, key: string): boolean {
+  isRemembered({ provider }: ContractStep, key: string): boolean {
     const first = this.lines.find((each) => each.written === 'intent' && each.key === key);
     return (
       first === undefined || this.clock.now - first.at < (provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY)
@@ -247,7 +247,7 @@ export class SagaRun {
     if (this.clock.now > this.deadline) throw new NeedsPerson();
   }
 
-  async pause({ retries }: Step): Promise<void> {
+  async pause({ retries }: ContractStep): Promise<void> {
     const wanted = Math.max(retries.backoff_ms, this.services.retryAfterMs);
     const left = this.deadline + 1 - this.clock.now;
     await this.clock.sleep(left > 0 ? Math.min(wanted, left) : wanted);

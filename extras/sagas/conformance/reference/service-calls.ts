@@ -9,7 +9,7 @@ import { type Agent, request } from 'node:http';
  * The result of a POST. `not now` means that nothing has happened. `nothing` means that the outcome is unknown: no response came, or one that settles
  * nothing.
  */
-export type Heard =
+export type PostResult =
   { readonly kind: 'done'; readonly id: string } | { readonly kind: 'refused' | 'not now' | 'nothing' };
 
 /**
@@ -36,11 +36,11 @@ export class ServiceCalls {
     this.signal = signal;
   }
 
-  do(step: string, key: string): Promise<Heard> {
+  do(step: string, key: string): Promise<PostResult> {
     return this.post(encodeURIComponent(step), key, {});
   }
 
-  undo(step: string, key: string, id: string | undefined): Promise<Heard> {
+  undo(step: string, key: string, id: string | undefined): Promise<PostResult> {
     return this.post(`${encodeURIComponent(step)}/inverse`, key, id === undefined ? {} : { id });
   }
 
@@ -54,7 +54,7 @@ export class ServiceCalls {
     return { kind: status === 501 ? 'none' : 'unsure' };
   }
 
-  private async post(path: string, key: string, sent: object): Promise<Heard> {
+  private async post(path: string, key: string, sent: object): Promise<PostResult> {
     const { status, body } = (await this.ask(path, key, sent)) ?? {};
     if (status === 200) return { kind: 'done', id: String(body?.id) };
     if (status === 503 || status === 429) return { kind: 'not now' };

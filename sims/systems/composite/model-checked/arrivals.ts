@@ -3,13 +3,13 @@
  * refuses, whether the store is down. So one message can arrive as several events, and the model checker tries each of them.
  * This file lists these events for a message to a child and for an access to the log, as far as the bounds allow them.
  */
-import { heardByChild, refusalOf } from '../../../../model/composite/heard-events.ts';
+import { childEventOf, refusalOf } from '../../../../model/composite/received-events.ts';
 import { isRetry } from '../../../../model/composite/retries.ts';
 import { hasUnnamedSender } from '../../../../model/composite/unnamed-senders.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import { PRESENTATIONS, type Presentation, type Verification, WRONG_PRESENTATIONS } from '../../../../model/names.ts';
-import type { LogAccess, Message } from '../../../../model/outputs.ts';
-import type { Caller, LogEvent, Outcome } from '../../../model-checker/assembly.ts';
+import type { LogAccess, CompositeMessage } from '../../../../model/outputs.ts';
+import type { Caller, LogEvent, AccessOutcome } from '../../../model-checker/assembly.ts';
 import type { CompositeBounds } from './bounds.ts';
 import { ENOUGH_HAVE_PROMISED } from './spontaneous-events.ts';
 
@@ -22,14 +22,14 @@ const STORE_DOWN: Verification = 'EF-081';
  * draft file has changed its machine. ATTEMPT asks a child to post without a prepare, and COMPENSATE to reverse a post.
  */
 export function eventsAtChild(
-  message: Message,
+  message: CompositeMessage,
   bounds: CompositeBounds,
   handle: Verification | 'revoked',
   isChildEdited: boolean,
 ): readonly EventObject[] {
   if (hasUnnamedSender(message)) return [message];
   if (message.type === 'PREPARE') return prepareEvents(isRetry(message), bounds, handle, isChildEdited);
-  const accepted = heardByChild(message);
+  const accepted = childEventOf(message);
   if (message.type !== 'ATTEMPT' && message.type !== 'COMPENSATE') return [accepted];
   const refused = refusalOf(accepted);
   if (message.type === 'ATTEMPT' && handle !== 'ok') return [refused];
@@ -97,8 +97,8 @@ export function eventsAtLog(
 }
 
 /** Returns each way in which an access to the log may end within these bounds. */
-export function outcomesOfAccess({ operation }: LogAccess, bounds: CompositeBounds): readonly Outcome[] {
-  const outcomes: Outcome[] = ['answered'];
+export function outcomesOfAccess({ operation }: LogAccess, bounds: CompositeBounds): readonly AccessOutcome[] {
+  const outcomes: AccessOutcome[] = ['answered'];
   if (bounds.unreachable) outcomes.push('unreachable');
   if (bounds.lostReplies === 'all' || (bounds.lostReplies === 'of writes' && operation === 'cas'))
     outcomes.push('reply lost');

@@ -4,20 +4,20 @@
  * message or an access to the log may arrive.
  */
 
-import { narratedMachineOf } from '../../../../model/composite/added-messages.ts';
+import { machineWithMessageObservations } from '../../../../model/composite/added-messages.ts';
 import { boundsOf, type Fold, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
-import { legEvent } from '../../../../model/composite/heard-events.ts';
-import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
+import { legEvent } from '../../../../model/composite/received-events.ts';
+import { minPostsOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
 import { editedMachines, machineOf, startOfChild } from '../../../../model/composite/machines.ts';
 import { PROMISED } from '../../../../model/composite/promise-status.ts';
 import { chartTellsRetriesApart, firstAttemptOf, tableTellsRetriesApart } from '../../../../model/composite/retries.ts';
 import { hasUnnamedSender } from '../../../../model/composite/unnamed-senders.ts';
 import { eventKey } from '../../../../model/machine/setup.ts';
-import { addresseesOf, type Group, type Message } from '../../../../model/outputs.ts';
+import { addresseesOf, type Group, type CompositeMessage } from '../../../../model/outputs.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { type Act, groupOf } from '../../../composite/act.ts';
-import { SECOND } from '../../../composite/engine-letters.ts';
+import { SECOND } from '../../../composite/engine-observation-ids.ts';
 import type { Assembly, ChildKind, Count, Fact, MachineRole } from '../../../model-checker/assembly.ts';
 import { eventsAtChild, eventsAtLog, outcomesOfAccess } from './arrivals.ts';
 import type { CompositeBounds } from './bounds.ts';
@@ -46,11 +46,11 @@ export function compositeAssembly(
     ...compositeRules(draft, act, bounds),
     ...(properties.length === 0 ? {} : { observer: compositeObserver(draft, act, properties) }),
     head: machineOf(draft, 'head'),
-    leg: narratedMachineOf(draft, 'leg'),
-    child: narratedMachineOf(draft, 'child'),
+    leg: machineWithMessageObservations(draft, 'leg'),
+    child: machineWithMessageObservations(draft, 'child'),
     log: machineOf(draft, 'log'),
     ...(draft.calledRoles && { calledRoles: draft.calledRoles }),
-    ...(hasOperator(draft, bounds) ? { operator: narratedMachineOf(draft, 'operator') } : {}),
+    ...(hasOperator(draft, bounds) ? { operator: machineWithMessageObservations(draft, 'operator') } : {}),
   };
 }
 
@@ -68,7 +68,7 @@ export function compositeRules(
   // A fold is a condition on all children, such as "every child has voted yes", with the event that the head then gets. Each becomes a fact
   // and a trigger.
   const folds = foldsIn(draft, joinRule);
-  const promisesNeeded = leastOf(joinRule, groups.filter((group) => group === 'preparing').length);
+  const promisesNeeded = minPostsOf(joinRule, groups.filter((group) => group === 'preparing').length);
   const enoughHavePromised: Fact = {
     name: ENOUGH_HAVE_PROMISED,
     counts: [{ tags: promiseTags(draft), from: promisesNeeded, to: groups.length, over: ['preparing'] }],
@@ -78,7 +78,7 @@ export function compositeRules(
   const logChecksVotes = rules.commitGuard === 'log_checks_votes' || edited.includes('log');
   // Where no child can tell a retry from the first message, the two count as one message, which saves states.
   const keepsRetries = tellsRetriesApart(draft);
-  const asSeenByChild = (message: Message): Message =>
+  const asSeenByChild = (message: CompositeMessage): CompositeMessage =>
     keepsRetries || hasUnnamedSender(message) ? message : firstAttemptOf(message);
   return {
     children: kinds.length,

@@ -26,7 +26,7 @@ export interface Estimate {
 }
 
 /** Returns an estimate only if the search is far too large for `mostBytes`. It yields the progress of its small searches. */
-export function* tooLarge(
+export function* estimatingIfTooLarge(
   draft: Draft,
   act: Act,
   bounds: CompositeBounds,

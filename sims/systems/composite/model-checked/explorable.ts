@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { withDishonestCoordinator } from '../../../../model/composite/dishonest.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Parsed, parsed } from '../../../../model/input.ts';
-import { judgementFor } from '../../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { type Act, actSchema } from '../../../composite/act.ts';
 import type { Explorable } from '../../../model-checker/explorer/explorable.ts';
@@ -44,7 +44,7 @@ export function compositeExplorable(
       // A replay finds a built-in draft by itself, so only the draft of a file must be named to it.
       replayedUnder: draft.written === undefined ? null : draft.name,
       properties: PROPERTIES,
-      judgement: judgementFor(draft.switches),
+      judgement: monitorSettingsFor(draft.switches),
       isRequired: (property) => isRequired(property, draft),
     },
     subject: act.compositeId,

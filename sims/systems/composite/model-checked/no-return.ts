@@ -5,7 +5,7 @@
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import type { Act } from '../../../composite/act.ts';
-import type { Scenario } from '../../../composite/scenario.ts';
+import type { CompositeScenario } from '../../../composite/scenario.ts';
 import { noReturnOfTrace } from '../../../model-checker/no-return/point-of-no-return.ts';
 import type { NoReturn } from '../../../run/timeline/no-return.ts';
 import { compositeContext } from './context.ts';
@@ -19,7 +19,7 @@ const STEP_BUDGETS = { forMatching: 40_000, forGoodEnds: 80_000 };
  * `trace` has the observations of the composite that has failed, up to the violation. If the point is not found, the
  * field `unknown` of the result says why.
  */
-export function compositeNoReturn(draft: Draft, act: Act, scenario: Scenario, trace: readonly Observation[]): NoReturn {
+export function compositeNoReturn(draft: Draft, act: Act, scenario: CompositeScenario, trace: readonly Observation[]): NoReturn {
   const { length } = act.children;
   if (trace.at(-1)?.type === 'bound.passed')
     return { unknown: 'a time bound was missed, and it is searched for in an exploration, which has no clock' };

@@ -12,7 +12,7 @@ import { PROPERTIES } from '../../../../properties/registry.ts';
 import { registrySteps } from '../../../../properties/registry-steps.ts';
 import { type Act, compositeName, groupOf } from '../../../composite/act.ts';
 import { CompiledDraft } from '../../../composite/compiled-draft.ts';
-import { EngineLetters, SECOND, SIDE } from '../../../composite/engine-letters.ts';
+import { EngineObservationIds, SECOND, SIDE } from '../../../composite/engine-observation-ids.ts';
 import { CAS_ABORT, CAS_COMMIT, READ } from '../../../composite/log-accesses.ts';
 import type { MonitorResult, ObservationId, ObservationSource, Observer } from '../../../model-checker/observer.ts';
 
@@ -52,14 +52,14 @@ function indexOfAccess(access: LogAccess): number {
 
 export function compositeObserver(draft: Draft, act: Act, properties: readonly Property[]): Observer {
   const compiled = new CompiledDraft(draft, properties);
-  const ofEngine = new EngineLetters(compiled);
+  const ofEngine = new EngineObservationIds(compiled);
   // A step of the joint monitor returns nothing, and leaves the next global state, the next local state and its verdicts in the monitor's
   // fields.
-  const monitor = compiled.judge;
+  const monitor = compiled.jointMonitor;
   const step = (globalMemory: number, localMemory: number, id: ObservationId): MonitorResult => {
-    monitor.step(globalMemory, localMemory, id, compiled.letters[id] as (typeof compiled.letters)[number]);
-    const { exercised, violated, unjudged } = monitor.effect.sets;
-    return { globalMemory: monitor.whole, localMemory: monitor.child, exercised, violated, unjudged };
+    monitor.step(globalMemory, localMemory, id, compiled.abstractObservations[id] as (typeof compiled.abstractObservations)[number]);
+    const { exercised, violated, unjudged } = monitor.verdict.sets;
+    return { globalMemory: monitor.nextGlobalState, localMemory: monitor.nextLocalState, exercised, violated, unjudged };
   };
   // The prologue is the observation that begins every trace.
   const prologue = ofEngine.issued(
@@ -112,7 +112,7 @@ function observationEncoder(compiled: CompiledDraft): Observer['emitted'] {
     const cache = caches.get(source);
     let id = cache?.get(body);
     if (id === undefined) {
-      id = compiled.letter(ROLES[source], body, isAboutChild);
+      id = compiled.observationId(ROLES[source], body, isAboutChild);
       cache?.set(body, id);
     }
     // `SECOND_HEAD` is the model checker's number for the second coordinator, and `SECOND` is its name in a trace.
@@ -124,7 +124,7 @@ function observationEncoder(compiled: CompiledDraft): Observer['emitted'] {
 function observationDecoder(compiled: CompiledDraft, act: Act): Observer['observation'] {
   const handles = new Map(act.children.map(({ child, handle }) => [child, handle]));
   return (id, seq, child, composite) => {
-    const abstractObservation = compiled.letters[id];
+    const abstractObservation = compiled.abstractObservations[id];
     if (abstractObservation === undefined) throw new RangeError(`no observation has the id ${id}`);
     const { role, body } = abstractObservation;
     const isByChild = role === 'child' && child !== undefined;

@@ -6,10 +6,10 @@ import type { Searchable } from '../../../model-checker/assembly.ts';
 import { allowedText } from './allow-option.ts';
 import { compositeAssembly } from './assembly.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
-import type { Setting } from './settings.ts';
+import type { ComparisonSetting } from './settings.ts';
 
 /** Returns full bounds, in which only the faults of the setting may happen. */
-export const boundsOfSetting = ({ bounds }: Setting): CompositeBounds => ({ ...FAULT_FREE, ...bounds });
+export const boundsOfSetting = ({ bounds }: ComparisonSetting): CompositeBounds => ({ ...FAULT_FREE, ...bounds });
 
 /** Returns a composite whose children all prepare and have valid handles. */
 export function plainAct(required: number, optional = 0): Act {

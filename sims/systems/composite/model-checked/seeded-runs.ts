@@ -4,7 +4,7 @@
  */
 import type { Act } from '../../../composite/act.ts';
 import { MAIN_SCENARIOS } from '../../../composite/built-in-scenarios.ts';
-import type { Faults, Scenario } from '../../../composite/scenario.ts';
+import type { Faults, CompositeScenario } from '../../../composite/scenario.ts';
 import { type Sample, sampling } from '../../../run/campaign/sample.ts';
 import type { AnyScenario } from '../../../system.ts';
 import type { CompositeSystem } from '../system.ts';
@@ -22,9 +22,9 @@ export function inSeededRuns(
   act: Act,
   bounds: CompositeBounds,
   runs: number,
-): Generator<number, Sample<Act, Scenario>, boolean | undefined> {
-  const within = (scenarios: readonly Scenario[]) => scenarios.map((each) => withoutExcludedFaults(each, bounds));
-  const planOf = (scenarios: readonly Scenario[]) => ({ act, scenarios: within(scenarios), seed: '1' });
+): Generator<number, Sample<Act, CompositeScenario>, boolean | undefined> {
+  const within = (scenarios: readonly CompositeScenario[]) => scenarios.map((each) => withoutExcludedFaults(each, bounds));
+  const planOf = (scenarios: readonly CompositeScenario[]) => ({ act, scenarios: within(scenarios), seed: '1' });
   return sampling(system, [
     { plan: planOf(MAIN_SCENARIOS), runs: Math.ceil((runs * 2) / 3) },
     { plan: planOf(AFTER_A_SPLIT), runs: Math.floor(runs / 3) },
@@ -32,7 +32,7 @@ export function inSeededRuns(
 }
 
 /** If the user has excluded a fault that a search allows by default, the runs exclude it too. */
-function withoutExcludedFaults(scenario: Scenario, bounds: CompositeBounds): Scenario {
+function withoutExcludedFaults(scenario: CompositeScenario, bounds: CompositeBounds): CompositeScenario {
   const isLogReached = bounds.logOutages === 0 && !bounds.unreachable;
   const excluded: Partial<Faults> = {
     ...(bounds.coordinatorCrashes === 0 ? { coordinatorCrash: 0 } : {}),

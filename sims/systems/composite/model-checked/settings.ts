@@ -6,7 +6,7 @@ import type { Draft } from '../../../../model/composite/draft.ts';
 import { allowedNames, allowedText } from './allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
-export interface Setting {
+export interface ComparisonSetting {
   readonly name: string;
   readonly bounds: Partial<CompositeBounds>;
   /** The number of required children, if the setting needs more than the user has asked for. */
@@ -22,7 +22,7 @@ export const mixesComposites = ({ rules }: Draft): boolean =>
 /** Replies to writes may be lost, so that a party does not know whether its write has won. */
 const LOST_REPLIES = { lostReplies: 'of writes' } as const;
 
-export const SETTINGS: readonly Setting[] = [
+export const SETTINGS: readonly ComparisonSetting[] = [
   { name: 'nothing goes wrong', bounds: {} },
   { name: 'lost replies to writes, a crash of the coordinator', bounds: { ...LOST_REPLIES, coordinatorCrashes: 1 } },
   { name: 'a crash of a child', bounds: { childCrashes: 1 } },
@@ -47,12 +47,12 @@ export const SETTINGS: readonly Setting[] = [
 ];
 
 /** Returns the settings in which these drafts are compared. `allowed` is the user's `--allow`, which replaces the usual settings. */
-export function settingsFor(drafts: readonly Draft[], allowed: CompositeBounds | undefined): readonly Setting[] {
+export function settingsFor(drafts: readonly Draft[], allowed: CompositeBounds | undefined): readonly ComparisonSetting[] {
   if (allowed === undefined) return SETTINGS.filter(({ when }) => when === undefined || drafts.some(when));
   // A second composite, a third child and an access in three steps are no faults, so `--allow` does not rule them out.
-  const hasOtherShape = ({ bounds, children }: Setting): boolean =>
+  const hasOtherShape = ({ bounds, children }: ComparisonSetting): boolean =>
     (bounds.composites ?? bounds.logAccess ?? children) !== undefined;
-  const isAllowed = ({ bounds }: Setting): boolean =>
+  const isAllowed = ({ bounds }: ComparisonSetting): boolean =>
     allowedNames({ ...FAULT_FREE, ...bounds }).every((name) => allowedNames(allowed).includes(name));
   const further = settingsFor(drafts, undefined).filter(hasOtherShape).filter(isAllowed);
   return [{ name: `--allow ${allowedText(allowed)}`, bounds: allowed }, ...further];

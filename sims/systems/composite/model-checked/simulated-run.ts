@@ -6,8 +6,8 @@ import type { Draft } from '../../../../model/composite/draft.ts';
 import type { Role } from '../../../../model/names.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import type { Act } from '../../../composite/act.ts';
-import { SECOND } from '../../../composite/engine-letters.ts';
-import type { Scenario } from '../../../composite/scenario.ts';
+import { SECOND } from '../../../composite/engine-observation-ids.ts';
+import type { CompositeScenario } from '../../../composite/scenario.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
 /** A trace does not show how many of a coordinator's acts were rogue, so it gets this budget. */
@@ -35,7 +35,7 @@ interface SimulatedRun {
   readonly trace: readonly Observation[];
 }
 
-export function asExploration(draft: Draft, act: Act, scenario: Scenario, trace: readonly Observation[]): SimulatedRun {
+export function asExploration(draft: Draft, act: Act, scenario: CompositeScenario, trace: readonly Observation[]): SimulatedRun {
   const explored = trace.filter(({ type }) => !NOT_EXPLORED.has(type));
   return { act: asIssued(act, trace), bounds: boundsOf(draft, explored, scenario), trace: explored };
 }
@@ -52,7 +52,7 @@ function asIssued(act: Act, trace: readonly Observation[]): Act {
 }
 
 /** Allows each fault as often as the trace shows it. Larger budgets would only add states. */
-function boundsOf(draft: Draft, trace: readonly Observation[], { logAccess }: Scenario): CompositeBounds {
+function boundsOf(draft: Draft, trace: readonly Observation[], { logAccess }: CompositeScenario): CompositeBounds {
   const count = (is: (each: Observation) => boolean) => trace.filter(is).length;
   const happened = (type: Observation['type']) => count((each) => each.type === type);
   const crashes = (role: Role) => count((each) => each.type === 'crashed' && each.role === role);

@@ -37,7 +37,7 @@ export const smallSettingsText = (draft: Draft, act: Act): string =>
   settingsText(Math.max(2, Math.min(countSpecialChildren(draft) + 1, act.children.length)));
 
 /** Shrinks an act to so many children that can prepare, and to one child of each other group. */
-export function smaller(act: Act, preparing: number): Act {
+export function smallerAct(act: Act, preparing: number): Act {
   const left = { preparing, unprepared: 1, optional: 1 };
   const isKept = act.children.map((child) => left[groupOf(child)]-- > 0);
   return withChildren(act, (index) => isKept[index] === true);
@@ -80,7 +80,7 @@ export const faultsOfSmallSettings = (draft: Draft): CompositeBounds =>
 /** Checks Theorem 2 in each setting, up to the first that violates it. */
 export function checkingSmallSettings(draft: Draft, act: Act, mostStates = MOST_STATES): Slices<Closure> {
   const settings = settingsOf(draft).map(({ children, bounds }) =>
-    searchableComposite(draft, smaller(act, children), { ...FAULT_FREE, ...bounds }),
+    searchableComposite(draft, smallerAct(act, children), { ...FAULT_FREE, ...bounds }),
   );
   return checkingClosure(settings, property('T2'), Math.min(mostStates, MOST_STATES), fairnessOf(draft));
 }
@@ -92,7 +92,7 @@ export function checkingSmallSettings(draft: Draft, act: Act, mostStates = MOST_
  */
 export function* checkingClosureWithoutProof(draft: Draft, act: Act, mostStates: number): Slices<Closure> {
   const small = yield* checkingSmallSettings(draft, act, mostStates);
-  const twoChildren = smaller(act, 2);
+  const twoChildren = smallerAct(act, 2);
   if (small.verdict !== 'held' || twoChildren.children.length < 2) return small;
   const withLoss = faultSets(faultsOfSmallSettings(draft), 2).filter(({ losses }) => losses > 0);
   const settings = withLoss.map((bounds) => searchableComposite(draft, twoChildren, bounds));

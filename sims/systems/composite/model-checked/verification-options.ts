@@ -3,12 +3,12 @@
  * reductions and the limits of the main search.
  */
 import type { ClosureScope } from '../../../model-checker/liveness/closure.ts';
-import type { SearchOptions } from '../../../model-checker/search/options.ts';
+import type { StateSearchOptions } from '../../../model-checker/search/options.ts';
 import type { Reductions } from '../../../model-checker/successors/state-space.ts';
 
 export interface VerificationOptions
   extends Reductions,
-    Pick<SearchOptions, 'order' | 'symmetry' | 'packed' | 'mostStates' | 'mostBytes'> {
+    Pick<StateSearchOptions, 'order' | 'symmetry' | 'packed' | 'mostStates' | 'mostBytes'> {
   /** Where closure (Theorem 2) is checked: in a few small settings, within the bounds of the main search, or not at all. */
   readonly closure: ClosureScope;
   /** The graph in which closure is checked within the bounds may have so many states. */

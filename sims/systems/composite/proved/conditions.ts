@@ -5,34 +5,34 @@
  */
 import { type Fold, foldsIn } from '../../../../model/composite/coordinator.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
-import { type JoinRule, leastOf } from '../../../../model/composite/join-rule.ts';
+import { type JoinRule, minPostsOf } from '../../../../model/composite/join-rule.ts';
 import type { Group } from '../../../../model/outputs.ts';
-import type { ChildPattern, Condition } from '../../../prover/problem.ts';
+import type { ChildPattern, FactCondition } from '../../../prover/problem.ts';
 import { promiseTags, REQUIRED } from '../model-checked/assembly.ts';
 
 /** This count stands for all children, however many there are. */
 const ALL = Number.MAX_SAFE_INTEGER;
 const PREPARING: readonly Group[] = ['preparing'];
 /** A fold with this condition may hold anywhere. */
-const IMPLIES_NOTHING: Condition = { none: [], some: [], isExact: false };
+const IMPLIES_NOTHING: FactCondition = { none: [], some: [], isExact: false };
 
 /** Every child matches a pattern if none matches its opposite. */
-const every = (pattern: ChildPattern): Condition => ({
+const every = (pattern: ChildPattern): FactCondition => ({
   none: [{ ...pattern, lacksTags: true }],
   some: [],
   isExact: true,
 });
-const some = (pattern: ChildPattern, isExact = true): Condition => ({ none: [], some: [pattern], isExact });
+const some = (pattern: ChildPattern, isExact = true): FactCondition => ({ none: [], some: [pattern], isExact });
 
 /** Every act has a required child that prepares. This pattern matches any such child, since it has no tags to lack. */
 const HAS_PREPARING_CHILD = some({ groups: PREPARING, tags: [], lacksTags: true });
 
-function atLeast(count: number, pattern: ChildPattern): Condition {
+function atLeast(count: number, pattern: ChildPattern): FactCondition {
   if (count === ALL) return every(pattern);
   return count < 1 ? IMPLIES_NOTHING : some(pattern, count === 1);
 }
 
-function quantified({ quantifier }: Fold, pattern: ChildPattern): Condition {
+function quantified({ quantifier }: Fold, pattern: ChildPattern): FactCondition {
   switch (quantifier.kind) {
     case 'all':
       return quantifier.except === 0 ? every(pattern) : IMPLIES_NOTHING;
@@ -49,7 +49,7 @@ function quantified({ quantifier }: Fold, pattern: ChildPattern): Condition {
  * A fold is a conjunction. Besides its quantifier, some child must have each tag in `needs`, `least.count` children must have one of
  * `least.tags`, and every optional child must have one of `optionalTags`.
  */
-export function conditionOf(fold: Fold): Condition {
+export function conditionOf(fold: Fold): FactCondition {
   const { tags, needs = [], least, optionalTags } = fold;
   const groups = fold.over === 'preparing' ? PREPARING : REQUIRED;
   const parts = [
@@ -67,7 +67,7 @@ export function conditionOf(fold: Fold): Condition {
 }
 
 /** The conditions are in the order of the model's facts. The folds come first, and the last fact is that enough children have promised. */
-export const conditionsOf = (draft: Draft, joinRule: JoinRule): readonly Condition[] => [
+export const conditionsOf = (draft: Draft, joinRule: JoinRule): readonly FactCondition[] => [
   ...foldsIn(draft, joinRule).map(conditionOf),
-  atLeast(leastOf(joinRule, ALL), { groups: PREPARING, tags: promiseTags(draft) }),
+  atLeast(minPostsOf(joinRule, ALL), { groups: PREPARING, tags: promiseTags(draft) }),
 ];

@@ -8,7 +8,7 @@ import { GHOST, hasPosted, isStarted, OF_EVERY_CHILD, UNCOUNTED } from '../../..
 import type { Property } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type Act, groupOf } from '../../../composite/act.ts';
-import type { Claim, Problem } from '../../../prover/problem.ts';
+import type { ViewClaim, Problem } from '../../../prover/problem.ts';
 import { fairnessOf } from '../fairness.ts';
 import { compositeAssembly } from '../model-checked/assembly.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
@@ -19,10 +19,10 @@ import { forViews } from './faults.ts';
 import { historyOf } from './history.ts';
 
 /** A claim states a property of one child, without counting children. It reads the *ghost*, a monitor that only remembers history. */
-const claim = (id: keyof typeof OF_EVERY_CHILD): Claim => ({ id, holds: OF_EVERY_CHILD[id] as Claim['holds'] });
+const claim = (id: keyof typeof OF_EVERY_CHILD): ViewClaim => ({ id, holds: OF_EVERY_CHILD[id] as ViewClaim['holds'] });
 
 /** Atomicity holds vacuously until some child has posted. */
-const claimAboutPosts = (id: 'T1' | 'NoSplit'): Claim => ({ ...claim(id), isExercised: hasPosted as Claim['holds'] });
+const claimAboutPosts = (id: 'T1' | 'NoSplit'): ViewClaim => ({ ...claim(id), isExercised: hasPosted as ViewClaim['holds'] });
 
 /** Three children prepare, because the first and the last may have machines of their own. */
 const PREPARING_CHILDREN = 3;
@@ -75,7 +75,7 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
   const goal = {
     ...claim('T2'),
     owesAnswers: fairness.owesNoAnswer !== true,
-    ...(fairness.A7 && { isStarted: isStarted as Claim['holds'] }),
+    ...(fairness.A7 && { isStarted: isStarted as ViewClaim['holds'] }),
   };
   /** Closure assumes that no child is stopped by law. */
   return [atomicity, ...ofMonitors, { ...modelWith({ ...bounds, stops: 0 }), ghost: GHOST, goal }];

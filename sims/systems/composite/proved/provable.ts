@@ -4,8 +4,8 @@
  */
 
 import type { Draft } from '../../../../model/composite/draft.ts';
-import type { GhostWhole } from '../../../../properties/composite/uncounted.ts';
-import { judgementFor } from '../../../../properties/property.ts';
+import type { GhostGlobalState } from '../../../../properties/composite/uncounted.ts';
+import { monitorSettingsFor } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { type Act, groupOf, withChildren } from '../../../composite/act.ts';
 import type { Summary } from '../../../prover/attempt.ts';
@@ -33,7 +33,7 @@ const summarize: Summary = (states, view) => {
   // The ghost is a monitor that only remembers history, such as the log's value.
   const [global, , group] = states.ghostStateOf(view);
   // `byHand` says that there is no log, and that an operator has intervened in its place.
-  const { log, byHand } = global as GhostWhole;
+  const { log, byHand } = global as GhostGlobalState;
   const topStates = childStatePaths(states, view).map((path) => path.replace(/\..*/, ''));
   return [`${byHand ? 'after an act by hand' : `log ${log}`}, ${CHILDREN[group]}`, topStates.join(' and ')];
 };
@@ -52,7 +52,7 @@ export function provableComposite(
   const unprepared = act.children.some((child) => groupOf(child) === 'unprepared')
     ? ', also such that cannot prepare'
     : '';
-  const system = { ...draft, properties: PROPERTIES, judgement: judgementFor(draft.switches) };
+  const system = { ...draft, properties: PROPERTIES, judgement: monitorSettingsFor(draft.switches) };
   const simulated = new CompositeSystem(draft);
   /** This keeps every child, and lowers a quorum to one that these few children can reach. */
   const simulatedAct = withChildren(act, () => true);

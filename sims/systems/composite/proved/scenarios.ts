@@ -2,7 +2,7 @@
 
 import { MAIN_SCENARIOS } from '../../../composite/built-in-scenarios.ts';
 import type { FaultKey } from '../../../composite/faults.ts';
-import { FAULT_CLASSES, type Faults, type RefusalKind, type Scenario } from '../../../composite/scenario.ts';
+import { FAULT_CLASSES, type Faults, type RefusalKind, type CompositeScenario } from '../../../composite/scenario.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
 
 const REFUSAL_KINDS: readonly RefusalKind[] = ['refusals', 'storeDown', 'atOnce'];
@@ -39,13 +39,13 @@ function allowedIn(bounds: CompositeBounds): Readonly<Record<FaultKey, boolean>>
 }
 
 /** A proof is about one composite, so scenarios with two are dropped, and so are those that have no fault left. */
-export function scenariosWithin(bounds: CompositeBounds): readonly Scenario[] {
+export function scenariosWithin(bounds: CompositeBounds): readonly CompositeScenario[] {
   const isAllowed = allowedIn(bounds);
-  const allowedFaults = ({ faults }: Scenario): Faults =>
+  const allowedFaults = ({ faults }: CompositeScenario): Faults =>
     Object.fromEntries(FAULT_CLASSES.map((key) => [key, isAllowed[key] ? faults[key] : 0])) as Faults;
   return MAIN_SCENARIOS.filter(({ composites }) => composites === 1)
     .map(
-      (scenario): Scenario => ({
+      (scenario): CompositeScenario => ({
         ...scenario,
         faults: allowedFaults(scenario),
         refusalKinds: refusalKindsIn(bounds),

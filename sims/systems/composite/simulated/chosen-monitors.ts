@@ -3,10 +3,10 @@
  * property, whose monitor has a handful of states, whereas the joint table of all monitors would keep growing under those plans.
  */
 import { CompiledMonitor } from '../../../../properties/compiled/compiled-monitor.ts';
-import { type Effect, NO_EFFECT } from '../../../../properties/compiled/effects.ts';
+import { type JointVerdict, NO_JOINT_VERDICT } from '../../../../properties/compiled/joint-verdicts.ts';
 import { JointMonitor } from '../../../../properties/compiled/joint-monitor.ts';
-import { EFFECT, RECORD_SIZE } from '../../../../properties/compiled/observation-records.ts';
-import { judgementFor, type Property } from '../../../../properties/property.ts';
+import { VERDICT_FIELD, RECORD_SIZE } from '../../../../properties/compiled/observation-records.ts';
+import { monitorSettingsFor, type Property } from '../../../../properties/property.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { Verdicts } from '../../../simulator/plan-language.ts';
 
@@ -17,7 +17,7 @@ function jointMonitorOf(compiled: CompiledDraft, properties: readonly Property[]
   const key = properties.map(({ id }) => id).join();
   const known = monitors.get(key);
   if (known !== undefined) return known;
-  const judgement = judgementFor(compiled.draft.switches);
+  const judgement = monitorSettingsFor(compiled.draft.switches);
   const monitor = new JointMonitor(properties.map((property) => new CompiledMonitor(property, judgement)));
   monitorsByDraft.set(compiled, monitors.set(key, monitor));
   return monitor;
@@ -35,13 +35,13 @@ export function verdictsOn(
   // The monitor frees its table if that has grown too large. It then steps over all records, and writes the number of an *effect* into each.
   // An effect lists the properties that the observation has violated or left unjudged.
   monitor.trim();
-  monitor.hearAll(records, count, monitorStates.fill(0), compiled.letters);
+  monitor.stepAll(records, count, monitorStates.fill(0), compiled.abstractObservations);
   const violatedAt: number[] = [];
   const isUnjudged: boolean[] = [];
   for (let seq = 0; seq < count; seq++) {
-    const effect = records[RECORD_SIZE * seq + EFFECT] as number;
-    if (effect === NO_EFFECT) continue;
-    const { violated, unjudged } = monitor.effects[effect] as Effect;
+    const effect = records[RECORD_SIZE * seq + VERDICT_FIELD] as number;
+    if (effect === NO_JOINT_VERDICT) continue;
+    const { violated, unjudged } = monitor.verdicts[effect] as JointVerdict;
     for (const index of violated) violatedAt[index] ??= seq;
     for (const index of unjudged) isUnjudged[index] = true;
   }

@@ -2,31 +2,31 @@
  * This file simulates a call to the decision log, from the request to the reply, with the faults of both. A caller always gets a reply. If its
  * request or the log's response is lost, that reply is "unknown", as after a timeout, and the caller cannot tell which of the two has happened.
  */
-import { replyAsHeard } from '../../../../model/composite/rogue-writes.ts';
+import { replyEventFor } from '../../../../model/composite/rogue-writes.ts';
 import { LOG_REPLIES, type LogReply } from '../../../../model/outputs.ts';
 import { CAS_ABORT, CAS_COMMIT_GUARDED, READ } from '../../../composite/log-accesses.ts';
 import type { MachineEvent } from '../../../simulator/parties.ts';
 import { observe, observeAt } from './observations.ts';
 import type { Composite, Instance, LogCall, Process } from './parties.ts';
-import type { Run } from './run.ts';
+import type { CompositeRun } from './run.ts';
 
 /** A reply of the log is given by its index in `LOG_REPLIES`. A write is a compare-and-swap (CAS). */
-export type Reply = number;
-const READ_UNKNOWN: Reply = LOG_REPLIES.indexOf('READ.unknown');
-const WRITE_UNKNOWN: Reply = LOG_REPLIES.indexOf('CAS.unknown');
-const WRITE_WON: Reply = LOG_REPLIES.indexOf('CAS.won');
-const WRITE_REFUSED_WITHOUT_VALUE: Reply = LOG_REPLIES.indexOf('CAS.refused_no_value');
+export type LogReplyIndex = number;
+const READ_UNKNOWN: LogReplyIndex = LOG_REPLIES.indexOf('READ.unknown');
+const WRITE_UNKNOWN: LogReplyIndex = LOG_REPLIES.indexOf('CAS.unknown');
+const WRITE_WON: LogReplyIndex = LOG_REPLIES.indexOf('CAS.won');
+const WRITE_REFUSED_WITHOUT_VALUE: LogReplyIndex = LOG_REPLIES.indexOf('CAS.refused_no_value');
 
 /** This is what the log's machine does about an event. Only a faulty log reads first and `writes later`. */
-type LogOutcome = Reply | 'writes later' | 'no reply';
+type LogOutcome = LogReplyIndex | 'writes later' | 'no reply';
 
 // ---- the request ----------------------------------------------------------------------------------------------------
 
 /** An instance begins to read the log, or to write to it. It no longer waits for an earlier call. */
-export function callLog(run: Run, caller: Instance, access: number): void {
+export function callLog(run: CompositeRun, caller: Instance, access: number): void {
   const { world } = run;
   const { party } = caller;
-  observe(run, run.letters.logInvoked(party.side, access), caller.composite, caller.child);
+  observe(run, run.engineIds.logInvoked(party.side, access), caller.composite, caller.child);
   const due = world.faultAt(party.logCallPoint);
   if (due?.fault === 'log unreachable') beginOutage(run, party, due.forMs);
   if (due?.fault === 'log down') beginOutageForAll(run, due.forMs);
@@ -41,7 +41,7 @@ export function callLog(run: Run, caller: Instance, access: number): void {
  * This function and the next two return the reply that the caller gets at this moment, if any. With `atomic` access, the effect and
  * the reply are one event, which vanishes if the caller has crashed. With `split` access, the request takes effect even then.
  */
-export function requestArrives(run: Run, call: LogCall): Reply | undefined {
+export function requestArrives(run: CompositeRun, call: LogCall): LogReplyIndex | undefined {
   const { world } = run;
   const { caller } = call;
   const isAtomic = run.scenario.logAccess === 'atomic';
@@ -57,7 +57,7 @@ export function requestArrives(run: Run, call: LogCall): Reply | undefined {
 }
 
 /** A faulty log (M-44) has read earlier and writes now, so other parties may have read in between. */
-export function writeLate(run: Run, call: LogCall): Reply | undefined {
+export function writeLate(run: CompositeRun, call: LogCall): LogReplyIndex | undefined {
   const { writeAbort, writeCommit } = run.events.log;
   run.world.steps++;
   run.narrate?.(`write of ${call.caller.name} at the log`);
@@ -65,7 +65,7 @@ export function writeLate(run: Run, call: LogCall): Reply | undefined {
   return sendReply(run, call, outcome);
 }
 
-export function replyArrives(run: Run, call: LogCall, reply: Reply): Reply | undefined {
+export function replyArrives(run: CompositeRun, call: LogCall, reply: LogReplyIndex): LogReplyIndex | undefined {
   if (!isAwaited(call)) return undefined;
   run.world.steps++;
   run.narrate?.(`log reply to ${call.caller.name}`);
@@ -74,7 +74,7 @@ export function replyArrives(run: Run, call: LogCall, reply: Reply): Reply | und
 
 const isAwaited = (call: LogCall): boolean => !call.caller.party.isDown && call.caller.awaitedCall === call;
 
-function reachesLog({ world, rules }: Run, { caller, fault }: LogCall): boolean {
+function reachesLog({ world, rules }: CompositeRun, { caller, fault }: LogCall): boolean {
   /** CEF-LOG-08: in this profile the coordinator's own journal replaces the log, and children cannot ask it. */
   if (rules.profile === 'mitigation_nocdl' && caller.machine === 'child') return false;
   return fault !== 'log request lost' && world.now >= caller.party.noLogUntil;
@@ -83,7 +83,7 @@ function reachesLog({ world, rules }: Run, { caller, fault }: LogCall): boolean 
 // ---- the log --------------------------------------------------------------------------------------------------------
 
 /** Some drafts let the log check a COMMIT, so the event says what such a check would find. */
-function eventAtLog(run: Run, { caller, access, fault }: LogCall): MachineEvent {
+function eventAtLog(run: CompositeRun, { caller, access, fault }: LogCall): MachineEvent {
   const { log } = run.events;
   const node = fault === 'log replica answers' ? log.replica : log.primary;
   if (access === READ) return node.read;
@@ -94,13 +94,13 @@ function eventAtLog(run: Run, { caller, access, fault }: LogCall): MachineEvent 
 }
 
 /** A faulty log keeps composites that have the same id in one register, which is that of the first. */
-const sharesRegister = ({ scenario, rules }: Run): boolean => scenario.sameId && rules.cdlKey === 'id';
+const sharesRegister = ({ scenario, rules }: CompositeRun): boolean => scenario.sameId && rules.cdlKey === 'id';
 
-export const ownerOfRegister = (run: Run, composite: Composite): Composite =>
+export const ownerOfRegister = (run: CompositeRun, composite: Composite): Composite =>
   sharesRegister(run) ? (run.composites[0] as Composite) : composite;
 
 /** Gives an event to the log's machine for this composite, and records the observations of its reaction. */
-export function stepLog(run: Run, composite: Composite, event: MachineEvent): LogOutcome {
+export function stepLog(run: CompositeRun, composite: Composite, event: MachineEvent): LogOutcome {
   const owner = ownerOfRegister(run, composite);
   const { next, operations } = run.compiled.programs.log.step(owner.register, event);
   owner.register = next;
@@ -114,7 +114,7 @@ export function stepLog(run: Run, composite: Composite, event: MachineEvent): Lo
 }
 
 /** If composites share a register, the others observe the same change as a foreign one. */
-function observeRegister(run: Run, id: number, composite: Composite): void {
+function observeRegister(run: CompositeRun, id: number, composite: Composite): void {
   observe(run, id, composite);
   if (!sharesRegister(run)) return;
   for (const other of run.composites) {
@@ -124,8 +124,8 @@ function observeRegister(run: Run, id: number, composite: Composite): void {
 
 // ---- the reply ------------------------------------------------------------------------------------------------------
 
-function sendReply(run: Run, call: LogCall, outcome: LogOutcome): Reply | undefined {
-  if (call.fault === 'log reply lost' && outcome === WRITE_WON) observeAt(run, call.caller, run.letters.replyLost);
+function sendReply(run: CompositeRun, call: LogCall, outcome: LogOutcome): LogReplyIndex | undefined {
+  if (call.fault === 'log reply lost' && outcome === WRITE_WON) observeAt(run, call.caller, run.engineIds.replyLost);
   const reply = replyAsReceived(call, outcome);
   if (run.scenario.logAccess === 'atomic') return isAwaited(call) ? reply : undefined;
   run.world.schedule(run.world.now + latencyOfReply(run, call), { kind: 'log reply arrives', call, reply });
@@ -133,7 +133,7 @@ function sendReply(run: Run, call: LogCall, outcome: LogOutcome): Reply | undefi
 }
 
 /** A lost reply does not undo what the log has done. The caller only fails to learn of it. */
-function replyAsReceived({ access, fault }: LogCall, outcome: LogOutcome): Reply {
+function replyAsReceived({ access, fault }: LogCall, outcome: LogOutcome): LogReplyIndex {
   const hasReplied = typeof outcome === 'number';
   if (!hasReplied || fault === 'log reply lost') return access === READ ? READ_UNKNOWN : WRITE_UNKNOWN;
   const isRefusedWrite = access !== READ && outcome !== WRITE_WON;
@@ -141,49 +141,49 @@ function replyAsReceived({ access, fault }: LogCall, outcome: LogOutcome): Reply
 }
 
 /** Returns the reply that the caller's machine gets. It differs from the observed one only if a dishonest coordinator has made the write (`isLie`). */
-export function replyToMachine({ access, isLie }: LogCall, reply: Reply): Reply {
+export function replyToMachine({ access, isLie }: LogCall, reply: LogReplyIndex): LogReplyIndex {
   if (!isLie) return reply;
   const write = { operation: 'cas', value: access === CAS_ABORT ? 'ABORT' : 'COMMIT', isLie } as const;
-  return LOG_REPLIES.indexOf(replyAsHeard(write, LOG_REPLIES[reply] as LogReply));
+  return LOG_REPLIES.indexOf(replyEventFor(write, LOG_REPLIES[reply] as LogReply));
 }
 
-const latencyOfReply = ({ world, timing }: Run, { caller }: LogCall): number =>
+const latencyOfReply = ({ world, timing }: CompositeRun, { caller }: LogCall): number =>
   world.faultAt(caller.party.logReplyPoint)?.delayMs ?? timing.latency;
 
 // ---- outages --------------------------------------------------------------------------------------------------------
 
-function beginOutage(run: Run, party: Process, forMs: number): void {
+function beginOutage(run: CompositeRun, party: Process, forMs: number): void {
   const { world } = run;
   const until = world.endOfOutage(forMs);
   if (until <= party.noLogUntil) return;
   if (party.noLogUntil <= world.now) {
-    for (const instance of party.instances) observeAt(run, instance, run.letters.logDown);
+    for (const instance of party.instances) observeAt(run, instance, run.engineIds.logDown);
   }
   party.noLogUntil = until;
   world.schedule(until, { kind: 'log outage ends', party });
 }
 
-function beginOutageForAll(run: Run, forMs: number): void {
+function beginOutageForAll(run: CompositeRun, forMs: number): void {
   for (const party of run.parties) {
     if (party.role === 'sink' || run.coordinators.includes(party)) beginOutage(run, party, forMs);
   }
 }
 
 /** An outage ends, unless a longer one has begun meanwhile. */
-export function endOutage(run: Run, party: Process): void {
+export function endOutage(run: CompositeRun, party: Process): void {
   if (party.noLogUntil > run.world.now) return;
   party.lastExcuseAt = run.world.now;
   run.narrate?.(`log reachable again for ${party.name}`);
-  for (const instance of party.instances) observeAt(run, instance, run.letters.logUp);
+  for (const instance of party.instances) observeAt(run, instance, run.engineIds.logUp);
 }
 
 /** This happens to at most one party. Another one must still reach the log, or no reading of the assumption A6 holds. */
-function cutOffPermanently(run: Run, party: Process): void {
+function cutOffPermanently(run: CompositeRun, party: Process): void {
   if (run.isLogGone) return;
   run.isLogGone = true;
   party.noLogUntil = Number.POSITIVE_INFINITY;
   for (const instance of party.instances) {
-    observeAt(run, instance, run.letters.logDown);
-    observeAt(run, instance, run.letters.logGone);
+    observeAt(run, instance, run.engineIds.logDown);
+    observeAt(run, instance, run.engineIds.logGone);
   }
 }

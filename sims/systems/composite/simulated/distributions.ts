@@ -6,7 +6,7 @@
  * choice, so a new class of faults must come last in its distribution.
  */
 import type { FaultKey, OutsideFaultClass } from '../../../composite/faults.ts';
-import { FAULT_CLASSES, type RefusalKind, type Scenario } from '../../../composite/scenario.ts';
+import { FAULT_CLASSES, type RefusalKind, type CompositeScenario } from '../../../composite/scenario.ts';
 import { TOTAL_WEIGHT } from '../../../run/choices.ts';
 import type { Crash, Delay, NetworkFault } from '../../../simulator/faults.ts';
 import type { ClockSkew, LogFault, PrepareFault } from './fault-points.ts';
@@ -57,7 +57,7 @@ export function faultAt<Fault>(
   return drawn !== undefined && (classesOn & (1 << drawn.faultClass)) !== 0 ? drawn : undefined;
 }
 
-export function distributionsOf(scenario: Scenario, { delays, outages }: Timing): Distributions {
+export function distributionsOf(scenario: CompositeScenario, { delays, outages }: Timing): Distributions {
   const withEachDelay = <Name extends string>(fault: Name) => delays.map((delayMs) => ({ fault, delayMs }));
   const withEachOutage = <Name extends string>(fault: Name) => outages.map((forMs) => ({ fault, forMs }));
   const plain = <Name extends string>(...faults: readonly Name[]) => faults.map((fault) => ({ fault }));
@@ -97,7 +97,7 @@ export function distributionsOf(scenario: Scenario, { delays, outages }: Timing)
 
 /** From the highest choice down, each class gets as many choices as its weight, and the faults of the class take those in turn. */
 function distributionOf<Fault>(
-  scenario: Scenario,
+  scenario: CompositeScenario,
   faultsByClass: Partial<Record<FaultKey, readonly Fault[]>>,
 ): Distribution<Fault> {
   const fromHighest: DrawnFault<Fault>[] = [];

@@ -19,7 +19,7 @@ import {
 } from './distributions.ts';
 import type { OutsideFault } from './fault-points.ts';
 import type { Composite, Instance, Process } from './parties.ts';
-import type { OutsideSource, Run } from './run.ts';
+import type { OutsideSource, CompositeRun } from './run.ts';
 
 const choicePointOfLink = (from: Process, to: Process): string => `message ${from.name}>${to.name}`;
 
@@ -27,7 +27,7 @@ const choicePointOfLink = (from: Process, to: Process): string => `message ${fro
  * Returns the names of all choice points, which saved failures store. `swarm` chooses the classes of faults of a run, and `poke …` draws a
  * class of faults from outside.
  */
-function choicePointsOf({ coordinator, secondCoordinator, sinks, parties, outsideSources }: Run): readonly string[] {
+function choicePointsOf({ coordinator, secondCoordinator, sinks, parties, outsideSources }: CompositeRun): readonly string[] {
   return [
     'swarm',
     ...[coordinator, secondCoordinator].flatMap((each) => [
@@ -43,23 +43,23 @@ function choicePointsOf({ coordinator, secondCoordinator, sinks, parties, outsid
 
 export class DrawnCompositeFaults extends DrawnFaults {
   /** These are the names of the choice points. A choice point is known by its index in this list. */
-  readonly sites: readonly string[];
-  private readonly run: Run;
+  readonly choicePoints: readonly string[];
+  private readonly run: CompositeRun;
   private readonly distributions: Distributions;
   private readonly isSwarm: boolean;
   private choices: Choices = { pick: () => 0 };
   private classesOn: ClassSet = 0;
 
-  constructor(run: Run) {
+  constructor(run: CompositeRun) {
     super();
     this.run = run;
-    this.sites = choicePointsOf(run);
+    this.choicePoints = choicePointsOf(run);
     this.distributions = distributionsOf(run.scenario, run.timing);
     this.isSwarm = run.scenario.swarm && Object.values(run.scenario.faults).some((weight) => weight > 0);
     for (const party of run.parties) this.answerForParty(party);
     for (const sink of run.sinks) this.answerForSink(sink);
     for (const source of run.outsideSources) this.answerForOutside(source);
-    const start = this.sites.indexOf('start');
+    const start = this.choicePoints.indexOf('start');
     this.answer(run.laterStartPoint, () => ({ delayMs: this.drawDelay(start) }));
   }
 
@@ -67,11 +67,11 @@ export class DrawnCompositeFaults extends DrawnFaults {
   begin(choices: Choices): void {
     const subsets = 1 << FAULT_CLASSES.length;
     this.choices = choices;
-    this.classesOn = this.isSwarm ? choices.pick(this.sites.indexOf('swarm'), subsets) : subsets - 1;
+    this.classesOn = this.isSwarm ? choices.pick(this.choicePoints.indexOf('swarm'), subsets) : subsets - 1;
   }
 
   private answerForParty(party: Process): void {
-    const { distributions, sites } = this;
+    const { distributions, choicePoints: sites } = this;
     const log = sites.indexOf(`log ${party.name}`);
     this.answer(party.logCallPoint, () => this.counted(this.draw(distributions.logCall, log)));
     /** A reply draws from the distribution of calls, and takes only a delay from it. */
@@ -93,7 +93,7 @@ export class DrawnCompositeFaults extends DrawnFaults {
   }
 
   private answerForLink(link: Link<Instance>): void {
-    const choicePoint = this.sites.indexOf(choicePointOfLink(link.from.party, link.to.party));
+    const choicePoint = this.choicePoints.indexOf(choicePointOfLink(link.from.party, link.to.party));
     this.answer(link.point, () => {
       const due = this.counted(this.draw(this.distributions.message, choicePoint));
       if (due?.fault !== 'message duplicated' || this.run.world.isCut(link)) return due;
@@ -102,7 +102,7 @@ export class DrawnCompositeFaults extends DrawnFaults {
   }
 
   private answerForSink(sink: Process): void {
-    const choicePoint = this.sites.indexOf(`prepare ${sink.name}`);
+    const choicePoint = this.choicePoints.indexOf(`prepare ${sink.name}`);
     this.answer(sink.preparePoint, () => this.counted(this.draw(this.distributions.prepare, choicePoint)));
     /** A post draws from the distribution of prepares, and takes only a refusal from it. */
     this.answer(sink.postPoint, () => {
@@ -116,7 +116,7 @@ export class DrawnCompositeFaults extends DrawnFaults {
   /** The run counts these faults itself, since only it knows whether one has had an effect. */
   private answerForOutside({ faultClass, waitPoint, point }: OutsideSource): void {
     const { composites } = this.run;
-    const choicePoint = this.sites.indexOf(`poke ${faultClass}`);
+    const choicePoint = this.choicePoints.indexOf(`poke ${faultClass}`);
     const waits = this.distributions.waitFor(faultClass);
     const pick = (count: number): number => this.choices.pick(choicePoint, count);
     this.answer(waitPoint, () => this.draw(waits, choicePoint)?.fault);
@@ -134,7 +134,7 @@ export class DrawnCompositeFaults extends DrawnFaults {
 
   /** Counts the fault as injected, for the report of a campaign, and returns it. */
   private counted<Fault>(drawn: DrawnFault<Fault> | undefined): Fault | undefined {
-    if (drawn !== undefined) this.run.listeners.counters.strike(drawn.faultClass);
+    if (drawn !== undefined) this.run.listeners.counters.countInjection(drawn.faultClass);
     return drawn?.fault;
   }
 
@@ -146,7 +146,7 @@ export class DrawnCompositeFaults extends DrawnFaults {
 
 /** Draws which fault of a class happens, and at which child. `pick(n)` makes one choice among `n`. */
 function drawOutsideFault(
-  run: Run,
+  run: CompositeRun,
   faultClass: OutsideFaultClass,
   composite: Composite,
   pick: (count: number) => number,

@@ -2,7 +2,7 @@
  * The simulator gives some events to the machines by itself, such as a crash or a reply of the log. A machine's table knows an event by its
  * number, and this file looks those numbers up once for each draft.
  */
-import { refusalOf } from '../../../../model/composite/heard-events.ts';
+import { refusalOf } from '../../../../model/composite/received-events.ts';
 import type { MachineTable } from '../../../../model/machine/table.ts';
 import { LOG_REPLIES } from '../../../../model/outputs.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';

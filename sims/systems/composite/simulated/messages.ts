@@ -9,27 +9,27 @@ import type { MachineEvent } from '../../../simulator/parties.ts';
 import { observe } from './observations.ts';
 import type { Instance } from './parties.ts';
 import { react, step } from './reactions.ts';
-import type { Run } from './run.ts';
+import type { CompositeRun } from './run.ts';
 import { startBound } from './time-bounds.ts';
 
-export function deliverToLeg(run: Run, leg: Instance, message: MachineEvent): void {
+export function deliverToLeg(run: CompositeRun, leg: Instance, message: MachineEvent): void {
   const sender = leg.composite.children[leg.child];
   run.narrate?.(`message to ${leg.party.name} about ${sender?.name}: ${inWords(run.compiled.leg.events[message])}`);
   react(run, leg, message);
 }
 
-export function deliverToChild(run: Run, child: Instance, message: MachineEvent): void {
+export function deliverToChild(run: CompositeRun, child: Instance, message: MachineEvent): void {
   const isPrepare = message === PREPARE_MESSAGE || message === PREPARE_RETRY;
   const event = isPrepare ? verdictOnPrepare(run, child, message) : verdictOfProvider(run, child, message);
   run.narrate?.(`message to ${child.name}: ${inWords(run.compiled.child.events[event])}`);
   if (isPrepare) {
-    observe(run, run.letters.prepareReceived(event), child.composite, child.child);
+    observe(run, run.engineIds.prepareReceived(event), child.composite, child.child);
     startBound(run, 'T_prepare', child.composite, child.child);
     if (waitsForLock(run, child)) run.world.deliverIn(run.timing.retry, child, message);
     else step(run, child, event);
     return;
   }
-  const isDecision = run.letters.decisionReceived(event) >= 0;
+  const isDecision = run.engineIds.decisionReceived(event) >= 0;
   if (!isDecision) {
     step(run, child, event);
     return;
@@ -41,22 +41,22 @@ export function deliverToChild(run: Run, child: Instance, message: MachineEvent)
   }
 }
 
-function takeDecision(run: Run, child: Instance, decision: MachineEvent): void {
-  observe(run, run.letters.decisionReceived(decision), child.composite, child.child);
+function takeDecision(run: CompositeRun, child: Instance, decision: MachineEvent): void {
+  observe(run, run.engineIds.decisionReceived(decision), child.composite, child.child);
   step(run, child, decision);
 }
 
 const othersAtSink = (child: Instance): readonly Instance[] => child.party.instances.filter((each) => each !== child);
 
 /** A faulty sink (M-16) has one lock for all its composites, which a child in HOLD keeps. */
-const waitsForLock = (run: Run, child: Instance): boolean =>
+const waitsForLock = (run: CompositeRun, child: Instance): boolean =>
   run.rules.locks === 'per_sink' && othersAtSink(child).some((other) => run.hasTag(other, 'in_hold'));
 
-const verificationOf = ({ act }: Run, { child }: Instance): Verification =>
+const verificationOf = ({ act }: CompositeRun, { child }: Instance): Verification =>
   act.children[child]?.verification as Verification;
 
 /** Returns the event that a prepare becomes, once the sink has checked the handle and asked its provider. */
-function verdictOnPrepare(run: Run, child: Instance, message: MachineEvent): MachineEvent {
+function verdictOnPrepare(run: CompositeRun, child: Instance, message: MachineEvent): MachineEvent {
   const { verdicts, presented, refused, atOnce, again } = run.events.child.prepare;
   const fault = run.world.faultAt(child.party.preparePoint)?.fault;
   // `EF-081` is the specification's error code for a consume store that is down.
@@ -74,7 +74,7 @@ function verdictOnPrepare(run: Run, child: Instance, message: MachineEvent): Mac
 }
 
 /** A provider may refuse a compensation, or a post that had no prepare. Any other message stays as it is. */
-function verdictOfProvider(run: Run, child: Instance, message: MachineEvent): MachineEvent {
+function verdictOfProvider(run: CompositeRun, child: Instance, message: MachineEvent): MachineEvent {
   const { refusals, attempt, attemptAgain, attemptRefused } = run.events.child;
   const refusal = refusals[message];
   if (refusal === undefined) return message;

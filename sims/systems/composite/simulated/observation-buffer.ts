@@ -5,11 +5,11 @@
  * write the number of an *effect* into each record, which says what the observation has exercised or violated.
  */
 
-import type { Effect } from '../../../../properties/compiled/effects.ts';
+import type { JointVerdict } from '../../../../properties/compiled/joint-verdicts.ts';
 import {
-  EFFECT,
+  VERDICT_FIELD,
   GLOBAL_SLOT,
-  LETTER,
+  OBSERVATION_ID_FIELD,
   LOCAL_SLOT,
   NO_CHILD_SLOT,
   RECORD_SIZE,
@@ -70,28 +70,28 @@ export class ObservationBuffer {
     if (at === this.records.length) this.grow();
     const { records } = this;
     const globalSlot = 1 + composite * this.slotsPerComposite;
-    records[at + LETTER] = id;
+    records[at + OBSERVATION_ID_FIELD] = id;
     records[at + GLOBAL_SLOT] = globalSlot;
     records[at + LOCAL_SLOT] = child === NO_CHILD ? NO_CHILD_SLOT : globalSlot + 1 + child;
   }
 
   /** Checks the first `count` observations, and returns the violated properties. It also hashes them, and adds them to the campaign's counters. */
   check(count: number, counters: Counters): PropertySet {
-    const { judge: monitor, letters: observationsById, letterHashes: hashesById } = this.compiled;
+    const { jointMonitor: monitor, abstractObservations: observationsById, observationHashes: hashesById } = this.compiled;
     const { records, monitorStates, hashOffsets } = this;
     // The monitor frees its table if that has grown too large. It then steps over all records, and writes an effect into each.
     monitor.trim();
     for (let slot = 0; slot < monitorStates.length; slot++) monitorStates[slot] = 0;
-    monitor.hearAll(records, count, monitorStates, observationsById);
+    monitor.stepAll(records, count, monitorStates, observationsById);
     const { violating } = monitor;
-    const countsById = counters.forLetters(observationsById.length);
-    const effectCounts = counters.forEffects(monitor.effects);
+    const countsById = counters.forObservations(observationsById.length);
+    const effectCounts = counters.forEffects(monitor.verdicts);
     let highHash = HIGH_HASH_SEED;
     let lowHash = LOW_HASH_SEED;
     let violations = 0;
     for (let at = 0; at < RECORD_SIZE * count; at += RECORD_SIZE) {
-      const id = records[at + LETTER] as number;
-      const effect = records[at + EFFECT] as number;
+      const id = records[at + OBSERVATION_ID_FIELD] as number;
+      const effect = records[at + VERDICT_FIELD] as number;
       const offset =
         (hashOffsets[records[at + GLOBAL_SLOT] as number] as number) +
         (hashOffsets[records[at + LOCAL_SLOT] as number] as number);
@@ -117,12 +117,12 @@ export class ObservationBuffer {
 
   /** Fills `violatedAt`. The loop goes backwards, so that the first violation of each property is written last. */
   private findViolations(count: number): PropertySet {
-    const { effects, violating } = this.compiled.judge;
+    const { verdicts: effects, violating } = this.compiled.jointMonitor;
     let all = NO_PROPERTIES;
     for (let seq = count - 1; seq >= 0; seq--) {
-      const number = this.records[RECORD_SIZE * seq + EFFECT] as number;
+      const number = this.records[RECORD_SIZE * seq + VERDICT_FIELD] as number;
       if (violating[number] === 0) continue;
-      const { violated, sets } = effects[number] as Effect;
+      const { violated, sets } = effects[number] as JointVerdict;
       for (const monitor of violated) this.violatedAt[monitor] = seq;
       all |= sets.violated;
     }

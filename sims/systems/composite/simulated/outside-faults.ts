@@ -11,25 +11,25 @@ import type { OutsideFault } from './fault-points.ts';
 import { observe } from './observations.ts';
 import type { Composite, Instance } from './parties.ts';
 import { react, step } from './reactions.ts';
-import type { OutsideSource, Run } from './run.ts';
+import type { OutsideSource, CompositeRun } from './run.ts';
 
-export function scheduleOutsideFault({ world, timing }: Run, source: OutsideSource): void {
+export function scheduleOutsideFault({ world, timing }: CompositeRun, source: OutsideSource): void {
   const wait = world.faultAt(source.waitPoint);
   if (wait === undefined) return;
   const dueAt = world.now + wait.delayMs;
   if (dueAt < timing.faultsEndAt) world.schedule(dueAt, { kind: 'outside fault', source }, NO_CAUSE);
 }
 
-export function injectOutsideFault(run: Run, source: OutsideSource): void {
+export function injectOutsideFault(run: CompositeRun, source: OutsideSource): void {
   run.world.steps++;
   run.narrate?.(OUTSIDE_FAULT_STIMULI[source.faultClass]);
   const due = run.world.faultAt(source.point);
-  if (due !== undefined && carryOut(run, due)) run.listeners.counters.strike(FAULT_CLASSES.indexOf(source.faultClass));
+  if (due !== undefined && carryOut(run, due)) run.listeners.counters.countInjection(FAULT_CLASSES.indexOf(source.faultClass));
   scheduleOutsideFault(run, source);
 }
 
 /** Returns false if the fault has no effect, because its target is down or the draft has no such act. */
-function carryOut(run: Run, due: OutsideFault): boolean {
+function carryOut(run: CompositeRun, due: OutsideFault): boolean {
   const { events } = run;
   const composite = run.composites[due.composite ?? 0] as Composite;
   /** This is undefined unless the fault names a child, and only those faults use it. */
@@ -47,12 +47,12 @@ function carryOut(run: Run, due: OutsideFault): boolean {
     case 'legal stop':
       return stopByLaw(run, child);
     case 'child handle revoked':
-      observe(run, run.letters.childRevoked, composite, child.child);
+      observe(run, run.engineIds.childRevoked, composite, child.child);
       child.isRevoked = true;
       stepIfUp(run, child, events.child.revoked);
       return true;
     case 'composite handle revoked':
-      observe(run, run.letters.handleRevoked, composite);
+      observe(run, run.engineIds.handleRevoked, composite);
       composite.isHandleRevoked = true;
       for (const coordinator of run.coordinators.filter(({ isDown }) => !isDown))
         react(run, composite.at(coordinator), events.head.handleRevoked);
@@ -67,7 +67,7 @@ function carryOut(run: Run, due: OutsideFault): boolean {
     }
     case 'log restarts':
       for (const each of run.composites) {
-        observe(run, run.letters.logCrashed, each);
+        observe(run, run.engineIds.logCrashed, each);
         stepLog(run, each, events.log.crash);
       }
       return true;
@@ -84,24 +84,24 @@ function carryOut(run: Run, due: OutsideFault): boolean {
 }
 
 /** Lets a rogue coordinator take a step against its rules, and marks the call to the log that the step has opened, if any. */
-function lie(run: Run, liar: Instance, event: MachineEvent): boolean {
+function lie(run: CompositeRun, liar: Instance, event: MachineEvent): boolean {
   const earlierCall = liar.awaitedCall;
   const hasLied = stepIfUp(run, liar, event);
   if (liar.awaitedCall !== undefined && liar.awaitedCall !== earlierCall) liar.awaitedCall.isLie = true;
   return hasLied;
 }
 
-function stepIfUp(run: Run, instance: Instance, event: MachineEvent): boolean {
+function stepIfUp(run: CompositeRun, instance: Instance, event: MachineEvent): boolean {
   if (instance.party.isDown) return false;
   step(run, instance, event);
   return true;
 }
 
 /** A legal stop forbids the child to post. With `stopsOnlyPromises`, a scenario stops only children that have promised. */
-function stopByLaw(run: Run, child: Instance): boolean {
+function stopByLaw(run: CompositeRun, child: Instance): boolean {
   if (child.party.isDown || (run.scenario.stopsOnlyPromises && !run.hasPromised(child))) return false;
   child.composite.wasStopped = true;
-  observe(run, run.letters.stopped, child.composite, child.child);
+  observe(run, run.engineIds.stopped, child.composite, child.child);
   step(run, child, run.events.child.stop);
   return true;
 }

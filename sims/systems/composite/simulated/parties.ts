@@ -4,10 +4,10 @@
  */
 import type { BOUNDS } from '../../../../model/names.ts';
 import type { Group } from '../../../../model/outputs.ts';
-import type { Side } from '../../../composite/engine-letters.ts';
+import type { CompositeSide } from '../../../composite/engine-observation-ids.ts';
 import type { MachineProgram } from '../../../composite/machine-program.ts';
 import { type Crash, type Delay, type FaultPoint, stepOf } from '../../../simulator/faults.ts';
-import { type Actor, type Link, type Party, Timer } from '../../../simulator/parties.ts';
+import { type Actor, type Link, type SimulatedParty, SimulatedTimer } from '../../../simulator/parties.ts';
 import { type ClockSkew, type LogFault, POINT, type PostFault, type PrepareFault } from './fault-points.ts';
 
 /** Stands for the child in an observation that is about the whole composite. */
@@ -22,10 +22,10 @@ interface ProcessOptions extends Pick<Process, 'name' | 'role' | 'side' | 'resta
   point<Fault>(name: string): FaultPoint<Fault>;
 }
 
-export class Process implements Party {
+export class Process implements SimulatedParty {
   readonly name: string;
   readonly role: 'coordinator' | 'sink' | 'operator';
-  readonly side: Side;
+  readonly side: CompositeSide;
   readonly restarts: boolean;
   /** This says how long each timer of the draft lasts at this process, in ms. */
   readonly durations: readonly number[];
@@ -94,7 +94,7 @@ export class Instance implements Actor {
   /** For a child and its legs, this is the child's index in the act. Otherwise it is `NO_CHILD`. */
   readonly child: number;
   readonly firstState: number;
-  readonly timers: readonly Timer<Instance>[];
+  readonly timers: readonly SimulatedTimer<Instance>[];
   /** A leg has a link to its child. A child has one to each coordinator, because it cannot tell them apart. */
   readonly links: Link<Instance>[] = [];
   /** Only a head has legs. */
@@ -118,7 +118,7 @@ export class Instance implements Actor {
     this.child = child;
     this.firstState = firstState;
     const hasTimers = machine === 'head' || machine === 'child';
-    this.timers = hasTimers ? party.durations.map((_, index) => new Timer(this, index)) : [];
+    this.timers = hasTimers ? party.durations.map((_, index) => new SimulatedTimer(this, index)) : [];
   }
 
   /** Returns the party's name, with that of the composite unless it is the first. */

@@ -5,7 +5,7 @@
 import type { Act } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { OutsideFaultClass } from '../../../composite/faults.ts';
-import { NO_FAULTS, type Scenario } from '../../../composite/scenario.ts';
+import { NO_FAULTS, type CompositeScenario } from '../../../composite/scenario.ts';
 import { Counters } from '../../../run/counters.ts';
 import { messageOn, PlannedFaults, stepOf } from '../../../simulator/faults.ts';
 import type { PlanLanguage } from '../../../simulator/plan-language.ts';
@@ -61,7 +61,7 @@ export function compositePlanLanguage(compiled: CompiledDraft, declared: Act): P
 }
 
 /** `longestMs` is the longest duration that any plan may have. It decides when the faults end, and when a run is at rest. */
-function scenarioOf(act: Act, settings: ReadonlySet<CompositeSetting['with']>, longestMs: number): Scenario {
+function scenarioOf(act: Act, settings: ReadonlySet<CompositeSetting['with']>, longestMs: number): CompositeScenario {
   // A scenario gives its durations in thousandths of the shortest TTL.
   const longest = (1000 * longestMs) / shortestTtl(act);
   const sameId = settings.has('second composite with the same id');

@@ -3,33 +3,33 @@
  * the log, timers to the clock, and a head's orders (`tell`) to its legs.
  */
 import { MachineRefused } from '../../../../model/machine/table.ts';
-import { SECOND } from '../../../composite/engine-letters.ts';
-import type { Operation } from '../../../composite/machine-program.ts';
+import { SECOND } from '../../../composite/engine-observation-ids.ts';
+import type { MachineOperation } from '../../../composite/machine-program.ts';
 import type { FaultPoint } from '../../../simulator/faults.ts';
-import type { MachineEvent, Timer } from '../../../simulator/parties.ts';
+import type { MachineEvent, SimulatedTimer } from '../../../simulator/parties.ts';
 import { callLog } from './decision-log.ts';
 import type { ClockSkew } from './fault-points.ts';
 import { observe, observeAt } from './observations.ts';
 import type { Instance } from './parties.ts';
-import type { Run } from './run.ts';
+import type { CompositeRun } from './run.ts';
 
 /** A head that takes more steps than this without a new event is in a loop. */
 const MOST_STEPS_TO_REST = 64;
 
 /** Takes one step, after which a coordinator also reacts to what now holds of its legs. `event` is undefined if the machine has no such event. */
-export function react(run: Run, instance: Instance, event: MachineEvent | undefined): void {
+export function react(run: CompositeRun, instance: Instance, event: MachineEvent | undefined): void {
   if (event === undefined) return;
   step(run, instance, event);
   if (instance.party.role === 'coordinator') bringToRest(run, headOf(instance));
 }
 
-export function step(run: Run, instance: Instance, event: MachineEvent): void {
+export function step(run: CompositeRun, instance: Instance, event: MachineEvent): void {
   const { next, operations } = instance.program.step(instance.state, event);
   if (next !== instance.state && instance.party.role === 'coordinator') headOf(instance).isAtRest = false;
   instance.state = next;
   /** This is the hottest loop of a run, and an index is faster than an iterator. */
   for (let index = 0; index < operations.length; index++) {
-    const { type, argument } = operations[index] as Operation;
+    const { type, argument } = operations[index] as MachineOperation;
     switch (type) {
       case 'observe':
         observeOutput(run, instance, argument);
@@ -45,7 +45,7 @@ export function step(run: Run, instance: Instance, event: MachineEvent): void {
         break;
       case 'start':
       case 'resume':
-        setTimer(run, instance.timers[argument] as Timer<Instance>, type);
+        setTimer(run, instance.timers[argument] as SimulatedTimer<Instance>, type);
         break;
       case 'disarm':
         instance.timers[argument]?.stop();
@@ -57,7 +57,7 @@ export function step(run: Run, instance: Instance, event: MachineEvent): void {
 const headOf = ({ composite, party }: Instance): Instance => composite.at(party);
 
 /** Gives a head the event of each fold that holds and that the head handles, until none is left. */
-function bringToRest(run: Run, head: Instance): void {
+function bringToRest(run: CompositeRun, head: Instance): void {
   for (let steps = 0; !head.isAtRest; steps++) {
     if (steps === MOST_STEPS_TO_REST) throw new MachineRefused('coordinator-head: it never comes to rest');
     const event = run.folds.next(head.state, head.legs);
@@ -66,12 +66,12 @@ function bringToRest(run: Run, head: Instance): void {
   }
 }
 
-function observeOutput(run: Run, { party, composite, child }: Instance, id: number): void {
+function observeOutput(run: CompositeRun, { party, composite, child }: Instance, id: number): void {
   const idOfParty = party === run.secondCoordinator ? run.compiled.bySecond(id, SECOND) : id;
   observe(run, idOfParty, composite, party === run.operator ? run.operatorTarget : child);
 }
 
-function send({ world, operatorTarget }: Run, sender: Instance, message: MachineEvent): void {
+function send({ world, operatorTarget }: CompositeRun, sender: Instance, message: MachineEvent): void {
   /** There is no network between an operator and the sink. */
   if (sender.machine === 'operator') world.deliverIn(0, sender.composite.children[operatorTarget] as Instance, message);
   /** Each copy is caused by the sender's observation, and not by what has happened to the copy before it. */
@@ -79,12 +79,12 @@ function send({ world, operatorTarget }: Run, sender: Instance, message: Machine
   for (const link of sender.links) world.send(link, message, cause);
 }
 
-function tellLegs(run: Run, head: Instance, order: MachineEvent): void {
+function tellLegs(run: CompositeRun, head: Instance, order: MachineEvent): void {
   for (const child of run.addressees[order] as readonly number[]) step(run, head.legs[child] as Instance, order);
 }
 
 /** A timer that is resumed keeps the deadline that it had before, also over a crash. */
-function setTimer(run: Run, timer: Timer<Instance>, mode: 'start' | 'resume'): void {
+function setTimer(run: CompositeRun, timer: SimulatedTimer<Instance>, mode: 'start' | 'resume'): void {
   const { world } = run;
   const duration = timer.owner.party.durations[timer.index] as number;
   if (duration === Number.POSITIVE_INFINITY) return;
@@ -93,11 +93,11 @@ function setTimer(run: Run, timer: Timer<Instance>, mode: 'start' | 'resume'): v
   world.startTimer(timer, dueAt);
 }
 
-function durationOnOwnClock(run: Run, { owner, index }: Timer<Instance>, duration: number): number {
+function durationOnOwnClock(run: CompositeRun, { owner, index }: SimulatedTimer<Instance>, duration: number): number {
   const skew = run.world.faultAt(owner.party.timerPoints[index] as FaultPoint<ClockSkew>);
   if (skew === undefined) return duration;
   if (skew.factor > 1) run.hasSlowClock = true;
-  observeAt(run, owner, run.letters.skewed);
+  observeAt(run, owner, run.engineIds.skewed);
   /** Whole tenths keep the product exact. */
   const tenths = Math.round(10 * skew.factor);
   return Math.max(1, Math.round((duration * tenths) / 10));

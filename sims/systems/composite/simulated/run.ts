@@ -3,21 +3,21 @@
  * that take it. It is built once for an act and a scenario, and `reset` prepares it for the next run.
  */
 import { foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
-import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
+import { minPostsOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
 import { startOfChild } from '../../../../model/composite/machines.ts';
 import { PROMISED } from '../../../../model/composite/promise-status.ts';
 import { addresseesOf, type Group } from '../../../../model/outputs.ts';
 import { type Act, compositeName, groupOf } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
-import { type EngineLetters, engineLettersOf, SECOND, SIDE, type Side } from '../../../composite/engine-letters.ts';
+import { type EngineObservationIds, engineObservationIdsOf, SECOND, SIDE, type CompositeSide } from '../../../composite/engine-observation-ids.ts';
 import { OUTSIDE_FAULT_STIMULI, type OutsideFaultClass } from '../../../composite/faults.ts';
-import type { Scenario } from '../../../composite/scenario.ts';
+import type { CompositeScenario } from '../../../composite/scenario.ts';
 import { type Delay, type FaultPoint, type Faults, messageOn } from '../../../simulator/faults.ts';
 import { type Protocol, World } from '../../../simulator/world.ts';
 import type { Simulation } from '../../../system.ts';
 import { type OutsideFault, POINT } from './fault-points.ts';
 import { Folds } from './folds.ts';
-import { type Meanings, meaningsOf } from './letter-meanings.ts';
+import { type Meanings, meaningsOf } from './observation-meanings.ts';
 import { type MachineEvents, machineEventsOf } from './machine-events.ts';
 import { ObservationBuffer } from './observation-buffer.ts';
 import { type Bound, Composite, Instance, type LogCall, NO_CHILD, Process } from './parties.ts';
@@ -43,18 +43,18 @@ export type CompositeEvent = Readonly<
 
 type Listeners = Pick<Simulation, 'counters' | 'recorder' | 'narrator'>;
 
-export class Run {
+export class CompositeRun {
   readonly compiled: CompiledDraft;
   readonly rules: CompiledDraft['draft']['rules'];
   readonly act: Act;
-  readonly scenario: Scenario;
+  readonly scenario: CompositeScenario;
   readonly timing: Timing;
   readonly world: World<Instance, CompositeEvent>;
   readonly listeners: Listeners;
   /** These are the numbers of the events that the simulator gives to the machines. */
   readonly events: MachineEvents;
   /** These are the ids of the observations that the simulator makes itself. */
-  readonly letters: EngineLetters;
+  readonly engineIds: EngineObservationIds;
   /** This says which observations count as progress, and which start a time bound. */
   readonly meanings: Meanings;
   readonly folds: Folds;
@@ -91,7 +91,7 @@ export class Run {
   constructor(
     compiled: CompiledDraft,
     act: Act,
-    scenario: Scenario,
+    scenario: CompositeScenario,
     owner: Protocol<Instance, CompositeEvent> & Listeners,
   ) {
     this.compiled = compiled;
@@ -112,7 +112,7 @@ export class Run {
     );
     this.listeners = owner;
     this.events = machineEventsOf(compiled);
-    this.letters = engineLettersOf(compiled);
+    this.engineIds = engineObservationIdsOf(compiled);
     this.meanings = meaningsOf(compiled);
     this.observed = new ObservationBuffer(compiled, scenario.composites, act.children.length);
 
@@ -123,7 +123,7 @@ export class Run {
     this.groups = this.isLastOptional ? declaredGroups.with(-1, 'optional') : declaredGroups;
     this.addressees = compiled.leg.events.map(({ type }) => this.childrenIn(addresseesOf(type)));
     const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
-    this.promisesNeeded = leastOf(joinRule, this.preparingCount);
+    this.promisesNeeded = minPostsOf(joinRule, this.preparingCount);
     this.folds = new Folds(compiled, foldsIn(compiled.draft, joinRule), this.groups);
 
     this.coordinator = this.addParty('coordinator', 'coordinator', SIDE.coordinator);
@@ -178,7 +178,7 @@ export class Run {
     return this.childrenIn(['preparing']).length;
   }
 
-  private addParty(name: string, role: Process['role'], side: Side): Process {
+  private addParty(name: string, role: Process['role'], side: CompositeSide): Process {
     const party = new Process({
       name,
       role,

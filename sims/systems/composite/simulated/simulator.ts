@@ -3,21 +3,21 @@
  * files of this folder. A run is a function of the draft, the act, the scenario and the faults, and of nothing else.
  */
 import { BOUNDS } from '../../../../model/names.ts';
-import { type Act, misfitOf } from '../../../composite/act.ts';
+import { type Act, whyNotSimulable } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
-import type { Scenario } from '../../../composite/scenario.ts';
+import type { CompositeScenario } from '../../../composite/scenario.ts';
 import type { Choices } from '../../../run/choices.ts';
 import { Counters } from '../../../run/counters.ts';
 import type { PartyState } from '../../../run/timeline/party-states.ts';
 import type { Faults } from '../../../simulator/faults.ts';
-import type { Link, MachineEvent, Timer } from '../../../simulator/parties.ts';
+import type { Link, MachineEvent, SimulatedTimer } from '../../../simulator/parties.ts';
 import type { FinishedRun, PlannableSimulation } from '../../../simulator/plan-language.ts';
 import { NO_CAUSE, type Protocol, type VisibleFault } from '../../../simulator/world.ts';
 import type { RunOutcome, Simulation } from '../../../system.ts';
 import {
   endOutage,
   ownerOfRegister,
-  type Reply,
+  type LogReplyIndex,
   replyArrives,
   replyToMachine,
   requestArrives,
@@ -29,8 +29,8 @@ import { observe, observeAt } from './observations.ts';
 import { injectOutsideFault } from './outside-faults.ts';
 import { type Bound, type Composite, type Instance, type LogCall, NO_CHILD, type Process } from './parties.ts';
 import { react, step } from './reactions.ts';
-import { type CompositeEvent, Run } from './run.ts';
-import { beginRun, endRun, issuedLetterOf } from './start-and-end.ts';
+import { type CompositeEvent, CompositeRun } from './run.ts';
+import { beginRun, endRun, issuedObservationIdOf } from './start-and-end.ts';
 import { hasBoundPassed, startBound } from './time-bounds.ts';
 
 const OBSERVATIONS_OF_FAULTS = { partition: 'cutOff', 'message lost': 'lost', 'message duplicated': 'repeated' } as const;
@@ -38,26 +38,26 @@ const OBSERVATIONS_OF_FAULTS = { partition: 'cutOff', 'message lost': 'lost', 'm
 export class Simulator implements PlannableSimulation, Protocol<Instance, CompositeEvent> {
   readonly compiled: CompiledDraft;
   readonly act: Act;
-  readonly scenario: Scenario;
+  readonly scenario: CompositeScenario;
   readonly violatedAt: Int32Array;
   counters: Counters;
   recorder: Simulation['recorder'];
   narrator: Simulation['narrator'];
   /** This object has the state of the run, and is reused for the next one. */
-  private readonly current: Run;
+  private readonly current: CompositeRun;
   /** This is the id of each composite's first observation. */
   private readonly issuedId: number;
   private knownDrawnFaults: DrawnCompositeFaults | undefined;
 
-  constructor(compiled: CompiledDraft, act: Act, scenario: Scenario) {
-    const misfit = misfitOf(act, compiled.draft.rules.profile);
+  constructor(compiled: CompiledDraft, act: Act, scenario: CompositeScenario) {
+    const misfit = whyNotSimulable(act, compiled.draft.rules.profile);
     if (misfit !== undefined) throw new RangeError(`${misfit.pointer}: ${misfit.reason}`);
     this.compiled = compiled;
     this.act = act;
     this.scenario = scenario;
     this.counters = new Counters(compiled.monitors.length);
-    this.current = new Run(compiled, act, scenario, this);
-    this.issuedId = issuedLetterOf(this.current);
+    this.current = new CompositeRun(compiled, act, scenario, this);
+    this.issuedId = issuedObservationIdOf(this.current);
     this.violatedAt = this.current.observed.violatedAt;
   }
 
@@ -97,13 +97,13 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     this.crashIfDue(to.party);
   }
 
-  onTimer(timer: Timer<Instance>): void {
+  onTimer(timer: SimulatedTimer<Instance>): void {
     const run = this.current;
     const { owner, index } = timer;
     timer.stop();
     run.world.steps++;
     run.narrate?.(`timer ${this.compiled.timers[index]} of ${owner.name}`);
-    observe(run, run.letters.timerFired(owner.party.side, index), owner.composite, owner.child);
+    observe(run, run.engineIds.timerFired(owner.party.side, index), owner.composite, owner.child);
     const { timers } = owner.machine === 'child' ? run.events.child : run.events.head;
     react(run, owner, timers[index]);
     this.crashIfDue(owner.party);
@@ -140,7 +140,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   }
 
   onNetworkFault(fault: VisibleFault, { from }: Link<Instance>): void {
-    observeAt(this.current, from.composite.at(from.party), this.current.letters[OBSERVATIONS_OF_FAULTS[fault]]);
+    observeAt(this.current, from.composite.at(from.party), this.current.engineIds[OBSERVATIONS_OF_FAULTS[fault]]);
   }
 
   /** A coordinator that is down begins the composite once it is back. */
@@ -162,7 +162,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   }
 
   /** The caller's machine gets the reply as an event. That includes "unknown", after which the draft decides whether it asks again. */
-  private deliverReply(call: LogCall, reply: Reply | undefined): void {
+  private deliverReply(call: LogCall, reply: LogReplyIndex | undefined): void {
     if (reply === undefined) return;
     const { caller, access } = call;
     const run = this.current;
@@ -170,7 +170,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     caller.awaitedCall = undefined;
     // A time bound does not count the time for which the party has waited.
     party.lastExcuseAt = run.world.now;
-    observe(run, run.letters.logAnswered(party.side, access, reply), caller.composite, caller.child);
+    observe(run, run.engineIds.logAnswered(party.side, access, reply), caller.composite, caller.child);
     react(run, caller, run.events.logReplies[party.role][replyToMachine(call, reply)]);
     this.crashIfDue(party);
   }
@@ -178,7 +178,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   private reportBound(instance: Instance, bound: Bound): void {
     const run = this.current;
     run.narrate?.(`bound ${bound} of ${instance.name}`);
-    observe(run, run.letters.bounds[BOUNDS.indexOf(bound)] as number, instance.composite, instance.child);
+    observe(run, run.engineIds.bounds[BOUNDS.indexOf(bound)] as number, instance.composite, instance.child);
   }
 
   /** The sweeper is an operator that tries to abort every composite, long after its reservations have ended. */
@@ -203,7 +203,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     party.crashes++;
     run.narrate?.(`crash of ${party.name}`);
     for (const instance of party.instances) {
-      observeAt(run, instance, run.letters.crashed);
+      observeAt(run, instance, run.engineIds.crashed);
       instance.awaitedCall = undefined;
       for (const timer of instance.timers) timer.stop();
       step(run, instance, party.role === 'sink' ? run.events.child.crash : run.events.head.crash);
@@ -221,7 +221,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     for (const instance of party.instances) {
       const { register, isHandleRevoked } = instance.composite;
       if (isCoordinator && this.compiled.log.tags[register]?.has('committed')) this.counters.restartsOnCommit++;
-      observeAt(run, instance, run.letters.restarted);
+      observeAt(run, instance, run.engineIds.restarted);
       /** A coordinator has missed a revocation that came while it was down. */
       if (isCoordinator && isHandleRevoked) step(run, instance, events.head.handleRevoked);
       react(run, instance, isCoordinator ? events.head.restart : events.child.restart);
@@ -237,8 +237,8 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   }
 
   /** These are the names of the choice points. */
-  get sites(): readonly string[] {
-    return this.drawnFaults.sites;
+  get choicePoints(): readonly string[] {
+    return this.drawnFaults.choicePoints;
   }
 
   private get drawnFaults(): DrawnCompositeFaults {
@@ -247,7 +247,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   }
 
   /** Returns the current state of each party in the composite with this index. */
-  standing(index: number): readonly PartyState[] {
+  partyStates(index: number): readonly PartyState[] {
     const run = this.current;
     const composite = run.composites[index] as Composite;
     const stateOf = (party: Process): PartyState => {

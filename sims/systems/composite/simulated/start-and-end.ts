@@ -5,11 +5,11 @@
 import { NO_CAUSE } from '../../../simulator/world.ts';
 import { observe } from './observations.ts';
 import { scheduleOutsideFault } from './outside-faults.ts';
-import type { Run } from './run.ts';
+import type { CompositeRun } from './run.ts';
 import { hasEverPromised } from './time-bounds.ts';
 
 /** Returns the id of each composite's first observation, which names its children and its join rule. */
-export function issuedLetterOf({ act, groups, letters: ids, isLastOptional }: Run): number {
+export function issuedObservationIdOf({ act, groups, engineIds: ids, isLastOptional }: CompositeRun): number {
   const children = act.children.map(({ child }, index) => ({
     child,
     required: groups[index] !== 'optional',
@@ -18,7 +18,7 @@ export function issuedLetterOf({ act, groups, letters: ids, isLastOptional }: Ru
   return ids.issued(children, isLastOptional ? 'ALL_THEN_OPTIONAL' : act.joinRule);
 }
 
-export function beginRun(run: Run, issuedId: number): void {
+export function beginRun(run: CompositeRun, issuedId: number): void {
   const { world, timing } = run;
   run.narrate?.('composites issued');
   for (const composite of run.composites) {
@@ -39,7 +39,7 @@ export function beginRun(run: Run, issuedId: number): void {
  * A composite has to close only under three assumptions: no promise is broken by force (A4), the decision stays reachable (A6), and the
  * composite gets far enough for somebody to decide it (A7). `quiet` says that the run has come to rest by itself.
  */
-export function endRun(run: Run, quiet: boolean): void {
+export function endRun(run: CompositeRun, quiet: boolean): void {
   const { rules, switches } = run.compiled.draft;
   run.narrate?.('end of run');
   run.world.cause = NO_CAUSE;
@@ -54,6 +54,6 @@ export function endRun(run: Run, quiet: boolean): void {
     const A4 = !composite.wasStopped;
     /** A7 holds if a coordinator must decide or has written, or if a child has promised (AMB-07). */
     const A7 = mustDecide || composite.hasCoordinatorWritten || composite.children.some(hasEverPromised);
-    observe(run, run.letters.runEnded({ quiet, A4, A6, A7, up }), composite);
+    observe(run, run.engineIds.runEnded({ quiet, A4, A6, A7, up }), composite);
   }
 }

@@ -10,7 +10,7 @@
  */
 import { TIMERS } from '../../../../model/names.ts';
 import type { Bound, BoundBits, Composite, Instance } from './parties.ts';
-import type { Run } from './run.ts';
+import type { CompositeRun } from './run.ts';
 
 const RESERVATION = TIMERS.indexOf('reservation');
 const DEADLINE = TIMERS.indexOf('deadline');
@@ -34,7 +34,7 @@ function bitOf(bound: Bound): BoundBits {
 const isWatched = ({ watchedBounds }: Instance, bound: Bound): boolean => (watchedBounds & bitOf(bound)) !== 0;
 
 /** Begins to watch a bound of a child, or of the whole composite, unless it is watched already. */
-export function startBound(run: Run, bound: Bound, composite: Composite, child: number): void {
+export function startBound(run: CompositeRun, bound: Bound, composite: Composite, child: number): void {
   const isOfCoordinator = bound === 'T_close' || bound === 'T_collect';
   /** CEF-BND-03 assumes a coordinator that follows its rules: a rogue COMMIT may name children that never prepared. */
   if (isOfCoordinator && run.rules.coordinator !== 'honest') return;
@@ -48,7 +48,7 @@ export function startBound(run: Run, bound: Bound, composite: Composite, child: 
 /** Whether a required child has ever promised. Its promise has started T_abort, which is watched for the rest of the run. */
 export const hasEverPromised = (child: Instance): boolean => isWatched(child, 'T_abort');
 
-function endOf({ world: { now }, timing }: Run, bound: Bound, { party }: Instance): number {
+function endOf({ world: { now }, timing }: CompositeRun, bound: Bound, { party }: Instance): number {
   const { responseTime, retry, faultsEndAt, longestTtl } = timing;
   switch (bound) {
     case 'T_prepare':
@@ -68,7 +68,7 @@ function endOf({ world: { now }, timing }: Run, bound: Bound, { party }: Instanc
  * A bound that is due has passed only if nothing has excused the party for as long as it may take (AMB-26, AMB-27).
  * Otherwise it is due again later. Every bound passes once in a run, but T_hold passes once for each HOLD.
  */
-export function hasBoundPassed(run: Run, instance: Instance, bound: Bound): boolean {
+export function hasBoundPassed(run: CompositeRun, instance: Instance, bound: Bound): boolean {
   if (run.hasSlowClock) return false;
   /** What a restarted coordinator does about an empty log depends on the draft (AMB-28), so its deadline is not checked after a crash. */
   if (bound === 'T_collect' && instance.party.crashes > 0) return false;
@@ -80,7 +80,7 @@ export function hasBoundPassed(run: Run, instance: Instance, bound: Bound): bool
   return true;
 }
 
-function isExcused(run: Run, instance: Instance, bound: Bound): boolean {
+function isExcused(run: CompositeRun, instance: Instance, bound: Bound): boolean {
   /** Answering a prepare does not need the log, so an outage is no excuse. */
   if (bound === 'T_prepare') return isBlocked(instance);
   if (bound === 'T_close') return instance.composite.preparing.some((child) => isOrWasHindered(run, child));
@@ -91,7 +91,7 @@ function isExcused(run: Run, instance: Instance, bound: Bound): boolean {
 const isBlocked = ({ party, awaitedCall }: Instance): boolean => party.isDown || awaitedCall !== undefined;
 
 /** A party is also excused while it cannot reach the log, and for one response time and one retry after its last excuse has ended. */
-function isOrWasHindered({ world: { now }, timing }: Run, instance: Instance): boolean {
+function isOrWasHindered({ world: { now }, timing }: CompositeRun, instance: Instance): boolean {
   const { noLogUntil, lastExcuseAt } = instance.party;
   return isBlocked(instance) || now < noLogUntil || now - lastExcuseAt < timing.responseTime + timing.retry;
 }

@@ -3,9 +3,9 @@
  * that one scenario fits acts of any time scale.
  */
 import type { Duration } from '../../../../model/composite/draft.ts';
-import { TIMERS, type Timer } from '../../../../model/names.ts';
+import { TIMERS, type CompositeTimerName } from '../../../../model/names.ts';
 import type { Act } from '../../../composite/act.ts';
-import type { Scenario } from '../../../composite/scenario.ts';
+import type { CompositeScenario } from '../../../composite/scenario.ts';
 
 export interface Timing {
   /** A message or an access to the log takes this long without a fault. */
@@ -29,7 +29,7 @@ export interface Timing {
 const PROVIDER_EXPIRY_IN_TTLS = 1.2;
 
 /** `added` has the timers that a user's draft file adds. They are numbered after the built-in timers. */
-export function timingOf(act: Act, scenario: Scenario, added: Readonly<Record<string, Duration>> = {}): Timing {
+export function timingOf(act: Act, scenario: CompositeScenario, added: Readonly<Record<string, Duration>> = {}): Timing {
   const ttls = act.children.map((child) => child.ttlMs);
   const shortestTtl = Math.min(...ttls);
   const longestTtl = Math.max(...ttls);
@@ -38,7 +38,7 @@ export function timingOf(act: Act, scenario: Scenario, added: Readonly<Record<st
   const retry = inMs(100);
   const deadline = scenario.deadline === null ? act.deadlineMs : inMs(scenario.deadline);
   const namesProviderExpiry = act.children.some(({ providerExpiryMs }) => providerExpiryMs !== undefined);
-  const durationsOf = (reservation: number, expiry?: number): Readonly<Record<Timer, number>> => ({
+  const durationsOf = (reservation: number, expiry?: number): Readonly<Record<CompositeTimerName, number>> => ({
     reservation,
     retry,
     // A child that reads the log before it reserves makes its reservation after this time.

@@ -8,10 +8,10 @@ import type { DelegationDraft } from '../../../../model/delegation/draft.ts';
 import { delegationMachineOf, needsOfTask } from '../../../../model/delegation/machines.ts';
 import type { DelegationMessage } from '../../../../model/delegation/messages.ts';
 import type { OrganizationEvent } from '../../../../model/delegation/organization-events.ts';
-import { APPROVAL_FLAWS, FLAWS } from '../../../../model/delegation/words.ts';
-import { ownMachinesOf } from '../../../../model/family/family.ts';
-import { absent } from '../../../../model/machine/absent.ts';
-import type { Message } from '../../../../model/outputs.ts';
+import { APPROVAL_FLAWS, FLAWS } from '../../../../model/delegation/vocabulary.ts';
+import { editedTablesOf } from '../../../../model/family/family.ts';
+import { placeholderMachine } from '../../../../model/machine/absent.ts';
+import type { CompositeMessage } from '../../../../model/outputs.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { type Assembly, type Spontaneous, withoutLog } from '../../../model-checker/assembly.ts';
 import { monitorObserver } from '../../../model-checker/monitor-observer.ts';
@@ -29,11 +29,11 @@ export function delegationAssembly(
   return {
     children: 1,
     ...withoutLog(),
-    head: absent('no party above both'),
+    head: placeholderMachine('no party above both'),
     child: delegationMachineOf(draft, delegation, 'delegator'),
     leg: delegationMachineOf(draft, delegation, 'organization'),
     timers: compiled.timers.map(({ name }) => name),
-    addedMessages: ownMachinesOf(draft, needsOfTask(delegation)).messages,
+    addedMessages: editedTablesOf(draft, needsOfTask(delegation)).messages,
     facts: [],
     triggers: [],
     budgets: delegationBudgets(bounds),
@@ -46,7 +46,7 @@ export function delegationAssembly(
     partyNames: { child: 'delegator', leg: 'organization' },
     observer: monitorObserver(compiled, {
       prologue: compiled.delegated(),
-      end: compiled.letter('engine', { type: 'task.ended', quiet: true }),
+      end: compiled.observationId('engine', { type: 'task.ended', quiet: true }),
       roleOf: (source) => (source === 'child' ? 'delegator' : source === 'leg' ? 'organization' : 'engine'),
       fired: (_party, timer) => compiled.timers[timer]?.fired as number,
     }),
@@ -54,7 +54,7 @@ export function delegationAssembly(
 }
 
 /** The outside world decides whether an effect can be reversed, so a request for that arrives as one event for each answer. */
-function eventsAtOrganization(message: Message, { refusals }: DelegationBounds): readonly OrganizationEvent[] {
+function eventsAtOrganization(message: CompositeMessage, { refusals }: DelegationBounds): readonly OrganizationEvent[] {
   const sent = message as unknown as DelegationMessage;
   switch (sent.type) {
     case 'COMPENSATE': {

@@ -11,7 +11,7 @@ import type { Slices } from '../../../model-checker/slices.ts';
 import { type Verifiable, verifyingAssembly } from '../../../model-checker/verification.ts';
 import type { Verified } from '../../../model-checker/verification-result.ts';
 import { type Limits, NO_CLOSURE } from '../../../model-checker/verification-result.ts';
-import { canComeUpIn } from '../can-come-up.ts';
+import { whyCannotComeUp } from '../can-come-up.ts';
 import type { Delegation } from '../delegation.ts';
 import { DelegationSystem } from '../system.ts';
 import { delegationAssembly } from './assembly.ts';
@@ -100,7 +100,7 @@ export function verifyingDelegation(
     excuse: ({ id, kind }) => {
       if (id === 'GATE-CLOSE') return closure === 'left out' ? NO_CLOSURE : null;
       return kind === 'safety'
-        ? canComeUpIn(id, delegation)
+        ? whyCannotComeUp(id, delegation)
         : 'a part of GATE-CLOSE here; finality sim judges it by itself';
     },
   };

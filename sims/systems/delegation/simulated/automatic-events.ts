@@ -4,7 +4,7 @@
  */
 import type { MachineTable } from '../../../../model/machine/table.ts';
 import type { MachineEvent } from '../../../simulator/parties.ts';
-import { AUTOMATIC_EVENTS, DELEGATOR, ORGANIZATION, type Side } from '../timing.ts';
+import { AUTOMATIC_EVENTS, DELEGATOR, ORGANIZATION, type TaskSide } from '../timing.ts';
 import { canGetLost, happensOutsideParty } from './event-faults.ts';
 import type { OutsideEvent } from './outside-events.ts';
 
@@ -12,7 +12,7 @@ import type { OutsideEvent } from './outside-events.ts';
 type Tables = readonly [MachineTable, MachineTable];
 
 export interface AutomaticEvent {
-  readonly side: Side;
+  readonly side: TaskSide;
   readonly event: MachineEvent;
   readonly delayMs: number;
   /** The event is held back while the machine would accept this other event. */
@@ -43,7 +43,7 @@ export interface EventTraits {
 export type TraitsBySide = readonly [readonly EventTraits[], readonly EventTraits[]];
 
 export function eventTraitsOf(tables: Tables, outsideEvents: readonly OutsideEvent[]): TraitsBySide {
-  function traitsAt(side: Side): readonly EventTraits[] {
+  function traitsAt(side: TaskSide): readonly EventTraits[] {
     const table = tables[side];
     const faultOfEvent = new Map(
       outsideEvents

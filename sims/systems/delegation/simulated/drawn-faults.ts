@@ -30,7 +30,7 @@ const choicePointName = (kind: string, { index }: Task): string => `${kind} ${in
 
 export class DrawnTaskFaults extends DrawnFaults {
   /** These are the names of the choice points. A choice point is known by its index in this list. */
-  readonly sites: readonly string[];
+  readonly choicePoints: readonly string[];
   private readonly simulation: TaskSimulation;
   private readonly scenario: DelegationScenario;
   private choices: Choices = { pick: () => 0 };
@@ -42,7 +42,7 @@ export class DrawnTaskFaults extends DrawnFaults {
     const { scenario, parties, tasks, departurePoint } = simulation;
     this.simulation = simulation;
     this.scenario = scenario;
-    this.sites = [
+    this.choicePoints = [
       'swarm',
       ...ROLES,
       ...tasks.flatMap((task) =>
@@ -56,7 +56,7 @@ export class DrawnTaskFaults extends DrawnFaults {
       if (!scenario.organizationLeaves) return undefined;
       return {
         fault: 'organization gone',
-        atMs: CALL * this.choices.pick(this.sites.indexOf('organization'), MOMENTS),
+        atMs: CALL * this.choices.pick(this.choicePoints.indexOf('organization'), MOMENTS),
       };
     });
   }
@@ -65,12 +65,12 @@ export class DrawnTaskFaults extends DrawnFaults {
   begin(choices: Choices): void {
     const subsets = 1 << DELEGATION_FAULT_CLASSES.length;
     this.choices = choices;
-    const drawn = this.scenario.swarm ? choices.pick(this.sites.indexOf('swarm'), subsets) : subsets - 1;
+    const drawn = this.scenario.swarm ? choices.pick(this.choicePoints.indexOf('swarm'), subsets) : subsets - 1;
     this.classesOn = drawn | bitOf('revocation');
   }
 
   private answerForParty({ name, side, crashPoint }: TaskParty): void {
-    const choicePoint = this.sites.indexOf(name);
+    const choicePoint = this.choicePoints.indexOf(name);
     const faultClass = side === DELEGATOR ? 'delegatorCrash' : 'organizationCrash';
     this.answer(crashPoint, () =>
       this.injects(faultClass, choicePoint)
@@ -81,7 +81,7 @@ export class DrawnTaskFaults extends DrawnFaults {
 
   private answerForTask(task: Task): void {
     const { points } = task;
-    const choicePointOf = (kind: string): number => this.sites.indexOf(choicePointName(kind, task));
+    const choicePointOf = (kind: string): number => this.choicePoints.indexOf(choicePointName(kind, task));
     for (const { to, point } of task.links) {
       const choicePoint = choicePointOf(`to ${to.party.name}`);
       this.answer(point, () => this.drawForMessage(choicePoint));
@@ -157,7 +157,7 @@ export class DrawnTaskFaults extends DrawnFaults {
   /** Draws a fault that takes effect at once, and counts it for the report of a campaign. */
   private injects(faultClass: FaultClass, choicePoint: number): boolean {
     const isDrawn = this.isDrawn(faultClass, choicePoint);
-    if (isDrawn) this.simulation.counters.strike(DELEGATION_FAULT_CLASSES.indexOf(faultClass));
+    if (isDrawn) this.simulation.counters.countInjection(DELEGATION_FAULT_CLASSES.indexOf(faultClass));
     return isDrawn;
   }
 }

@@ -2,17 +2,17 @@
  * An *outside event* is what a person, a job or an attacker does to a delegated task, at some moment or not at all. This file lists the
  * outside events that one run may have. Saved failures depend on the order of the list.
  */
-import type { Effects } from '../../../../model/delegation/calls.ts';
+import type { TaskEffectCounts } from '../../../../model/delegation/calls.ts';
 import type { DelegatorEvent } from '../../../../model/delegation/delegator-events.ts';
 import type { OrganizationEvent } from '../../../../model/delegation/organization-events.ts';
-import { APPROVAL_FLAWS, FLAWS } from '../../../../model/delegation/words.ts';
+import { APPROVAL_FLAWS, FLAWS } from '../../../../model/delegation/vocabulary.ts';
 import type { DelegationFaults } from '../scenario.ts';
-import { DELEGATOR, ORGANIZATION, type Side } from '../timing.ts';
+import { DELEGATOR, ORGANIZATION, type TaskSide } from '../timing.ts';
 
 export interface OutsideEvent {
   /** The scenario's weight for this class of faults says how likely the event is. */
   readonly fault: keyof DelegationFaults;
-  readonly side: Side;
+  readonly side: TaskSide;
   /** The run chooses one of these events. */
   readonly events: readonly (DelegatorEvent | OrganizationEvent)[];
   /** The event is delayed by 0 to 7 of these steps. */
@@ -33,7 +33,7 @@ const FORGERIES: readonly DelegatorEvent[] = FLAWS.flatMap((flaw): readonly Dele
 const WRONG_APPROVALS: readonly OrganizationEvent[] = APPROVAL_FLAWS.map((flaw) => ({ type: 'APPROVAL', flaw }));
 
 const at = (
-  side: Side,
+  side: TaskSide,
   fault: keyof DelegationFaults,
   events: OutsideEvent['events'],
   timeStepMs = SOON,
@@ -45,7 +45,7 @@ const at = (
 });
 
 /** Some events are listed twice, so that they can happen twice. A task with effects that need approval (`approved`) may also get a wrong approval. */
-export const outsideEventsFor = ({ approved }: Effects): readonly OutsideEvent[] => [
+export const outsideEventsFor = ({ approved }: TaskEffectCounts): readonly OutsideEvent[] => [
   at(DELEGATOR, 'revocation', [{ type: 'REVOKE' }]),
   at(ORGANIZATION, 'failure', [{ type: 'FAIL' }, { type: 'REJECT' }]),
   at(DELEGATOR, 'identityRevocation', [{ type: 'IDENTITY.revoked' }], LATER),

@@ -4,11 +4,11 @@
  */
 import type { MachineTable } from '../../../../model/machine/table.ts';
 import { type Delay, type FaultPoint, messageOn, stepOf } from '../../../simulator/faults.ts';
-import { type Actor, type Link, type MachineEvent, type Party, Timer } from '../../../simulator/parties.ts';
+import { type Actor, type Link, type MachineEvent, type SimulatedParty, SimulatedTimer } from '../../../simulator/parties.ts';
 import type { World } from '../../../simulator/world.ts';
 import type { CompiledDelegation } from '../compiled-delegation.ts';
 import { taskName } from '../delegation.ts';
-import { DELEGATOR, ORGANIZATION, ROLES, type Side } from '../timing.ts';
+import { DELEGATOR, ORGANIZATION, ROLES, type TaskSide } from '../timing.ts';
 import type { OutsideEvent } from './outside-events.ts';
 
 /** A stimulus is an event that is no message, so it is an automatic event or an outside event. */
@@ -19,8 +19,8 @@ export interface Stimulus {
 
 export type TaskWorld = World<TaskMachine, Stimulus>;
 
-export interface TaskParty extends Party {
-  readonly side: Side;
+export interface TaskParty extends SimulatedParty {
+  readonly side: TaskSide;
 }
 
 /** These are the names of the fault points. Each task has its own, which `pointOfTask` names, but there is only one `departure`. */
@@ -53,7 +53,7 @@ interface TaskPoints {
   readonly outside: readonly FaultPoint<{ readonly atMs: number; readonly event: OutsideEvent['events'][number] }>[];
 }
 
-export function partyOf(world: TaskWorld, side: Side): TaskParty {
+export function partyOf(world: TaskWorld, side: TaskSide): TaskParty {
   const name = ROLES[side];
   return { name, side, crashPoint: world.point(stepOf(name)), restarts: true, isDown: false, cutOffUntil: 0 };
 }
@@ -83,7 +83,7 @@ export class Task {
   /** These two have, at the index of each side, its machine and the link on which that machine sends. */
   readonly machines: readonly [TaskMachine, TaskMachine];
   readonly links: readonly [Link<TaskMachine>, Link<TaskMachine>];
-  readonly timers: readonly Timer<TaskMachine>[];
+  readonly timers: readonly SimulatedTimer<TaskMachine>[];
   readonly points: TaskPoints;
   /** These are the indexes in `AUTOMATIC_EVENTS` of the events that are scheduled and have not come yet. */
   readonly scheduledAutomaticEvents = new Set<number>();
@@ -109,7 +109,7 @@ export class Task {
     this.name = taskName(compiled.delegation, index);
     this.machines = [delegator, organization];
     this.links = [link(delegator, organization), link(organization, delegator)];
-    this.timers = compiled.timers.map(({ side }, timerIndex) => new Timer(this.machines[side], timerIndex));
+    this.timers = compiled.timers.map(({ side }, timerIndex) => new SimulatedTimer(this.machines[side], timerIndex));
     this.points = {
       work: point(POINT.work),
       call: point(POINT.call),

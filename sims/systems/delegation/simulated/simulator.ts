@@ -15,7 +15,7 @@ import { NO_CHILD } from '../../../run/observations/recorder.ts';
 import { violationsOf } from '../../../run/run.ts';
 import type { PartyState } from '../../../run/timeline/party-states.ts';
 import type { FaultPoint, Faults } from '../../../simulator/faults.ts';
-import type { Link, MachineEvent, Timer } from '../../../simulator/parties.ts';
+import type { Link, MachineEvent, SimulatedTimer } from '../../../simulator/parties.ts';
 import type { FinishedRun, PlannableSimulation } from '../../../simulator/plan-language.ts';
 import { NO_CAUSE, type Protocol, type VisibleFault, World } from '../../../simulator/world.ts';
 import type { RunOutcome, Simulation } from '../../../system.ts';
@@ -23,7 +23,7 @@ import type { CompiledDelegation } from '../compiled-delegation.ts';
 import type { Delegation } from '../delegation.ts';
 import type { Departure } from '../plan-entries.ts';
 import { DELEGATION_FAULT_CLASSES, type DelegationScenario } from '../scenario.ts';
-import { DELEGATOR, LATENCY, ORGANIZATION, QUIET, ROLES, STANDING_STILL } from '../timing.ts';
+import { DELEGATOR, LATENCY, ORGANIZATION, QUIET, ROLES, TYPES_WITHOUT_PROGRESS } from '../timing.ts';
 import {
   type AutomaticEvent,
   automaticEventsOf,
@@ -46,7 +46,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   readonly tasks: readonly Task[];
   readonly outsideEvents: readonly OutsideEvent[];
   readonly departurePoint: FaultPoint<Departure>;
-  readonly sites: readonly string[];
+  readonly choicePoints: readonly string[];
   readonly monitors: OnlineMonitors;
   readonly violatedAt: ArrayLike<number>;
   recorder: Simulation['recorder'];
@@ -86,11 +86,11 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
       (_, index) => new Task(index, this.world, this.parties, compiled, this.outsideEvents),
     );
     this.departurePoint = this.world.point(POINT.departure);
-    this.monitors = new OnlineMonitors(compiled.judge, compiled.letters, scenario.tasks);
+    this.monitors = new OnlineMonitors(compiled.jointMonitor, compiled.observationIds, scenario.tasks);
     this.violatedAt = this.monitors.violatedAt;
-    this.counters = new Counters(compiled.judge.monitors.length);
+    this.counters = new Counters(compiled.jointMonitor.monitors.length);
     this.drawnFaults = new DrawnTaskFaults(this);
-    this.sites = this.drawnFaults.sites;
+    this.choicePoints = this.drawnFaults.choicePoints;
   }
 
   run(choices: Choices): RunOutcome {
@@ -125,7 +125,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
    */
   finishUnder(faults: Faults): FinishedRun {
     const outcome = this.runUnder(faults);
-    const all = this.compiled.judge.monitors.map(({ property }) => property);
+    const all = this.compiled.jointMonitor.monitors.map(({ property }) => property);
     const violations = violationsOf({ properties: all }, this, outcome);
     const unjudged = this.monitors.unjudged.map((index) => all[index]?.id);
     return {
@@ -138,7 +138,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   }
 
   /** Returns the current states of both parties in the task with this index. */
-  standing(task: number): readonly PartyState[] {
+  partyStates(task: number): readonly PartyState[] {
     return (this.tasks[task] as Task).machines.map(({ party, table, state }) => ({ party: party.name, table, state }));
   }
 
@@ -187,13 +187,13 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     }
     const event = this.eventAfterFaults(to, intended);
     if (!to.takes(event)) return;
-    if (fault !== undefined) this.counters.strike(DELEGATION_FAULT_CLASSES.indexOf(fault));
+    if (fault !== undefined) this.counters.countInjection(DELEGATION_FAULT_CLASSES.indexOf(fault));
     this.narrateEvent(to, event, 'at the');
     this.step(to, event);
   }
 
   /** A timer that runs out while its party is down fires only if the restart resumes it. */
-  onTimer(timer: Timer<TaskMachine>): void {
+  onTimer(timer: SimulatedTimer<TaskMachine>): void {
     const { owner, index } = timer;
     if (owner.party.isDown) return;
     const { name, fired } = this.compiled.timers[index] as CompiledDelegation['timers'][number];
@@ -265,7 +265,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
 
   private step(machine: TaskMachine, event: MachineEvent): void {
     const { table } = machine;
-    const row = table.heard(machine.state, event);
+    const row = table.receive(machine.state, event);
     this.world.steps++;
     machine.state = table.next[row] as number;
     for (const output of table.outputs[row] as readonly Output[]) {
@@ -281,8 +281,8 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   /** Records an observation that a machine has made. Repeated requests and the like (`TYPES_WITHOUT_PROGRESS`) are no progress of the run. */
   private report({ party, task }: TaskMachine, body: ObservationBody): void {
     const { world } = this;
-    if (!this.idsOfBodies.has(body)) this.idsOfBodies.set(body, this.compiled.letter(ROLES[party.side], body));
-    if (!STANDING_STILL.has(body.type)) world.lastProgressAt = world.now;
+    if (!this.idsOfBodies.has(body)) this.idsOfBodies.set(body, this.compiled.observationId(ROLES[party.side], body));
+    if (!TYPES_WITHOUT_PROGRESS.has(body.type)) world.lastProgressAt = world.now;
     this.observe(this.idsOfBodies.get(body) as number, task);
     /**
      * A late answer matters most while the delegator still waits for evidence. If one call both cancels and compensates, that wait ends
@@ -294,18 +294,18 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
       this.scheduleIn(LATENCY / 2, task.machines[ORGANIZATION], { type: 'ANSWER.late' });
   }
 
-  private timerOf({ task }: TaskMachine, name: string): Timer<TaskMachine> {
-    return task.timers[this.compiled.timers.findIndex((timer) => timer.name === name)] as Timer<TaskMachine>;
+  private timerOf({ task }: TaskMachine, name: string): SimulatedTimer<TaskMachine> {
+    return task.timers[this.compiled.timers.findIndex((timer) => timer.name === name)] as SimulatedTimer<TaskMachine>;
   }
 
-  private startTimer(timer: Timer<TaskMachine>, mode: 'start' | 'resume'): void {
+  private startTimer(timer: SimulatedTimer<TaskMachine>, mode: 'start' | 'resume'): void {
     const { world } = this;
     const keepsDeadline = mode === 'resume' && timer.isRunning;
     world.startTimer(timer, keepsDeadline ? Math.max(world.now, timer.dueAt) : world.now + this.durationOf(timer));
   }
 
   /** A timer whose duration the draft leaves open may have any, also after the faults have ended. */
-  private durationOf({ index, owner }: Timer<TaskMachine>): number {
+  private durationOf({ index, owner }: SimulatedTimer<TaskMachine>): number {
     const inDraft = this.compiled.timers[index]?.duration;
     return inDraft ?? this.world.faults.dueAt(owner.task.points.timer)?.delayMs ?? USUAL_DURATION;
   }
@@ -327,7 +327,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   private send({ party, task }: TaskMachine, message: DelegationMessage): void {
     const link = task.links[party.side];
     if (this.world.isCut(link) || this.isOrganizationGone) return;
-    const outcome = this.world.send(link, this.compiled.heardAs(ROLES[link.to.party.side], message));
+    const outcome = this.world.send(link, this.compiled.eventOfMessage(ROLES[link.to.party.side], message));
     if (outcome === 'on its way' && party.side === ORGANIZATION) this.misrouteIfDue(task, message);
   }
 
@@ -351,11 +351,11 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
 
   /** A fault that concerns all tasks is recorded in the first. */
   private observeFault(fault: string, task: Task = this.tasks[0] as Task): void {
-    this.observe(this.compiled.letter('engine', { type: 'fault', fault }), task);
+    this.observe(this.compiled.observationId('engine', { type: 'fault', fault }), task);
   }
 
   private idOfEnd(quiet: boolean): number {
-    return this.compiled.letter('engine', {
+    return this.compiled.observationId('engine', {
       type: 'task.ended',
       quiet,
       ...(this.isOrganizationGone && { organization: 'gone' }),

@@ -8,8 +8,8 @@ import unfenced from '../../../../examples/systems/lease-unfenced.ts';
 import inMemory from '../../../../examples/systems/quorum-log-in-memory.ts';
 import partitioned from '../../../../examples/systems/three-phase-partitioned.ts';
 import { twoPhase } from '../../../../examples/systems/two-phase.ts';
-import { OpenPlaces } from '../../../../extras/own-models/engine/places.ts';
-import type { OpenSystem } from '../../../../extras/own-models/engine/system.ts';
+import { GenericExplorer } from '../../../../extras/own-models/engine/explorer.ts';
+import type { GenericSystem } from '../../../../extras/own-models/engine/system.ts';
 import { replay, simulate, verify } from '../../../../index.ts';
 import { parsed } from '../../../../model/input.ts';
 import { ownSystemFrom } from '../../../../runs/extras/own-models/own-system.ts';
@@ -17,7 +17,7 @@ import { systemFrom } from '../../../../runs/inputs/recorded-system.ts';
 import { systemNamed } from '../../../../runs/kinds/engines.ts';
 import { ASSETS } from '../../../reports/html/assets.ts';
 
-const made = (system: object) => ownSystemFrom('inline-system.ts', system) as OpenSystem;
+const made = (system: object) => ownSystemFrom('inline-system.ts', system) as GenericSystem;
 const right = twoPhase(3);
 const lossy = { ...right, network: { loses: true, repeats: true } };
 const example = (path: string) =>
@@ -32,7 +32,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-const served = (system: object): string => server.add(openExploration(new OpenPlaces(made(system))));
+const served = (system: object): string => server.add(openExploration(new GenericExplorer(made(system))));
 const page = async (path: string): Promise<string> => (await fetch(`${address}${path}`)).text();
 const link = (text: string, label: string): string =>
   new RegExp(`href="([^"]*)"[^>]*>${label}`).exec(text)?.[1]?.replaceAll('&amp;', '&') ?? '/missing';
@@ -55,7 +55,7 @@ describe('a system', () => {
   });
 
   it('marks the step that misses a deadline', () => {
-    const next = new OpenPlaces(made(late)).at([])?.next ?? [];
+    const next = new GenericExplorer(made(late)).at([])?.next ?? [];
     expect(next.filter(({ violates }) => violates.includes('ends'))).toMatchObject([
       { step: 'the deadline of ends passes' },
     ]);

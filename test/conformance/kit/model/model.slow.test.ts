@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
-import { Clock, MACHINE_CLOCK } from '../../../../conformance/kit/sink/clock.ts';
-import { Effects } from '../../../../conformance/kit/sink/effects.ts';
+import { KitClock, MACHINE_CLOCK } from '../../../../conformance/kit/sink/clock.ts';
+import { EffectPoster } from '../../../../conformance/kit/sink/effects.ts';
 import { Handles } from '../../../../conformance/kit/sink/handles.ts';
-import { Journal } from '../../../../conformance/kit/sink/journal.ts';
+import { KitJournal } from '../../../../conformance/kit/sink/journal.ts';
 import { Kit } from '../../../../conformance/kit/sink/kit.ts';
 import { LogClient } from '../../../../conformance/kit/sink/log-client.ts';
 import { Losses } from '../../../../conformance/kit/sink/losses.ts';
@@ -60,7 +60,7 @@ test.each<[string, string, () => unknown]>([
   ],
   ['obeys another log after a restart', 'I2', () => spyOn(LogClient.prototype, 'isSameRegister').mockReturnValue(true)],
   ['is silent about a post that stays open', 'TB', () => spyOn(Unposted.prototype, 'watch').mockReturnValue()],
-  ['takes one handleId for two children', 'RCPT', () => spyOn(Journal.prototype, 'claim').mockReturnValue(true)],
+  ['takes one handleId for two children', 'RCPT', () => spyOn(KitJournal.prototype, 'claim').mockReturnValue(true)],
   ['overlooks a revoked handle', 'CUR', () => spyOn(Handles.prototype, 'isRevoked').mockReturnValue(false)],
   [
     'overlooks a new generation during the reserve',
@@ -83,14 +83,14 @@ test.each<[string, string, () => unknown]>([
   [
     'lets a clock that is set back put off a promise',
     'T2',
-    () => spyOn(Clock.prototype, 'endOfWait').mockImplementation((time) => time),
+    () => spyOn(KitClock.prototype, 'endOfWait').mockImplementation((time) => time),
   ],
   [
     'lets a clock that is set back put off a retry',
     'T2',
-    () => spyOn(Clock.prototype, 'dueTime').mockImplementation((time) => time),
+    () => spyOn(KitClock.prototype, 'dueTime').mockImplementation((time) => time),
   ],
-  ['posts again without a look', 'DUP', () => spyOn(Effects.prototype, 'findEarlier').mockResolvedValue(undefined)],
+  ['posts again without a look', 'DUP', () => spyOn(EffectPoster.prototype, 'findEarlier').mockResolvedValue(undefined)],
   ['takes up no work after a crash', 'T2', () => spyOn(Kit.prototype, 'resume').mockResolvedValue(undefined)],
 ])('a kit that %s violates %s', LONG, async (name, monitor, mutate) => {
   mutate();

@@ -5,12 +5,12 @@ import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
 import type { Decision, Role } from '../../../../model/names.ts';
 import type { Observation, ObservationBody } from '../../../../model/observation.ts';
 import { CompositeJudge } from '../../../../properties/judge.ts';
-import { judgementFor } from '../../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import { TTL_MS, VALID_MS } from './stories.ts';
 
 export const KEY = { kty: 'oct', alg: 'HS256', kid: 'ped', use: 'ped', k: 'A'.repeat(43) } as const;
-const JUDGEMENT = judgementFor(REFERENCE_SWITCHES, 'harness');
+const JUDGEMENT = monitorSettingsFor(REFERENCE_SWITCHES, 'harness');
 const OF_ANY_SINK = ['DUP', 'BIND', 'CUR', 'RCPT'].map(property);
 export const MONITORS = [...OF_ANY_SINK, ...['T1', 'T2', 'TB', 'I1', 'I2', 'I3', 'LIFE'].map(property)];
 

@@ -16,11 +16,11 @@ import {
 } from '../../../../conformance/sink/cases/steps/flow.ts';
 import { fault, is, log, must, send } from '../../../../conformance/sink/cases/steps/index.ts';
 import type { SinkCase } from '../../../../conformance/sink/cases/steps/sink-case.ts';
-import type { Step, Steps } from '../../../../conformance/sink/cases/steps/step-runner.ts';
-import type { Condition } from '../../../../conformance/sink/cases/steps/subject.ts';
+import type { CaseStep, CaseSteps } from '../../../../conformance/sink/cases/steps/step-runner.ts';
+import type { SubjectCondition } from '../../../../conformance/sink/cases/steps/subject.ts';
 import { SINK } from '../../../../conformance/sink/role.ts';
 
-async function play(steps: Steps, needs: SinkCase['needs'] = []) {
+async function play(steps: CaseSteps, needs: SinkCase['needs'] = []) {
   const row: SinkCase = { id: 'row', title: 'a row', clauses: ['CEF-PRE-07'], hint: 'none', needs, steps };
   const target = inProcessTarget('the reference', referenceSink());
   const settings = {
@@ -35,15 +35,15 @@ async function play(steps: Steps, needs: SinkCase['needs'] = []) {
 }
 
 /** A check that fails, so that the result shows where it was played. */
-const tells = (sentence: string): Step => must.have('CEF-PRE-07', () => false, sentence);
-const tellsItsName: Step = must.have(
+const tells = (sentence: string): CaseStep => must.have('CEF-PRE-07', () => false, sentence);
+const tellsItsName: CaseStep = must.have(
   'CEF-PRE-07',
   () => false,
   ({ child }) => child.childId,
 );
 
 describe('steps are about', () => {
-  const [a, b, c] = ['a', 'b', 'c'].map((childId) => is.issued({ childId })) as [Step, Step, Step];
+  const [a, b, c] = ['a', 'b', 'c'].map((childId) => is.issued({ childId })) as [CaseStep, CaseStep, CaseStep];
 
   test('the last child that does not stand aside', async () => {
     const { saw } = await play([a, b, named('aside', c), tellsItsName, of('aside', tellsItsName), tellsItsName]);
@@ -68,7 +68,7 @@ test('a sentence has the facts of the moment in which its check is made', async 
   expect(saw).toEqual(['PREPARED, 0 effects, 1 reservation, EMPTY', 'EFFECTUATED, 1 effect, 0 reservations, COMMIT']);
 });
 
-test.each<[string, Condition, boolean]>([
+test.each<[string, SubjectCondition, boolean]>([
   ['every fact of a pattern', { effects: 0, log: 'COMMIT' }, false],
   ['one of the values of a fact', { log: ['COMMIT', 'EMPTY'] }, true],
   ['every member of a list', ['revocation', { effects: 1 }], false],
@@ -84,7 +84,7 @@ test('`stopUnless` ends the whole case, also from inside other steps', async () 
   expect(saw).toEqual(['before']);
 });
 
-test.each<[string, Steps, object]>([
+test.each<[string, CaseSteps, object]>([
   ['another way', skipIf({ log: 'EMPTY' }, 'it is {log}'), { verdict: 'not applicable', why: 'it is EMPTY' }],
   ['a point that is missed', giveUpIf({ effects: 0 }, 'no effect'), { verdict: 'could not run', why: 'no effect' }],
   [

@@ -11,7 +11,7 @@ import {
   type TreeOptions,
   type TreeResult,
 } from '../../../../extras/effects/search/tree/tree-search.ts';
-import type { Journal } from '../../../../sims/run/campaign/journal.ts';
+import type { WorkJournal } from '../../../../sims/run/campaign/journal.ts';
 import { seedOr } from '../../../search.ts';
 
 const MENU: readonly FaultName[] = ['reply-lost', 'request-lost', 'refused', 'kill-after'];
@@ -72,7 +72,7 @@ const search = (subject: Subject, options: Partial<TreeOptions<Played>> = {}): P
 const namesAt = ({ levels }: TreeResult<Played>, faults: number): string[] =>
   levels[faults]?.nodes.map(({ schedule }) => scheduleText(schedule)) ?? [];
 
-function journal(units = new Map<string, unknown>()): Journal {
+function journal(units = new Map<string, unknown>()): WorkJournal {
   return { recalled: (key) => units.get(key), keep: (key, value) => units.set(key, JSON.parse(JSON.stringify(value))) };
 }
 

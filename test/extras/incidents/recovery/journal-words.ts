@@ -1,6 +1,6 @@
 /** Journals for the tests of the recovery view: the one that is shipped as an example, and what is made of it. */
 import { readFileSync } from 'node:fs';
-import { Journal } from '../../../../extras/incidents/recovery/journal.ts';
+import { SagaJournal } from '../../../../extras/incidents/recovery/journal.ts';
 import { type RecoveryQuestion, recoveryOf } from '../../../../extras/incidents/recovery/recovery.ts';
 import type { Recovery } from '../../../../properties/results/recovery.ts';
 
@@ -34,7 +34,7 @@ export const ENDED: readonly string[] = [
 ];
 
 export function seen(texts: readonly string[], question: Partial<RecoveryQuestion> = {}): Recovery {
-  const journal = new Journal(question.workflows);
+  const journal = new SagaJournal(question.workflows);
   for (const [index, text] of texts.entries()) {
     journal.begin(`journal-${index + 1}`);
     journal.write(new TextEncoder().encode(text));

@@ -3,7 +3,7 @@
  * nothing is called settled that breaks a rule, and no command is permitted that would break one.
  */
 import { expect, test } from 'vitest';
-import { Journal } from '../../../../extras/incidents/recovery/journal.ts';
+import { SagaJournal } from '../../../../extras/incidents/recovery/journal.ts';
 import { recoveryOf } from '../../../../extras/incidents/recovery/recovery.ts';
 import { TraceCheck } from '../../../../extras/incidents/trace-checker/trace-check.ts';
 import type { RecoveryCommand, RecoverySaga } from '../../../../properties/results/recovery.ts';
@@ -54,7 +54,7 @@ function violated(lines: Lines): readonly string[] {
 
 /** Undefined if it is settled. */
 function viewOf(lines: Lines): RecoverySaga | undefined {
-  const journal = new Journal();
+  const journal = new SagaJournal();
   journal.begin('model-written');
   journal.write(traceBytes(lines));
   journal.end();

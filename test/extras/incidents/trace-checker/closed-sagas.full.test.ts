@@ -8,7 +8,7 @@ import { TraceTimelines } from '../../../../extras/incidents/trace-checker/trace
 import { UnknownNames } from '../../../../extras/incidents/trace-checker/unknown-names.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import type { Observation } from '../../../../model/observation.ts';
-import { judgementFor } from '../../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../../properties/property.ts';
 import { SAGA_PROPERTIES } from '../../../../properties/registry.ts';
 import { traceOf } from '../../../properties/field-words.ts';
 import { CLOSURE_CASES } from '../../../properties/saga/closures.ts';
@@ -36,7 +36,7 @@ test.prop([fc.array(variation, { minLength: 3, maxLength: 3 }), fc.constantFrom(
   'a saga that follows a known history gets the result of the monitors',
   (variations, witness) => {
     const demands = {
-      judgement: judgementFor(REFERENCE.switches, witness),
+      judgement: monitorSettingsFor(REFERENCE.switches, witness),
       rogueCoordinator: false,
       named: [],
       unknown: new UnknownNames(),

@@ -2,12 +2,12 @@
 
 import { test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { KEPT_TYPES, WitnessesKept } from '../../../../extras/incidents/trace-checker/witnesses-kept.ts';
+import { KEPT_TYPES, CounterpartCandidates } from '../../../../extras/incidents/trace-checker/counterpart-candidates.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import { CompositeJudge } from '../../../../properties/judge.ts';
-import { otherHalfOf } from '../../../../properties/other-half.ts';
-import { judgementFor, type PropertyId } from '../../../../properties/property.ts';
+import { counterpartOf } from '../../../../properties/counterpart.ts';
+import { monitorSettingsFor, type PropertyId } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import type { PropertyResult } from '../../../../properties/results/result.ts';
 import type { TraceResult } from '../../../../properties/results/trace-result.ts';
@@ -150,11 +150,11 @@ describe('what was seen of a violation', () => {
 
   law.prop([anything])('is the same as if the whole trace had been kept', (drawn) => {
     const trace = traceOfAnything(drawn);
-    const kept = new WitnessesKept();
+    const kept = new CounterpartCandidates();
     for (const [index, violating] of trace.entries()) {
       for (const each of PROPERTIES) {
-        const whole = otherHalfOf(each, violating, trace.slice(0, index));
-        expect(otherHalfOf(each, violating, kept.inOrder())).toEqual(whole);
+        const whole = counterpartOf(each, violating, trace.slice(0, index));
+        expect(counterpartOf(each, violating, kept.inOrder())).toEqual(whole);
         if (whole !== undefined) expect(KEPT_TYPES).toContain(whole.type);
       }
       kept.add(violating);
@@ -164,7 +164,7 @@ describe('what was seen of a violation', () => {
 
 law.prop([anything])('verdicts are those of the monitors on the same observations', (drawn) => {
   const trace = traceOfAnything(drawn);
-  const judge = new CompositeJudge(PROPERTIES, judgementFor(REFERENCE.switches, 'recorder'));
+  const judge = new CompositeJudge(PROPERTIES, monitorSettingsFor(REFERENCE.switches, 'recorder'));
   for (const each of trace) judge.observe(each);
   const results = accepted(fileOf(HEADER, ...trace)).composites[0]?.properties ?? [];
   const expected = trace.length === 0 ? [] : judge.resultsAtEnd();
@@ -174,7 +174,7 @@ law.prop([anything])('verdicts are those of the monitors on the same observation
 });
 
 test('memory does not grow with the trace', () => {
-  const kept = new WitnessesKept();
+  const kept = new CounterpartCandidates();
   const some = traceOf([...halfPosted, ...releases('S2'), ...cannotPost('S2')]);
   for (const each of some) kept.add(each);
   const before = (kept as unknown as { bySort: Map<string, unknown> }).bySort.size;

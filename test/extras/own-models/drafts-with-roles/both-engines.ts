@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { searching } from '../../../../extras/own-models/drafts-with-roles/searches.ts';
 import { type Draft, parseDraft } from '../../../../model/composite/draft.ts';
 import { searchDraft } from '../../../../runs/authors/search/search.ts';
-import { finished } from '../../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 
@@ -19,7 +19,7 @@ export function draftNamed(name: string): Draft {
 
 function onOpenEngine(draft: Draft, bounds: CompositeBounds, mode: 'search' | 'ends', optional = 0) {
   const limits = { symmetry: true, mostStates: MOST_STATES, mostBytes: 2 ** 31, ample: MOST_STATES };
-  const { result } = finished(searching(draft, { act: plainAct(2, optional), bounds, mode, onlyOwn: false }, limits));
+  const { result } = runToCompletion(searching(draft, { act: plainAct(2, optional), bounds, mode, onlyOwn: false }, limits));
   expect(result.bounded).toBeNull();
   const having = (...verdicts: readonly string[]) =>
     result.properties.flatMap(({ property, verdict }) => (verdicts.includes(verdict) ? [property] : [])).sort();

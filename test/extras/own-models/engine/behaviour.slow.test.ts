@@ -1,11 +1,11 @@
 /** What a system means comes from what its machines do, however they are written. The search and the seeded runs agree on it. */
 import { describe, expect, test } from 'vitest';
 import { assign, createMachine, enqueueActions, fromPromise, raise } from 'xstate';
-import type { PartyView, Self, World } from '../../../../model/system/model.ts';
+import type { PartyView, Self, GlobalStateView } from '../../../../model/system/model.ts';
 import { always, eventually, leadsTo, sometimes } from '../../../../runs/authoring.ts';
 import { isIn, send, simulated, verdictsOf, verified } from './fixture.ts';
 
-const first = (world: World, role: string) => world[role]?.[0] as PartyView;
+const first = (world: GlobalStateView, role: string) => world[role]?.[0] as PartyView;
 const warningsOf = (definition: object) => verified(definition).result.warnings ?? [];
 
 describe('a crash inside a step', () => {
@@ -19,7 +19,7 @@ describe('a crash inside a step', () => {
       },
     },
     faults: { crash: { worker: 1 } },
-    properties: { saved: eventually((world: World) => first(world, 'worker').context.saved === true) },
+    properties: { saved: eventually((world: GlobalStateView) => first(world, 'worker').context.saved === true) },
   });
 
   test.each([
@@ -60,7 +60,7 @@ describe('a crash inside a step', () => {
         },
       },
     });
-    const isTold = (index: number) => (world: World) => world.member?.[index]?.context.told === true;
+    const isTold = (index: number) => (world: GlobalStateView) => world.member?.[index]?.context.told === true;
     const definition = {
       roles: {
         leader: { machine: leader, atomic: false, spontaneous: [{ type: 'DECIDE' }] },
@@ -86,8 +86,8 @@ describe('parties that are symmetric only in part are searched without symmetry'
       },
     },
   });
-  const replicas = (world: World) => world.replica?.map(({ context }) => context) ?? [];
-  const isSplit = (world: World) => new Set(['', ...replicas(world).map(({ vote }) => vote)]).size === 3;
+  const replicas = (world: GlobalStateView) => world.replica?.map(({ context }) => context) ?? [];
+  const isSplit = (world: GlobalStateView) => new Set(['', ...replicas(world).map(({ vote }) => vote)]).size === 3;
   const votes = ['yes', 'no'];
   const led = (
     actions: readonly unknown[],
@@ -114,13 +114,13 @@ describe('parties that are symmetric only in part are searched without symmetry'
     properties,
     ...more,
   });
-  const hears = (vote: string, word: string) => (world: World) =>
+  const hears = (vote: string, word: string) => (world: GlobalStateView) =>
     replicas(world).some((each) => each.vote === vote && each.heard === word);
   const forEachVote = (property: (vote: string) => unknown) =>
     Object.fromEntries(votes.map((vote) => [vote, property(vote)]));
-  const neverHears = forEachVote((vote) => always((world: World) => !hears(vote, 'a')(world)));
+  const neverHears = forEachVote((vote) => always((world: GlobalStateView) => !hears(vote, 'a')(world)));
   const tell = (index: number, word: string) => send(`replica ${index}`, 'GO', { word });
-  const allHear = (world: World) => replicas(world).every(({ heard }) => heard !== '');
+  const allHear = (world: GlobalStateView) => replicas(world).every(({ heard }) => heard !== '');
 
   test.each([
     [
@@ -207,7 +207,7 @@ describe('a deadline under `within`', () => {
       shop: { machine: createMachine({ initial: 'paying', states: { paying: state, over: {} } }) },
     },
     time: { latency: 1 },
-    within: (world: World) => Number(first(world, 'heart').context.beats) < beats,
+    within: (world: GlobalStateView) => Number(first(world, 'heart').context.beats) < beats,
     properties: { quick: eventually(isIn('shop', 'over'), { within: 100 }) },
   });
   const promised = { invoke: { src: fromPromise(async () => {}), onDone: 'over', onError: 'over' } };
@@ -242,7 +242,7 @@ describe('on a FIFO link', () => {
       },
     },
     network: { order: 'fifo', ...network },
-    properties: { forward: always((world: World) => first(world, 'store').context.wentBack === false) },
+    properties: { forward: always((world: GlobalStateView) => first(world, 'store').context.wentBack === false) },
   });
 
   test('`repeats` duplicates only the newest message, and the report says so', () => {
@@ -264,7 +264,7 @@ describe('a condition of an event', () => {
     initial: 'out',
     states: { out: { on: { ENTER: 'in' } }, in: { on: { LEAVE: 'out' } } },
   });
-  const inside = (world: World) => world.node?.filter((each) => each.matches('in')) ?? [];
+  const inside = (world: GlobalStateView) => world.node?.filter((each) => each.matches('in')) ?? [];
   const taking = (when: unknown, symmetric = false) => ({
     roles: {
       node: {
@@ -275,25 +275,25 @@ describe('a condition of an event', () => {
       },
     },
     properties: {
-      alone: always((world: World) => inside(world).length < 2),
-      enters: sometimes((world: World) => inside(world).length > 0),
+      alone: always((world: GlobalStateView) => inside(world).length < 2),
+      enters: sometimes((world: GlobalStateView) => inside(world).length > 0),
     },
   });
 
   test.each([
-    ['id', (_: World, self: Self) => self.id === 'node 2', false],
-    ['index', (_: World, { index }: Self) => index === 0, false],
-    ['peers, also under symmetry', (world: World, self: Self) => inside(world).every(({ id }) => id === self.id), true],
+    ['id', (_: GlobalStateView, self: Self) => self.id === 'node 2', false],
+    ['index', (_: GlobalStateView, { index }: Self) => index === 0, false],
+    ['peers, also under symmetry', (world: GlobalStateView, self: Self) => inside(world).every(({ id }) => id === self.id), true],
   ])('is told the %s of its party', (_, when, symmetric) => {
     expect(verdictsOf(taking(when, symmetric), { crossCheckRuns: 30 })).toEqual({ alone: 'held', enters: 'held' });
   });
 
   test('that favours one party is no symmetry', () => {
-    expect(() => verified(taking((_: World, { index }: Self) => index === 0, true))).toThrow(/has another answer/);
+    expect(() => verified(taking((_: GlobalStateView, { index }: Self) => index === 0, true))).toThrow(/has another answer/);
   });
 
   test('that hides its second parameter is refused', () => {
-    expect(() => verified(taking((_: World, ...rest: Self[]) => rest[0]?.index === 0))).toThrow(
+    expect(() => verified(taking((_: GlobalStateView, ...rest: Self[]) => rest[0]?.index === 0))).toThrow(
       /write \(state, self\)/,
     );
   });
@@ -324,7 +324,7 @@ describe('the seeded runs of a search', () => {
     network,
     properties: {
       keepsUp: always(
-        (world: World) => Number(first(world, 'client').context.sent) - Number(first(world, 'server').context.done) < 2,
+        (world: GlobalStateView) => Number(first(world, 'client').context.sent) - Number(first(world, 'server').context.done) < 2,
       ),
     },
   });

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
-import { OpenSystem } from '../../../../extras/own-models/engine/system.ts';
-import { verifyingOpen } from '../../../../extras/own-models/engine/verification.ts';
+import { GenericSystem } from '../../../../extras/own-models/engine/system.ts';
+import { verifyingGeneric } from '../../../../extras/own-models/engine/verification.ts';
 import { always } from '../../../../index.ts';
-import { finished } from '../../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { isIn, systemOf, UNLIMITED } from './fixture.ts';
 
 test.each(['my system.ts', "Ann's (new) $HOME.ts"])(
@@ -15,8 +15,8 @@ test.each(['my system.ts', "Ann's (new) $HOME.ts"])(
       roles: { door: { machine, spontaneous: [{ type: 'GO' }] } },
       properties: { open: always(isIn('door', 'open')) },
     }).compiled;
-    const system = new OpenSystem({ name, digest: '', model });
-    const [failure] = finished(verifyingOpen(system, { ...UNLIMITED, symmetry: true })).result.failures;
+    const system = new GenericSystem({ name, digest: '', model });
+    const [failure] = runToCompletion(verifyingGeneric(system, { ...UNLIMITED, symmetry: true })).result.failures;
     const printed = execFileSync('sh', ['-c', `finality() { printf '%s|' "$@"; }; ${failure?.replay}`]);
     expect(String(printed)).toBe(`replay|${failure?.id}|--draft|${name}|`);
   },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
-import type { World } from '../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../model/system/model.ts';
 import { always } from '../../../../runs/authoring.ts';
 import { verified } from './fixture.ts';
 
@@ -12,7 +12,7 @@ const typist = createMachine({
 const DIGITS = Array.from({ length: 10 }, (_, digit) => ({ type: 'TYPE', digit }));
 
 test('seeded runs that are given up keep the violation that they have seen, and say how many were made', () => {
-  const avoidsCode = always((world: World) => !String(world.typist?.[0]?.context.typed).endsWith('0000'));
+  const avoidsCode = always((world: GlobalStateView) => !String(world.typist?.[0]?.context.typed).endsWith('0000'));
   const definition = { roles: { typist: { machine: typist, spontaneous: DIGITS } }, properties: { avoidsCode } };
   const { result } = verified(definition, { mostStates: 20, crossCheckRuns: 2_000 });
   expect(result.properties).toMatchObject([{ verdict: 'violated', excuse: expect.stringContaining('seeded runs') }]);

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { assign, cancel, createMachine, raise } from 'xstate';
-import { replayedOpenWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
+import { replayGenericWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
 import { always, eventually, leadsTo, messages, sometimes } from '../../../../index.ts';
 import type { SavedPath } from '../../../../sims/model-checker/explorer/saved-path.ts';
 import { simulated, systemOf, verdictsOf, verified } from './fixture.ts';
@@ -98,7 +98,7 @@ describe('timers', () => {
       /CRASHES for good\n.*FOR EVER\ntimer "500 ms of asking" expires.*\nThis never ends, and served is still owed/,
     );
     const verdictUnder = (definition: object) =>
-      walks.map((saved) => replayedOpenWalk(systemOf(definition), saved as SavedPath).result.verdict);
+      walks.map((saved) => replayGenericWalk(systemOf(definition), saved as SavedPath).result.verdict);
     expect(verdictUnder(stopped)).toEqual(['STILL FAILS']);
     expect(verdictUnder(asking(true, {}))).toEqual(['FIXED']);
   });

@@ -3,13 +3,13 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
-import { Search } from '../../../../extras/own-models/engine/search.ts';
+import { GenericSearch } from '../../../../extras/own-models/engine/search.ts';
 import { Space } from '../../../../extras/own-models/engine/space.ts';
 import { protocolAssembly } from '../../../../extras/own-models/protocol/assembly.ts';
 import { always, eventually, messages } from '../../../../index.ts';
 import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../../sims/model-checker/search/search.ts';
-import { finished } from '../../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { seedOr, sizeOf } from '../../../search.ts';
 import { HASTY, systemOf as protocolOf, TWO_PHASE_COMMIT } from '../protocol/fixture.ts';
@@ -83,8 +83,8 @@ test('symmetry, implied faults and the simulator agree with the exact search', a
   await fc.assert(
     fc.property(systems, (definition) => {
       const { compiled, properties: all } = systemOf(definition);
-      const exact = finished(
-        new Search(new Space(compiled, { isExact: true, symmetry: false }), { ...UNLIMITED, ...SMALL }).run(),
+      const exact = runToCompletion(
+        new GenericSearch(new Space(compiled, { isExact: true, symmetry: false }), { ...UNLIMITED, ...SMALL }).run(),
       );
       fc.pre(exact.ended === 'complete');
       const verdicts = verdictsOf(definition, { symmetry: false });
@@ -93,8 +93,8 @@ test('symmetry, implied faults and the simulator agree with the exact search', a
       /** A search that keeps its edges takes no short cut. */
       const [packed, plain] = [false, true].map((keepsEdges) => {
         const space = new Space(compiled, { isExact: false, symmetry: false });
-        const { visited, edges, changingEdges, found } = finished(
-          new Search(space, { ...UNLIMITED, keepsEdges }).run(),
+        const { visited, edges, changingEdges, found } = runToCompletion(
+          new GenericSearch(space, { ...UNLIMITED, keepsEdges }).run(),
         );
         return { states: visited.size, edges, changingEdges, found };
       });
@@ -114,7 +114,7 @@ test.each([TWO_PHASE_COMMIT, HASTY])(
     const system = protocolOf(definition);
     const theirs = explore(new StateSpace(protocolAssembly(system.sent.protocol, 3, system.properties)), PLAIN_SEARCH);
     const space = new Space(system.compiled({ participants: 3 }), { isExact: false, symmetry: false });
-    const ours = finished(new Search(space, UNLIMITED).run());
+    const ours = runToCompletion(new GenericSearch(space, UNLIMITED).run());
     expect(ours.visited.size).toBe(theirs.states);
     expect([...ours.found.keys()].map((place) => system.properties[place]?.id).sort()).toEqual(
       theirs.violated.map(({ id }) => id).sort(),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
-import { verifyingOpen } from '../../../../extras/own-models/engine/verification.ts';
+import { verifyingGeneric } from '../../../../extras/own-models/engine/verification.ts';
 import { always, eventually } from '../../../../index.ts';
-import type { World } from '../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../model/system/model.ts';
 import { send, systemOf, UNLIMITED, verified } from './fixture.ts';
 
 /** Three counters that go round for ever. */
@@ -11,13 +11,13 @@ const countersTo = (limit: number) => {
   const machine = createMachine({ context: { n: 0 }, on: { GO: { actions: next } } });
   return {
     roles: { counter: { machine, count: 3, spontaneous: [{ type: 'GO' }] } },
-    properties: { ends: eventually((world: World) => world.counter?.[0]?.context.n === limit) },
+    properties: { ends: eventually((world: GlobalStateView) => world.counter?.[0]?.context.n === limit) },
   };
 };
 
 /** Ctrl-C comes at the first report of this phase. */
 function interruptedIn(phase: string, definition: object) {
-  const slices = verifyingOpen(systemOf(definition), { ...UNLIMITED, symmetry: true });
+  const slices = verifyingGeneric(systemOf(definition), { ...UNLIMITED, symmetry: true });
   let slice = slices.next();
   while (slice.done !== true && slice.value.phase !== phase) slice = slices.next(false);
   if (slice.done !== true) slice = slices.next(true);
@@ -51,7 +51,7 @@ test('the limit of memory counts reactions, of which few states and messages can
   } as never);
   const definition = {
     roles: { seller: { machine: seller, spontaneous: quotes }, buyer: { machine: buyer } },
-    properties: { priced: always((world: World) => Number(world.buyer?.[0]?.context.price) >= 0) },
+    properties: { priced: always((world: GlobalStateView) => Number(world.buyer?.[0]?.context.price) >= 0) },
   };
   expect(verified(definition, { mostBytes: 3 * 2 ** 20 }).result.bounded).toBe('more than 3 MiB');
 });

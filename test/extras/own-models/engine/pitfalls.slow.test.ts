@@ -3,9 +3,9 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test, vi } from 'vitest';
 import { assign, cancel, createMachine, fromCallback, fromPromise, raise } from 'xstate';
-import { replayedOpenWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
+import { replayGenericWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
 import { always, eventually, simulate, sometimes, verify } from '../../../../index.ts';
-import type { World } from '../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../model/system/model.ts';
 import { taskExample } from '../../../../runs/inputs/examples.ts';
 import type { SavedPath } from '../../../../sims/model-checker/explorer/saved-path.ts';
 import { fullTest } from '../../../level.ts';
@@ -24,7 +24,7 @@ test.each([
 ])('%s is violated, and replays', async (name) => {
   const system = await pitfall(name);
   expect(
-    verified(system).files.map((walk) => replayedOpenWalk(systemOf(system), walk as SavedPath).result.verdict),
+    verified(system).files.map((walk) => replayGenericWalk(systemOf(system), walk as SavedPath).result.verdict),
   ).toEqual(['STILL FAILS']);
 });
 
@@ -62,7 +62,7 @@ test('an order that matters only late is kept too', async () => {
     guard: ({ context }: { context: { n: number } }) => context.n < 40,
     actions: assign(({ context }) => ({ n: context.n + 1 })),
   };
-  const when = (world: World) => world.clock?.[0]?.context.n === 40;
+  const when = (world: GlobalStateView) => world.clock?.[0]?.context.n === 40;
   const clock = {
     machine: createMachine({ context: { n: 0 }, on: { TICK: tick as never } }),
     spontaneous: [{ type: 'TICK' }],
@@ -73,7 +73,7 @@ test('an order that matters only late is kept too', async () => {
   };
   expect(systemOf(system).compiled.model.remade, 'the first states do not show it').toBeDefined();
   expect(
-    verified(system).files.map((walk) => replayedOpenWalk(systemOf(system), walk as SavedPath).result.verdict),
+    verified(system).files.map((walk) => replayGenericWalk(systemOf(system), walk as SavedPath).result.verdict),
   ).toEqual(['STILL FAILS']);
 });
 
@@ -205,7 +205,7 @@ test('a condition sees no running party before its entry actions', () => {
   const system = {
     roles: { a: { machine, count: 2, symmetric: true, durable: ['epoch'], atomic: false } },
     faults: { crash: { a: 1 } },
-    properties: { set: always(({ a = [] }: World) => a.every(({ isUp, context }) => !isUp || context.epoch === 1)) },
+    properties: { set: always(({ a = [] }: GlobalStateView) => a.every(({ isUp, context }) => !isUp || context.epoch === 1)) },
   };
   expect([verdictsOf(system), simulated(system, 30)]).toEqual([{ set: 'held' }, []]);
 });
@@ -221,10 +221,10 @@ test('a schedule that was saved with sorted keys replays where their order count
   });
   const system = {
     roles: { a: { machine, faults: [{ type: 'BREAK' }] } },
-    properties: { whole: always((world: World) => !isIn('a', 'broken')(world)) },
+    properties: { whole: always((world: GlobalStateView) => !isIn('a', 'broken')(world)) },
   };
   const ordered = systemOf({ ...system, ordered: true });
-  expect(verified(system).files.map((walk) => replayedOpenWalk(ordered, walk as SavedPath).result.verdict)).toEqual([
+  expect(verified(system).files.map((walk) => replayGenericWalk(ordered, walk as SavedPath).result.verdict)).toEqual([
     'STILL FAILS',
   ]);
 });

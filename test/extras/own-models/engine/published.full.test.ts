@@ -11,7 +11,7 @@ import threePhase from '../../../../examples/systems/three-phase.ts';
 import partitioned from '../../../../examples/systems/three-phase-partitioned.ts';
 import { twoPhase } from '../../../../examples/systems/two-phase.ts';
 import hasty from '../../../../examples/systems/two-phase-hasty.ts';
-import { replayedOpenWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
+import { replayGenericWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
 import type { SavedPath } from '../../../../sims/model-checker/explorer/saved-path.ts';
 import { sampleOf, searchTest } from '../../../search.ts';
 import { simulated, systemOf, verdictsOf, verified } from './fixture.ts';
@@ -58,7 +58,7 @@ describe.each(VARIANTS)('$name', ({ wrong, broken }) => {
   test('the wrong variant fails, and its schedule replays', () => {
     const { result, files: walks } = verified(wrong, { ample: 1, liveness: false });
     expect(result.failures.map(({ property }) => property)).toEqual([broken]);
-    expect(walks.map((saved) => replayedOpenWalk(systemOf(wrong), saved as SavedPath).result.verdict)).toEqual([
+    expect(walks.map((saved) => replayGenericWalk(systemOf(wrong), saved as SavedPath).result.verdict)).toEqual([
       'STILL FAILS',
     ]);
   });

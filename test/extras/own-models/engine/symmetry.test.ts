@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
 import { always, defineSystem } from '../../../../index.ts';
-import type { Condition, World } from '../../../../model/system/model.ts';
+import type { StateCondition, GlobalStateView } from '../../../../model/system/model.ts';
 import { send, verified } from './fixture.ts';
 
 const VOTERS = 3;
@@ -18,7 +18,7 @@ const clerk = createMachine({
   on: { VOTE: { actions: assign({ heard: ({ context, event }) => new Set([...context.heard, event.from]) }) } },
 });
 
-const systemWith = (conditions: Readonly<Record<string, Condition>>) =>
+const systemWith = (conditions: Readonly<Record<string, StateCondition>>) =>
   defineSystem({
     roles: {
       voter: { machine: voter, count: VOTERS, symmetric: true, spontaneous: [{ type: 'SPEAK' }] },
@@ -27,8 +27,8 @@ const systemWith = (conditions: Readonly<Record<string, Condition>>) =>
     properties: Object.fromEntries(Object.entries(conditions).map(([id, holds]) => [id, always(holds as never)])),
   });
 
-const hasSpoken = ({ voter }: World): readonly boolean[] => voter?.map((each) => each.matches('spoken')) ?? [];
-const countsVoters: Condition = (world) => hasSpoken(world).length === VOTERS;
+const hasSpoken = ({ voter }: GlobalStateView): readonly boolean[] => voter?.map((each) => each.matches('spoken')) ?? [];
+const countsVoters: StateCondition = (world) => hasSpoken(world).length === VOTERS;
 
 test('a party that comes to name the symmetric ones is renamed with them', () => {
   const statesWith = (symmetry: boolean): number => verified(systemWith({ countsVoters }), { symmetry }).result.states;
@@ -39,14 +39,14 @@ test('a party that comes to name the symmetric ones is renamed with them', () =>
 test.each([0, 1, 2])(
   'a condition that singles out voter %i is refused, after a right one that reads the same',
   (index) => {
-    const singlesOut: Condition = (world) =>
+    const singlesOut: StateCondition = (world) =>
       hasSpoken(world).filter(Boolean).length !== 2 || hasSpoken(world)[index] === true;
     expect(() => verified(systemWith({ countsVoters, singlesOut }))).toThrow('singlesOut has another answer');
   },
 );
 
 test.each([0, 1, 2])('a condition that reads a second role only if voter %i alone has spoken is refused', (index) => {
-  const readsClerkLate: Condition = (world) => {
+  const readsClerkLate: StateCondition = (world) => {
     const isAlone = hasSpoken(world).every((has, place) => has === (place === index));
     return !isAlone || Object(world.clerk?.[0]?.context.heard).size === 0;
   };

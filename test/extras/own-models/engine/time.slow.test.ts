@@ -7,7 +7,7 @@ import * as abort from '../../../../examples/systems/time-bounds/abort.ts';
 import * as close from '../../../../examples/systems/time-bounds/close.ts';
 import * as hold from '../../../../examples/systems/time-bounds/hold.ts';
 import { timedLease } from '../../../../examples/systems/timed-lease.ts';
-import { replayedOpenWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
+import { replayGenericWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
 import { always, eventually, leadsTo } from '../../../../runs/authoring.ts';
 import type { SavedPath } from '../../../../sims/model-checker/explorer/saved-path.ts';
 import { isIn, send, simulated, systemOf, verdictsOf, verified } from './fixture.ts';
@@ -31,7 +31,7 @@ describe.each<readonly [string, object, object, number]>([
       result.failures[0]?.timeline?.events.map(({ text }) => Number(/\[([\d.]+) ms]$/.exec(text)?.[1])) ?? [];
     expect([steps.every((time, index) => time >= (steps[index - 1] ?? 0)), steps.at(-1)]).toEqual([true, ms]);
     const replays = walks.flatMap((walk) =>
-      [wrong, right].map((each) => replayedOpenWalk(systemOf(each), walk as SavedPath).result.verdict),
+      [wrong, right].map((each) => replayGenericWalk(systemOf(each), walk as SavedPath).result.verdict),
     );
     expect(replays).toEqual(['STILL FAILS', 'FIXED']);
   });

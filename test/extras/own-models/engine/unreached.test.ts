@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { assign, createMachine, enqueueActions } from 'xstate';
 import { verify } from '../../../../index.ts';
-import type { World } from '../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../model/system/model.ts';
 import { always, sometimes } from '../../../../runs/authoring.ts';
 import { isIn, send, verified } from './fixture.ts';
 
 const properties = { done: sometimes(isIn('receiver', 'done')) };
-const NEVER_BROKEN = { properties: { whole: always((world: World) => !isIn('receiver', 'broken')(world)) } };
+const NEVER_BROKEN = { properties: { whole: always((world: GlobalStateView) => !isIn('receiver', 'broken')(world)) } };
 const verifiedWith = (on: object, more: object = {}, entry: unknown[] = []) => {
   const sender = createMachine({ entry: [send('receiver', 'PING'), ...entry] } as never);
   const receiver = createMachine({
@@ -52,7 +52,7 @@ test.each(['RESTART', 'EXPIRE'])('a handler of %s that would break no property o
 test('a handler of RESTART is not harmless if its harm takes several crashes, or lies where `within` cuts', () => {
   const counting = assign({ count: ({ context }) => Math.min(context.count + 1, 3) });
   const machine = createMachine({ context: { count: 0 }, on: { RESTART: { actions: counting } } } as never);
-  const isOneLow = ({ node = [] }: World): boolean => node.some(({ context }) => context.count !== 3);
+  const isOneLow = ({ node = [] }: GlobalStateView): boolean => node.some(({ context }) => context.count !== 3);
   const system = { roles: { node: { machine, count: 2, durable: true } }, properties: { low: always(isOneLow) } };
   for (const each of [system, { ...system, within: isOneLow }])
     expect(verified(each, { namesIdleHandlers: true }).result.unchecked).toEqual([

@@ -1,7 +1,7 @@
 /** `sim` against `verify`, on protocols that are generated. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { OPEN_SCENARIOS, type OpenScenario } from '../../../../extras/own-models/engine/scenario.ts';
+import { GENERIC_SCENARIOS, type GenericScenario } from '../../../../extras/own-models/engine/scenario.ts';
 import { verifyingProtocol } from '../../../../extras/own-models/protocol/verification.ts';
 import { Campaign } from '../../../../sims/run/campaign/campaign.ts';
 import { sizeOf } from '../../../search.ts';
@@ -14,7 +14,7 @@ const OPTIONS = { symmetry: true, deadMessages: true, mostStates: 1_000_000, mos
 const MAX_RUNS = 20_000;
 const BLOCK = 500;
 /** A schedule that needs five faults at the right moments is too rare for the usual scenarios. In these it must come up. */
-const HARSH_SCENARIOS: readonly OpenScenario[] = OPEN_SCENARIOS.map((scenario) => ({
+const HARSH_SCENARIOS: readonly GenericScenario[] = GENERIC_SCENARIOS.map((scenario) => ({
   ...scenario,
   faults: { ...scenario.faults, mishap: 48, duplication: 32 },
 }));
@@ -30,12 +30,12 @@ test('sim violates the properties that verify violates, and no other', async () 
     expect(result.bounded).toBeNull();
     const expected = result.properties.filter(({ verdict }) => verdict === 'violated').map(({ property }) => property);
     const found = new Set<string>();
-    const simulate = (scenarios: readonly OpenScenario[], runs: number) => {
+    const simulate = (scenarios: readonly GenericScenario[], runs: number) => {
       const campaign = new Campaign(system, { act: { participants }, scenarios, seed: '1' });
       for (let from = 0; from < runs && (from === 0 || found.size < expected.length); from += BLOCK)
         for (const { property } of campaign.block(from, BLOCK, false).failing) found.add(property);
     };
-    simulate(OPEN_SCENARIOS, MAX_RUNS);
+    simulate(GENERIC_SCENARIOS, MAX_RUNS);
     if (found.size < expected.length) {
       withRareViolation++;
       simulate(HARSH_SCENARIOS, MAX_HARSH_RUNS);

@@ -1,7 +1,7 @@
 /** What a protocol of one's own declares strikes where it is enabled, is counted, and is never passed over in silence. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { OPEN_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
+import { GENERIC_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
 import {
   every,
   type ProtocolDefinition,
@@ -46,13 +46,13 @@ const protocolWith = (states: States, more: Partial<ProtocolDefinition> = {}): P
   ...more,
 });
 const CRASHES = { faults: [{ name: 'it crashes', to: 'participant', event: 'CRASH' }] } as const;
-const PLAN = { act: { participants: 1 }, scenarios: OPEN_SCENARIOS, seed: '1' };
+const PLAN = { act: { participants: 1 }, scenarios: GENERIC_SCENARIOS, seed: '1' };
 
 /** The violating runs of a campaign, which are not shrunk. */
 const failingOf = (definition: ProtocolDefinition) =>
   new Campaign(systemOf(definition), PLAN).block(0, 900, false).failing;
 
-async function simulated(definition: ProtocolDefinition, scenarios = OPEN_SCENARIOS, runs = 300) {
+async function simulated(definition: ProtocolDefinition, scenarios = GENERIC_SCENARIOS, runs = 300) {
   const { result } = await searchCampaign(inThisThread(), systemOf(definition), { ...PLAN, scenarios }, runs, 1);
   const report = { kind: 'campaign', result } as const;
   const open = checksOf(report).filter(({ verdict }) => verdict !== 'held');
@@ -100,7 +100,7 @@ describe('a campaign is inconclusive', () => {
       ['duplication', false, true],
       ['it crashes', true, false],
     ]);
-    expect(await simulated(definition, OPEN_SCENARIOS.slice(0, 1))).toEqual({ code: 0, open: [], faults: [] });
+    expect(await simulated(definition, GENERIC_SCENARIOS.slice(0, 1))).toEqual({ code: 0, open: [], faults: [] });
   });
 
   test('if a timer never fires, or no message is there to be lost', async () => {
@@ -117,7 +117,7 @@ describe('a campaign is inconclusive', () => {
       looping: { on: { BEGIN: { actions: send('ask') } } },
     };
     const properties = [{ id: 'END', rule: 'every participant is done', finally: [every('done')] }];
-    const { code, open } = await simulated(protocolWith(states, { ...CRASHES, properties }), OPEN_SCENARIOS, 60);
+    const { code, open } = await simulated(protocolWith(states, { ...CRASHES, properties }), GENERIC_SCENARIOS, 60);
     expect([code, open]).toEqual([2, ['END of late, 1 participants: not judged']]);
   });
 });

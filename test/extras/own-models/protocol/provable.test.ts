@@ -19,7 +19,7 @@ import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts
 import { verifyingProtocol } from '../../../../extras/own-models/protocol/verification.ts';
 import { proofOfDraft } from '../../../../runs/authors/verification/proof.ts';
 import { orThrow } from '../../../../runs/input-error.ts';
-import { finished } from '../../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { checking } from '../../../../sims/prover/checker/invariant.ts';
 import type { Problem } from '../../../../sims/prover/problem.ts';
 import { byLevel } from '../../../level.ts';
@@ -149,7 +149,7 @@ test('nothing is proved that a search of up to three participants refutes', asyn
     seen.add(isProved ? 'proved' : 'not proved');
     for (const participants of isProved ? [1, 2, 3] : []) {
       const options = { participants, symmetry: true, deadMessages: true, mostStates: 1e6, mostBytes: 2 ** 28 };
-      expect(verdictsOf(finished(verifyingProtocol(system, options)).result).DRAWN).not.toBe('violated');
+      expect(verdictsOf(runToCompletion(verifyingProtocol(system, options)).result).DRAWN).not.toBe('violated');
     }
   });
   await fc.assert(law, { numRuns: byLevel({ run: 30, full: 400 }) });

@@ -1,7 +1,7 @@
 /** A protocol of one's own over every schedule, and the same in time. */
 
 import { describe, expect, it } from 'vitest';
-import { OPEN_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
+import { GENERIC_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
 import {
   atLeast,
   every,
@@ -116,7 +116,7 @@ describe('every schedule', () => {
   it('misses the repeat of a message where messages get lost, and so do seeded runs', () => {
     const lossy: ProtocolDefinition = { ...TWO_PHASE_COMMIT, losesMessages: true };
     expect(verdictsOf(systemOf(lossy), 2).verdicts).toMatchObject({ AGREEMENT: 'held', END: 'violated' });
-    const plan = { act: { participants: 2 }, scenarios: OPEN_SCENARIOS, seed: 'lossy' };
+    const plan = { act: { participants: 2 }, scenarios: GENERIC_SCENARIOS, seed: 'lossy' };
     const { violations } = new Campaign(systemOf(lossy), plan).block(0, 600, false);
     expect(violations.map((count) => count > 0)).toEqual([false, false, true]);
   });
@@ -133,7 +133,7 @@ describe('every schedule', () => {
 });
 
 describe('seeded runs', () => {
-  const plan = { act: { participants: 3 }, scenarios: OPEN_SCENARIOS, seed: 'protocols' };
+  const plan = { act: { participants: 3 }, scenarios: GENERIC_SCENARIOS, seed: 'protocols' };
   const fallen = (definition: ProtocolDefinition) => new Campaign(systemOf(definition), plan).block(0, 600, false);
 
   it('of a right protocol violate nothing, and exercise every property', () => {

@@ -1,7 +1,7 @@
 /** Machines as applications have them are checked as they are, or refused with the reason. */
 import { describe, expect, test } from 'vitest';
 import { assign, createMachine, emit, enqueueActions, fromPromise, log, raise } from 'xstate';
-import type { World } from '../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../model/system/model.ts';
 import { always, eventually } from '../../../../runs/authoring.ts';
 import { isIn, verdictsOf, verified } from '../engine/fixture.ts';
 
@@ -42,7 +42,7 @@ test('what is emitted for listeners is passed over with a warning', () => {
 
 describe('a field that the first context lacks', () => {
   const asks = (field: string) => ({
-    properties: { ends, set: eventually(({ job: jobs }: World) => jobs?.[0]?.context[field] !== undefined) },
+    properties: { ends, set: eventually(({ job: jobs }: GlobalStateView) => jobs?.[0]?.context[field] !== undefined) },
   });
   const computed = assign(() => ({ error: 'declined' }));
 
@@ -71,7 +71,7 @@ describe('a field that the first context lacks', () => {
 
   test('is gone after a crash unless it is durable', () => {
     const keeps = always(
-      ({ job: jobs }: World) => jobs?.[0]?.matches('open') === true || jobs?.[0]?.context.error === 'declined',
+      ({ job: jobs }: GlobalStateView) => jobs?.[0]?.matches('open') === true || jobs?.[0]?.context.error === 'declined',
     );
     const crashing = (durable: readonly string[]) =>
       verdictsOf(
@@ -182,7 +182,7 @@ describe('an assignment that hands its arguments to a function', () => {
         spontaneous: [{ type: 'GO' }],
       },
     },
-    properties: { counts: eventually(({ job: jobs }: World) => jobs?.[0]?.context.count === 2) },
+    properties: { counts: eventually(({ job: jobs }: GlobalStateView) => jobs?.[0]?.context.count === 2) },
   });
 
   test('can read its own snapshot', () => {

@@ -1,7 +1,7 @@
 /** A guard on the error of a promise whose role lists no errors. Version 0.4.0 allowed that. */
 import { expect, test } from 'vitest';
 import { assign, createMachine, fromPromise } from 'xstate';
-import type { World } from '../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../model/system/model.ts';
 import { always, eventually, sometimes } from '../../../../runs/authoring.ts';
 import { isIn, verdictsOf, verified } from '../engine/fixture.ts';
 
@@ -30,8 +30,8 @@ function retrying(guard: (given: Failed) => boolean, target = 'charging') {
     },
   });
   const properties = {
-    ends: eventually((world: World) => !isIn('pay', 'charging')(world)),
-    once: always(({ pay = [] }: World) => pay.every(({ context }) => context.tries === 1)),
+    ends: eventually((world: GlobalStateView) => !isIn('pay', 'charging')(world)),
+    once: always(({ pay = [] }: GlobalStateView) => pay.every(({ context }) => context.tries === 1)),
     fails: sometimes(isIn('pay', 'failed')),
   };
   return { roles: { pay: { machine } }, properties };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { assign, createMachine, initialTransition, transition } from 'xstate';
 import { assignedBy } from '../../../../extras/own-models/system/short-cut.ts';
 import { always } from '../../../../index.ts';
-import type { World } from '../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../model/system/model.ts';
 import { runsOf } from '../../../level.ts';
 import { isIn, verdictsOf } from '../engine/fixture.ts';
 
@@ -82,7 +82,7 @@ test.each([
   } as never);
   const definition = {
     roles: { picker: { machine, spontaneous: [{ type: 'A' }, { type: 'B' }, { type: 'GO' }] } },
-    properties: { never: always((world) => !isIn('picker', 'picked')(world as World)) },
+    properties: { never: always((world) => !isIn('picker', 'picked')(world as GlobalStateView)) },
   };
   expect(verdictsOf(definition)).toEqual({ never: 'violated' });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
-import type { Self, World } from '../../../../model/system/model.ts';
+import type { Self, GlobalStateView } from '../../../../model/system/model.ts';
 import { always } from '../../../../runs/authoring.ts';
 import { verified } from '../engine/fixture.ts';
 
@@ -14,17 +14,17 @@ function warningsOf(happening: object) {
   return verified({ roles, properties: { anything: always(() => true) } }).result.warnings;
 }
 
-const hubHasGone = ({ hub = [] }: World) => hub.every((each) => each.matches('gone'));
+const hubHasGone = ({ hub = [] }: GlobalStateView) => hub.every((each) => each.matches('gone'));
 
 test('a `when` that reads another party gets a warning, unless it says that this is meant', () => {
   expect(warningsOf({ when: hubHasGone })).toEqual([expect.stringContaining('GO at node reads the state of hub')]);
-  expect(warningsOf({ when: ({ node = [] }: World) => node.some((each) => each.matches('idle')) })).toEqual([
+  expect(warningsOf({ when: ({ node = [] }: GlobalStateView) => node.some((each) => each.matches('idle')) })).toEqual([
     expect.stringContaining('reads the state of another node'),
   ]);
   expect(warningsOf({ when: hubHasGone, readsOthers: true })).toBeUndefined();
 });
 
 test('a `when` that reads only its own party gets none', () => {
-  expect(warningsOf({ when: (_: World, self: Self) => self.isUp })).toBeUndefined();
-  expect(warningsOf({ when: ({ node = [] }: World, self: Self) => node[self.index]?.isUp === true })).toBeUndefined();
+  expect(warningsOf({ when: (_: GlobalStateView, self: Self) => self.isUp })).toBeUndefined();
+  expect(warningsOf({ when: ({ node = [] }: GlobalStateView, self: Self) => node[self.index]?.isUp === true })).toBeUndefined();
 });

@@ -7,7 +7,7 @@ import {
   claimRegisterOf,
   winsClaim,
 } from '../../../../conformance/kit/sink/claim-protocol.ts';
-import type { Claim } from '../../../../conformance/kit/sink/journal.ts';
+import type { SinkIdClaim } from '../../../../conformance/kit/sink/journal.ts';
 import type { Row, SinkOptions } from '../../../../extras/production/sink/index.ts';
 import { MemoryLog, ped, SINK_ID, storeOver } from '../../../conformance/kit/parties.ts';
 import { scene } from '../../../conformance/kit/scene.ts';
@@ -151,7 +151,7 @@ test('in any order of calls, and whichever of them fail, at most one journal win
     };
 
     async function claim([...fatesLeft]: readonly string[]): Promise<boolean> {
-      let saved: Claim = { phase: 'new' };
+      let saved: SinkIdClaim = { phase: 'new' };
       async function call<T>(effect: () => T): Promise<T> {
         await scheduler.schedule(Promise.resolve());
         const fate = fatesLeft.shift();

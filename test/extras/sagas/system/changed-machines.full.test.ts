@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { assign } from 'xstate';
 import type { SagaPlan } from '../../../../extras/sagas/model/plan.ts';
-import { NO_MISHAPS } from '../../../../extras/sagas/system/bounds.ts';
+import { NO_SAGA_FAULTS } from '../../../../extras/sagas/system/bounds.ts';
 import { verifyingSaga } from '../../../../extras/sagas/system/verification.ts';
 import { branchesOf, defineDraft, outputs, verify } from '../../../../index.ts';
 import type { Redrawing } from '../../../../model/machine/redraw.ts';
 import type { SAGA_STATE_NAMES } from '../../../../model/saga/state-names.ts';
 import { sagaSystemFrom } from '../../../../runs/extras/sagas/saga.ts';
-import { finished } from '../../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { planOf, ran } from './fixture.ts';
 
 const ORDER = planOf('order-payment-shipment');
@@ -20,7 +20,7 @@ const draftFor = (plan: SagaPlan, definition: object) => sagaSystemFrom('changed
 
 function verdictWithOneBusyStep(definition: object, id: string, faults = {}) {
   const limits = { mostStates: 100_000, mostBytes: Number.POSITIVE_INFINITY, closure: false, busySteps: [1] };
-  const { result } = finished(verifyingSaga(draftFor(ORDER, definition), ORDER, { ...NO_MISHAPS, ...faults }, limits));
+  const { result } = runToCompletion(verifyingSaga(draftFor(ORDER, definition), ORDER, { ...NO_SAGA_FAULTS, ...faults }, limits));
   return result.properties.find(({ property }) => property === id)?.verdict;
 }
 

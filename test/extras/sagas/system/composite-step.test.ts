@@ -1,11 +1,11 @@
 /** A saga's stand-in for a composite, beside the coordinator that it stands for. */
 import { expect, test } from 'vitest';
-import { NO_MISHAPS } from '../../../../extras/sagas/system/bounds.ts';
+import { NO_SAGA_FAULTS } from '../../../../extras/sagas/system/bounds.ts';
 import { SAGA_SCENARIOS } from '../../../../extras/sagas/system/scenario.ts';
 import { SagaSystem } from '../../../../extras/sagas/system/system.ts';
 import { searchableSaga } from '../../../../extras/sagas/system/verification.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
-import { BUILT } from '../../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS } from '../../../../model/composite/machines.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import type { Output } from '../../../../model/outputs.ts';
 import { runWithChoices } from '../../../../sims/run/run.ts';
@@ -39,7 +39,7 @@ function outcomesOfStandIn(): readonly string[] {
     kinds = [],
     eventsAtChild: heardByChild,
     spontaneous,
-  } = searchableSaga(DRAFT, PLAN, NO_MISHAPS).assembly([]);
+  } = searchableSaga(DRAFT, PLAN, NO_SAGA_FAULTS).assembly([]);
   const table = new MachineTable(child);
   const byItself = spontaneous.flatMap(
     ({ at, budget, event }) => (at === 'child' && budget === undefined && event) || [],
@@ -56,7 +56,7 @@ function outcomesOfStandIn(): readonly string[] {
 }
 
 test('each receipt of the coordinator is an outcome of the stand-in', () => {
-  const outputs = new MachineTable(BUILT.head(REFERENCE.rules)).closed().rows.flatMap(([, , each]) => each);
+  const outputs = new MachineTable(MACHINE_BUILDERS.head(REFERENCE.rules)).closed().rows.flatMap(([, , each]) => each);
   const receipts = outputs.flatMap((each) =>
     each.type === 'observe' && each.observation.type === 'receipt' ? each.observation.state : [],
   );

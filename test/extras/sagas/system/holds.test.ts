@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type PlannedStep, type SagaPlan, sagaPlanOf } from '../../../../extras/sagas/model/plan.ts';
 import { fitsTheEngines } from '../../../../extras/sagas/system/assembly.ts';
-import { NO_MISHAPS, SAGA_BOUNDS, sagaBoundsFrom } from '../../../../extras/sagas/system/bounds.ts';
+import { NO_SAGA_FAULTS, SAGA_BOUNDS, sagaBoundsFrom } from '../../../../extras/sagas/system/bounds.ts';
 import { verifyingSaga } from '../../../../extras/sagas/system/verification.ts';
 import { readWorkflowDocument } from '../../../../model/saga/workflow-document.ts';
 import { planOf, sagaDraft } from './fixture.ts';
@@ -16,7 +16,7 @@ function documentOf(example: string) {
 
 function violatedIn(draft: string, plan: SagaPlan, lapses = 1) {
   const limits = { mostStates: 100_000, mostBytes: Number.POSITIVE_INFINITY, closure: false };
-  const slices = verifyingSaga(sagaDraft(draft), plan, { ...NO_MISHAPS, lapses }, limits);
+  const slices = verifyingSaga(sagaDraft(draft), plan, { ...NO_SAGA_FAULTS, lapses }, limits);
   let slice = slices.next();
   while (slice.done !== true) slice = slices.next();
   const { bounded, properties } = slice.value.result;
@@ -30,7 +30,7 @@ const [seat, payment] = booking.steps as [PlannedStep, PlannedStep];
 test('the plan and the bounds say nothing of holds unless the fault is named', () => {
   expect(JSON.stringify(sagaPlanOf(documentOf('seat-booking')))).not.toContain('holdExpires');
   expect(SAGA_BOUNDS).not.toHaveProperty('lapses');
-  expect(sagaBoundsFrom('lapses=2')).toEqual({ ok: true, value: { ...NO_MISHAPS, lapses: 2 } });
+  expect(sagaBoundsFrom('lapses=2')).toEqual({ ok: true, value: { ...NO_SAGA_FAULTS, lapses: 2 } });
 });
 
 test('the fault is refused for a workflow without a hold', () => {

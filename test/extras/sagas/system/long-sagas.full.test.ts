@@ -12,7 +12,7 @@ import {
 } from '../../../../extras/sagas/system/verification.ts';
 import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../../sims/model-checker/search/search.ts';
-import { finished } from '../../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { sampleOf } from '../../../search.ts';
 import { planOf, sagaDraft } from './fixture.ts';
@@ -64,7 +64,7 @@ describe('the search that skips states', { timeout: 600_000 }, () => {
 describe('the default', { timeout: 600_000 }, () => {
   const verified = (draft: string, plan: SagaPlan, mostStates = LIMITS.mostStates) => {
     const limits = { ...LIMITS, mostStates, closure: true, busySteps: usualBusySteps(plan) };
-    return finished(verifyingSaga(sagaDraft(draft), plan, SAGA_BOUNDS, limits)).result;
+    return runToCompletion(verifyingSaga(sagaDraft(draft), plan, SAGA_BOUNDS, limits)).result;
   };
 
   it('gives a verdict on every property for a chain of six steps, and names its bound', () => {

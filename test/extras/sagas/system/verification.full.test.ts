@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SAGA_MUTATIONS, type WorkflowExample } from '../../../../extras/sagas/model/mutations.ts';
-import { NO_MISHAPS, SAGA_BOUNDS, type SagaBounds } from '../../../../extras/sagas/system/bounds.ts';
+import { NO_SAGA_FAULTS, SAGA_BOUNDS, type SagaBounds } from '../../../../extras/sagas/system/bounds.ts';
 import { verifyingSaga } from '../../../../extras/sagas/system/verification.ts';
 import type { Verified } from '../../../../sims/model-checker/verification-result.ts';
 import { sampleOf } from '../../../search.ts';
@@ -67,7 +67,7 @@ describe('every schedule of a saga', () => {
         'saga-reference',
         example,
         false,
-        { ...NO_MISHAPS, errors, bounces: 1, expiries: 1 },
+        { ...NO_SAGA_FAULTS, errors, bounces: 1, expiries: 1 },
         from,
       );
       expect([result.bounded, fallenIn(result)]).toEqual([null, []]);
@@ -76,7 +76,7 @@ describe('every schedule of a saga', () => {
 
   /** `mutants.full.test.ts` finds each of them in seeded runs. */
   it.each(sampleOf(SAGA_MUTATIONS, 5))('shows $id', ({ id, example, caughtBy }) => {
-    const bounds = { ...NO_MISHAPS, cancellations: 1, ...NEEDED[id] };
+    const bounds = { ...NO_SAGA_FAULTS, cancellations: 1, ...NEEDED[id] };
     const result = verified(`saga-reference+${id}`, example, false, bounds);
     expect(result.bounded).toBeNull();
     expect(fallenIn(result)).toEqual(expect.arrayContaining([...caughtBy]));

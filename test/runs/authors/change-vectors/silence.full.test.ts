@@ -3,7 +3,7 @@
  * starts that timer or call. A sink that goes on like `reference`, but without the timer or the call, must then differ in some vector.
  */
 import { expect, test } from 'vitest';
-import { nameOf } from '../../../../model/composite/changed-transitions.ts';
+import { statePathOfKey } from '../../../../model/composite/changed-transitions.ts';
 import { type Draft, REFERENCE } from '../../../../model/composite/draft.ts';
 import { machineOf } from '../../../../model/composite/machines.ts';
 import { type ClosedMachine, eventOfRow, stateOfRow } from '../../../../model/machine/closed-machine.ts';
@@ -19,7 +19,7 @@ import { KNOWN } from '../../../known.ts';
 type Row = ClosedMachine['rows'][number];
 
 const CHILD = new MachineTable(machineOf(REFERENCE, 'child')).closed();
-const stateName = (state: number): string => nameOf(CHILD.states[state]?.key ?? '');
+const stateName = (state: number): string => statePathOfKey(CHILD.states[state]?.key ?? '');
 
 /** Names a timer or a call by the state in which the child then waits for it. */
 function pieceOf([, next]: Row, output: Output): string | undefined {

@@ -1,7 +1,7 @@
 /** What `finality compare` says of properties that need a clock or the end of a run. */
 import { expect, test } from 'vitest';
 import { parseDraft } from '../../../../model/composite/draft.ts';
-import { BASELINE, CHANGED, type Side } from '../../../../properties/results/result.ts';
+import { BASELINE, CHANGED, type ComparedSide } from '../../../../properties/results/result.ts';
 import { ComparedRuns } from '../../../../runs/authors/comparison/compared-runs.ts';
 import { differenceOf } from '../../../../runs/authors/comparison/difference.ts';
 import { judgeDraft, type PropertyPlan } from '../../../../runs/authors/comparison/judgment.ts';
@@ -29,7 +29,7 @@ async function compared(a: string, b: string, passedBySearch: readonly string[] 
     seededRuns: new ComparedRuns(inThisThread(), [first.value, second.value], options),
   };
   const effort = { proves: () => false, refutes: () => false, repeatsSurveys: false };
-  const judged = (side: Side) => judgeDraft(side, plan, effort, new KnownEvidence(), options);
+  const judged = (side: ComparedSide) => judgeDraft(side, plan, effort, new KnownEvidence(), options);
   return differenceOf([await judged(BASELINE), await judged(CHANGED)], properties);
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
 import { traceWords } from '../../../../properties/event-words.ts';
-import { judgementFor } from '../../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../../properties/property.ts';
 import type { SeparatingSchedule } from '../../../../properties/results/result.ts';
 import { CHANGED } from '../../../../properties/results/result.ts';
 import { PLAIN } from '../../../../reports/paint.ts';
@@ -43,7 +43,7 @@ function isCaughtBySearch(mutant: Mutant): boolean {
     for (const setting of settingsOf(mutant)) {
       const judged = {
         properties: propertiesCheckedIn(setting),
-        judgement: judgementFor(REFERENCE_SWITCHES),
+        judgement: monitorSettingsFor(REFERENCE_SWITCHES),
         isRequired: () => true,
       };
       const sides: [ComparedDraft, ComparedDraft] = [

@@ -4,7 +4,7 @@ import { parseDraft } from '../../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { UNSAFE_READINGS, type UnsafeReading } from '../../../../runs/authors/findings/unsafe-readings.ts';
 import { pathToViolation } from '../../../../sims/model-checker/counterexamples/reconstruction.ts';
-import { PLAIN_SEARCH, type SearchOptions } from '../../../../sims/model-checker/search/options.ts';
+import { PLAIN_SEARCH, type StateSearchOptions } from '../../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../../sims/model-checker/search/search.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { compositeAssembly } from '../../../../sims/systems/composite/model-checked/assembly.ts';
@@ -15,7 +15,7 @@ import { actOf } from '../../../sims/model-checker/acts.ts';
 
 const BY_STEP = PROPERTIES.filter(isStepProperty);
 
-function searched(name: string, { bounds, children = 2 }: UnsafeReading, options: Partial<SearchOptions>) {
+function searched(name: string, { bounds, children = 2 }: UnsafeReading, options: Partial<StateSearchOptions>) {
   const draft = parseDraft(name);
   if (!draft.ok) throw new Error(`not a draft: ${name}`);
   const assembly = compositeAssembly(draft.value, actOf(children), { ...FAULT_FREE, ...bounds }, BY_STEP);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { machineOf } from '../../../../model/composite/machines.ts';
-import { rowsHeardIn } from '../../../../model/machine/outline.ts';
+import { rowsUsedIn } from '../../../../model/machine/outline.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import { judge, lostProofs } from '../../../../runs/authors/judge/judge.ts';
 import type { Check, Counterexample, Findings, Plan } from '../../../../runs/authors/judge/plan.ts';
@@ -71,14 +71,14 @@ test('a wider search is tried only after the narrower one has ended, and then re
 });
 
 const usedTable = new MachineTable(machineOf(REFERENCE, 'log'));
-usedTable.heard(usedTable.initial, 0);
+usedTable.receive(usedTable.initial, 0);
 const TRANSITION = {
   from: 'EMPTY',
   trigger: 'READ',
   guard: '',
   to: '',
   actions: 'reply',
-  rows: rowsHeardIn(usedTable),
+  rows: rowsUsedIn(usedTable),
 };
 const TAKES_IT = { ...HOLDS, tables: [{ log: usedTable }] };
 const written = (unreachable?: Record<string, string[]>) => ({

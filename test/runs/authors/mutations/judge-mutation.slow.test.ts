@@ -64,7 +64,7 @@ function replayed(id: string): ReadonlyMap<number, Replayed> {
     const simulator = mutated.simulation(act, scenario);
     const choices = new SeededChoices(`${golden.seed}/${run}`);
     simulator.run(choices);
-    const tape = choices.tape(simulator.sites);
+    const tape = choices.toSequence(simulator.choicePoints);
     const fallen = (system: CompositeSystem): readonly PropertyId[] =>
       runWithChoices(system, act, scenario, tape).violations.map((violation) => violation.property);
     const withoutMutation = fallen(clean).filter((each) => isRequired(property(each), original));

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../../model/composite/draft.ts';
 import { CompositeJudge } from '../../../../properties/judge.ts';
-import { judgementFor } from '../../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { registrySteps } from '../../../../properties/registry-steps.ts';
 import { pathToViolation } from '../../../../sims/model-checker/counterexamples/reconstruction.ts';
@@ -38,7 +38,7 @@ describe('every way to a violation', () => {
         for (const found of violated) {
           const way = pathToViolation(space, found, true, (place) => `child ${place + 1}`);
           const cut = way.trace.slice(0, way.lastIndex + 1);
-          const judge = new CompositeJudge(PROPERTIES, judgementFor(draft.switches));
+          const judge = new CompositeJudge(PROPERTIES, monitorSettingsFor(draft.switches));
           const broken = cut.map((observation) => judge.observe(observation));
           expect(broken.at(-1)).toContain(found.id);
           expect(broken.slice(0, -1).flat()).not.toContain(found.id);

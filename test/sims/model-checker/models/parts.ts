@@ -1,11 +1,11 @@
 /** What the models with published counts share: output actions, a log that is never used, and an assembly with nothing in it. */
 import { createMachine, type EventObject } from 'xstate';
 import type { RoleMachine } from '../../../../model/machine/setup.ts';
-import type { LegOrder, LogAccess, Message } from '../../../../model/outputs.ts';
+import type { LegOrder, LogAccess, CompositeMessage } from '../../../../model/outputs.ts';
 import type { Assembly, Fact } from '../../../../sims/model-checker/assembly.ts';
 
 /** These models have messages and orders of their own; an engine looks only at what its assembly makes of them. */
-export const send = (type: string) => ({ type: 'send', params: { message: { type } as unknown as Message } });
+export const send = (type: string) => ({ type: 'send', params: { message: { type } as unknown as CompositeMessage } });
 export const tell = (order: string) => ({ type: 'tell', params: { order: order as LegOrder } });
 export const call = (access: LogAccess) => ({ type: 'call', params: { access } });
 export const answer = (reply: string) => ({ type: 'answer', params: { reply } });

@@ -1,14 +1,14 @@
 /** The explorer against models whose counts are published: every state and every edge, or the engine is wrong. */
 import { describe, expect, test } from 'vitest';
 import type { Assembly } from '../../../../sims/model-checker/assembly.ts';
-import { PLAIN_SEARCH, type SearchOptions } from '../../../../sims/model-checker/search/options.ts';
+import { PLAIN_SEARCH, type StateSearchOptions } from '../../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../../sims/model-checker/search/search.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { m1, T1 } from '../models/m1.ts';
 import { transactionCommit, twoPhaseCommit } from '../models/two-phase-commit.ts';
 
-const PLAIN: SearchOptions = { ...PLAIN_SEARCH, mostStates: 1_000_000 };
-const counted = (assembly: Assembly, options: Partial<SearchOptions> = {}) =>
+const PLAIN: StateSearchOptions = { ...PLAIN_SEARCH, mostStates: 1_000_000 };
+const counted = (assembly: Assembly, options: Partial<StateSearchOptions> = {}) =>
   explore(new StateSpace(assembly), { ...PLAIN, ...options });
 
 describe('classic two-phase commit (TLC counts one more than there are edges)', () => {

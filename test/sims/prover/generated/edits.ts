@@ -5,7 +5,7 @@
 import * as fc from 'fast-check';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import type { DraftDefinition } from '../../../../model/composite/draft-definition.ts';
-import { BUILT } from '../../../../model/composite/machines.ts';
+import { MACHINE_BUILDERS } from '../../../../model/composite/machines.ts';
 import * as outputs from '../../../../model/machine/draft-outputs.ts';
 import { type Branch, branchesIn, branchesOf, type NewState, statesIn } from '../../../../model/machine/redraw.ts';
 import { type AnyStates, type Edit as ChartEdit, edited } from '../../../drafts/edited.ts';
@@ -45,7 +45,7 @@ export type Edit =
   | { kind: 'forgetful log'; event: 'COLLECT' | 'CRASH'; read: string; write: string };
 
 const ROOTS: Readonly<Record<Role, string>> = { head: 'head', leg: 'leg', child: 'child', log: 'decision-log' };
-const chartOf = (role: Role): NewState => BUILT[role](REFERENCE.rules).machine.config as NewState;
+const chartOf = (role: Role): NewState => MACHINE_BUILDERS[role](REFERENCE.rules).machine.config as NewState;
 
 /** States that only other rules or rare acts reach. An edit there would change nothing. */
 const RARE =

@@ -9,10 +9,10 @@ import type { Act } from '../../../../sims/composite/act.ts';
 import { checkingClosure } from '../../../../sims/model-checker/liveness/closure.ts';
 import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
 import { exploring } from '../../../../sims/model-checker/search/search.ts';
-import { finished } from '../../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { Campaign, scenarioOf } from '../../../../sims/run/campaign/campaign.ts';
-import { cutAt } from '../../../../sims/run/run.ts';
+import { traceUntilViolation } from '../../../../sims/run/run.ts';
 import { shrink } from '../../../../sims/run/shrinking/shrink.ts';
 import type { CompositeBounds } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { STEP_PROPERTIES } from '../../../../sims/systems/composite/model-checked/observer.ts';
@@ -46,12 +46,12 @@ function searched(draft: Draft, act: Act, bounds: CompositeBounds, ids: readonly
   const verdicts = new Map<string, 'held' | 'violated'>();
   if (safety.length > 0) {
     const rows = new StateSpace(searchable.assembly(safety), { deadMessages: true });
-    const { violated, ended } = finished(exploring(rows, { ...PLAIN_SEARCH, symmetry: true, mostStates: MOST_STATES }));
+    const { violated, ended } = runToCompletion(exploring(rows, { ...PLAIN_SEARCH, symmetry: true, mostStates: MOST_STATES }));
     if (ended === 'complete') for (const { id } of safety) verdicts.set(id, 'held');
     for (const { id } of violated) verdicts.set(id, 'violated');
   }
   if (ids.includes('T2') && bounds.stops === 0) {
-    const { verdict } = finished(checkingClosure([searchable], property('T2'), MOST_GRAPH_STATES));
+    const { verdict } = runToCompletion(checkingClosure([searchable], property('T2'), MOST_GRAPH_STATES));
     if (verdict === 'held' || verdict === 'violated') verdicts.set('T2', verdict);
   }
   return verdicts;
@@ -86,7 +86,7 @@ function opinionsOf(draft: Draft, bounds: CompositeBounds): Opinions {
     if (!searchable.includes(id) || refutedBySearch.includes(id)) return false;
     const short = shrink(system, { act: plan.act, scenario: scenarioOf(plan, run), tape }, id, false, 200);
     if (short === undefined) throw new Error(`a run violated ${id} once and not again`);
-    const trace = cutAt(short.run, short.violation);
+    const trace = traceUntilViolation(short.run, short.violation);
     const used = asExploration(draft, short.run.act, short.run.scenario, trace);
     const losses = trace.filter((each) => each.type === 'fault' && each.fault === 'message lost').length;
     const unseen = {

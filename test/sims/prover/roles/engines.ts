@@ -2,13 +2,13 @@
 
 import { provableWithRoles } from '../../../../extras/own-models/drafts-with-roles/provable.ts';
 import { systemOfSearch } from '../../../../extras/own-models/drafts-with-roles/searches.ts';
-import { verifyingOpen } from '../../../../extras/own-models/engine/verification.ts';
+import { verifyingGeneric } from '../../../../extras/own-models/engine/verification.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import { judgeBy } from '../../../../runs/authors/judge/judge.ts';
 import { proofCheck } from '../../../../runs/authors/judge/proof-checks.ts';
-import { finished } from '../../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { eachUpTo } from '../../../../sims/systems/composite/proved/faults.ts';
 import { allowing } from '../proofs.ts';
@@ -49,6 +49,6 @@ export function brokenAmong(
     const search = { act: plainAct(children), bounds: boundsOf(faults), onlyOwn: false };
     const system = systemOfSearch(draft, { ...search, mode: liveness ? 'ends' : 'search' }, monitors);
     const limits = { mostStates, mostBytes: Infinity, symmetry: true, ample: 0, liveness };
-    return finished(verifyingOpen(system, limits)).result.failures.map((failure) => failure.property);
+    return runToCompletion(verifyingGeneric(system, limits)).result.failures.map((failure) => failure.property);
   });
 }

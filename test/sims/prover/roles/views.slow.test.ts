@@ -5,7 +5,7 @@ import { systemOfSearch } from '../../../../extras/own-models/drafts-with-roles/
 import { Space } from '../../../../extras/own-models/engine/space.ts';
 import { possibleAt } from '../../../../extras/own-models/engine/walk.ts';
 import type { CalledRoles } from '../../../../model/composite/called-roles.ts';
-import { nameOf } from '../../../../model/composite/changed-transitions.ts';
+import { statePathOfKey } from '../../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import type { ClosedMachine } from '../../../../model/machine/closed-machine.ts';
 import { MachineRefused } from '../../../../model/machine/machine-refused.ts';
@@ -30,7 +30,7 @@ function reached(draft: Draft, faults: string): ReadonlySet<string> {
   for (const state of states.values()) {
     const viewsOf = (role: string) =>
       tables.parties.flatMap(({ role: own }, party) =>
-        own === role ? [tables.view(party, space.nodes.standings[party]?.[state[party] as number] as number)] : [],
+        own === role ? [tables.view(party, space.nodes.partyStates[party]?.[state[party] as number] as number)] : [],
       );
     const [head] = viewsOf('head');
     const [register] = viewsOf('register');
@@ -64,8 +64,8 @@ function uncovered(choices: Choices, faults: string, { ofDraft, ofProblem }: Mut
   const covered = new Set(
     views.map((view) =>
       [
-        nameOf(machines.head.keys[heads.get(view.heads)[0]?.state as number] as string),
-        nameOf(machines.child.keys[locals.get(view.local).child] as string),
+        statePathOfKey(machines.head.keys[heads.get(view.heads)[0]?.state as number] as string),
+        statePathOfKey(machines.child.keys[locals.get(view.local).child] as string),
         /EMPTY|COMMIT|ABORT/.exec(tabled.calledRoles.describe(shared.get(view.shared).roles).join())?.[0],
       ].join(' / '),
     ),

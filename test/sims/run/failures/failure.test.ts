@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { readAnyFailure } from '../../../../runs/kinds/engines.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
-import type { Scenario } from '../../../../sims/composite/scenario.ts';
-import type { Failure as AnyFailure } from '../../../../sims/run/failures/failure.ts';
+import type { CompositeScenario } from '../../../../sims/composite/scenario.ts';
+import type { SavedRunFailure as AnyFailure } from '../../../../sims/run/failures/failure.ts';
 import { checkReplay, replayResult } from '../../../../sims/run/failures/replay.ts';
 import { runWithChoices } from '../../../../sims/run/run.ts';
 import type { System } from '../../../../sims/system.ts';
 import { composite } from '../../fixture.ts';
 import { failure } from '../failure-fixture.ts';
 
-type Failure = AnyFailure<Act, Scenario>;
+type Failure = AnyFailure<Act, CompositeScenario>;
 const replay = (file: Failure, draftName: string) => {
   const system = composite(draftName) as System;
   const run = runWithChoices(system, file.act, file.scenario, file.tape);

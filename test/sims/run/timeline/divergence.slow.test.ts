@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { PropertyId } from '../../../../properties/property.ts';
 import { MAIN_SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
 import { Campaign, scenarioOf } from '../../../../sims/run/campaign/campaign.ts';
-import { cutAt } from '../../../../sims/run/run.ts';
+import { traceUntilViolation } from '../../../../sims/run/run.ts';
 import { shrink } from '../../../../sims/run/shrinking/shrink.ts';
 import { divergenceOf } from '../../../../sims/run/timeline/divergence.ts';
 import { strictAct } from '../../act-fixture.ts';
@@ -19,7 +19,7 @@ function partingIn(draft: string, property: PropertyId) {
   const short = shrink(system, start, property, false, 200);
   if (short === undefined) throw new Error('the run does not fail again');
   const { run, violation } = short;
-  const events = cutAt(run, violation).map(({ seq, at }) => ({ seq, at, party: 0, kind: 'other', text: '' }) as const);
+  const events = traceUntilViolation(run, violation).map(({ seq, at }) => ({ seq, at, party: 0, kind: 'other', text: '' }) as const);
   const parting = divergenceOf(system, run, events);
   return { type: run.trace[parting?.event ?? -1]?.type, parting };
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { type CompositeDocument, readCompositeDocument } from '../../../../model/composite/composite-document.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
-import { actSchema, misfitOf, withChildren } from '../../../../sims/composite/act.ts';
+import { actSchema, whyNotSimulable, withChildren } from '../../../../sims/composite/act.ts';
 import { actOfDocument, profileOf } from '../../../../sims/composite/act-of-document.ts';
 import { strictDocument } from '../../act-fixture.ts';
 
@@ -99,11 +99,11 @@ describe('an act by itself', () => {
   const quorum = act({ ...mitigation(), join_rule: 'QUORUM(3)' });
 
   it('fits the profiles that know its join rule and its sinks', () => {
-    expect(misfitOf(act(strictDocument()), 'strict')).toBeUndefined();
-    expect(misfitOf(act(mitigation()), 'mitigation_cdl')).toBeUndefined();
-    expect(misfitOf(act(mitigation()), 'strict')?.pointer).toBe('/act/children');
-    expect(misfitOf(quorum, 'strict')?.pointer).toBe('/act/joinRule');
-    expect(misfitOf({ ...quorum, joinRule: 'SOME' }, 'mitigation_cdl')?.reason).toContain('no join rule');
+    expect(whyNotSimulable(act(strictDocument()), 'strict')).toBeUndefined();
+    expect(whyNotSimulable(act(mitigation()), 'mitigation_cdl')).toBeUndefined();
+    expect(whyNotSimulable(act(mitigation()), 'strict')?.pointer).toBe('/act/children');
+    expect(whyNotSimulable(quorum, 'strict')?.pointer).toBe('/act/joinRule');
+    expect(whyNotSimulable({ ...quorum, joinRule: 'SOME' }, 'mitigation_cdl')?.reason).toContain('no join rule');
   });
 
   it('with fewer children asks for no more of them than are left', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SIMULATED_FAULTS } from '../../../../sims/composite/faults.ts';
-import type { Scenario } from '../../../../sims/composite/scenario.ts';
+import type { CompositeScenario } from '../../../../sims/composite/scenario.ts';
 import { SeededChoices } from '../../../../sims/run/choices.ts';
 import { ACT, composite, scenarioNamed } from '../../fixture.ts';
 
@@ -12,12 +12,12 @@ const NOT_ALONE = ['impatience'];
 
 describe('every mishap', () => {
   const calm = scenarioNamed('everything');
-  const hashesOf = (draft: string, scenario: Scenario): ReadonlySet<number> => {
+  const hashesOf = (draft: string, scenario: CompositeScenario): ReadonlySet<number> => {
     const simulation = composite(draft).simulation(ACT, scenario);
     const hashes = Array.from({ length: 150 }, (_, run) => simulation.run(new SeededChoices(`mishap/${run}`)).hash);
     return new Set(hashes);
   };
-  const none = Object.fromEntries(SIMULATED_FAULTS.map(({ key }) => [key, 0])) as Scenario['faults'];
+  const none = Object.fromEntries(SIMULATED_FAULTS.map(({ key }) => [key, 0])) as CompositeScenario['faults'];
   const quiet = { ...calm, swarm: false, composites: 1, faults: none } as const;
 
   it('that has no weight changes nothing: all runs are the same', () => {

@@ -4,7 +4,7 @@ import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { readAnyFailure } from '../../../../runs/kinds/engines.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { MAIN_SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
-import type { Scenario } from '../../../../sims/composite/scenario.ts';
+import type { CompositeScenario } from '../../../../sims/composite/scenario.ts';
 import { SeededChoices } from '../../../../sims/run/choices.ts';
 import { failureOf } from '../../../../sims/run/failures/failure.ts';
 import { runWithChoices } from '../../../../sims/run/run.ts';
@@ -40,7 +40,7 @@ describe('an act with 256 children', () => {
 
   it('gives failure files that can be read back', () => {
     const system = new CompositeSystem(draftNamed('reference+M-37'));
-    const run = runWithChoices(system, act, MAIN_SCENARIOS[0] as Scenario, {});
+    const run = runWithChoices(system, act, MAIN_SCENARIOS[0] as CompositeScenario, {});
     const violation = run.violations.find((each) => each.property === 'RCPT');
     if (violation === undefined) throw new Error('M-37 violates RCPT in every run');
     const failure = failureOf(system, { run, violation, length: lengthOf(run.trace, act.children.length) });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { MAIN_SCENARIOS, SCENARIOS, scenario } from '../../../../sims/composite/built-in-scenarios.ts';
 import { SIMULATED_FAULTS } from '../../../../sims/composite/faults.ts';
 import { faultsFrom } from '../../../../sims/composite/faults-option.ts';
-import { FAULT_CLASSES, readScenario, type Scenario } from '../../../../sims/composite/scenario.ts';
+import { FAULT_CLASSES, readScenario, type CompositeScenario } from '../../../../sims/composite/scenario.ts';
 import { TOTAL_WEIGHT } from '../../../../sims/run/choices.ts';
 import { scenarioNamed } from '../../fixture.ts';
 
@@ -49,7 +49,7 @@ describe('a scenario from outside', () => {
     expect(problemOf(rest)?.pointer).toBe('/delays');
   });
 
-  test.each<[string, Partial<Scenario['faults']>, string]>([
+  test.each<[string, Partial<CompositeScenario['faults']>, string]>([
     ['messages', { delay: 20, loss: 20, duplication: 20, partition: 4 }, 'delay, loss, duplication and partition'],
     [
       'log accesses',

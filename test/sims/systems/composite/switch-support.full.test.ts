@@ -1,9 +1,9 @@
 /** Holds every engine to the table: a modelled value changes what the engine sees, and an irrelevant one does not. */
 
 import { describe, expect, test } from 'vitest';
-import { OpenCompositeSystem, scenariosFor } from '../../../../extras/own-models/drafts-with-roles/system.ts';
-import { verifyingOpenDraft } from '../../../../extras/own-models/drafts-with-roles/verification.ts';
-import { OPEN_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
+import { GenericCompositeSystem, scenariosFor } from '../../../../extras/own-models/drafts-with-roles/system.ts';
+import { verifyingGenericDraft } from '../../../../extras/own-models/drafts-with-roles/verification.ts';
+import { GENERIC_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type CompositeSwitchName, SWITCH_NAMES, SWITCHES } from '../../../../model/composite/switches.ts';
 import { verificationOfComposite } from '../../../../runs/authors/verification/composite.ts';
@@ -14,7 +14,7 @@ import { SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
 import { observationsOf } from '../../../../sims/model-checker/counterexamples/step-words.ts';
 import { FAIR } from '../../../../sims/model-checker/liveness/fairness.ts';
 import { buildingGraph } from '../../../../sims/model-checker/liveness/graph.ts';
-import { finished } from '../../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
 import { Campaign } from '../../../../sims/run/campaign/campaign.ts';
 import { searchCampaign } from '../../../../sims/run/campaign/search-campaign.ts';
@@ -88,7 +88,7 @@ interface Seen {
   readonly behaviour: unknown;
 }
 
-const runsOf = (draft: Draft, act: Act) => ({ act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS), seed: '1' });
+const runsOf = (draft: Draft, act: Act) => ({ act, scenarios: scenariosFor(draft, act, GENERIC_SCENARIOS), seed: '1' });
 
 /** Nothing of this has the name of the draft. */
 const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) => Seen | Promise<Seen>> = {
@@ -109,7 +109,7 @@ const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) 
   async verify(draft, act, bounds) {
     const { assembly, nameOf } = searchableComposite(draft, act, bounds);
     const rows = new StateSpace(assembly(STEP_PROPERTIES), { deadMessages: true });
-    const edges = finished(buildingGraph(rows, OPTIONS.mostStates))?.edges.flat() ?? [];
+    const edges = runToCompletion(buildingGraph(rows, OPTIONS.mostStates))?.edges.flat() ?? [];
     const steps = edges.map(({ step }) =>
       JSON.stringify([observationsOf({ space: rows, nameOf }, step), step.startedTimers, `${step.violated}`]),
     );
@@ -129,10 +129,10 @@ const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) 
     return { properties, behaviour: [settings, ...outputs] };
   },
   generic(draft, act, bounds) {
-    const { properties, states, edges } = finished(
-      verifyingOpenDraft(draft, act, { ...bounds, composites: 1 }, { ...optionsFor(bounds), searchAlone: true }),
+    const { properties, states, edges } = runToCompletion(
+      verifyingGenericDraft(draft, act, { ...bounds, composites: 1 }, { ...optionsFor(bounds), searchAlone: true }),
     ).result;
-    const runs = new Campaign(new OpenCompositeSystem(draft), runsOf(draft, act)).block(0, 100, true);
+    const runs = new Campaign(new GenericCompositeSystem(draft), runsOf(draft, act)).block(0, 100, true);
     return { properties, behaviour: [states, edges, runs.hashes.join(), runs.violations] };
   },
 };
@@ -189,7 +189,7 @@ test('seeded runs of the generic engine do not pass what it cannot judge', async
   const how = { inFlight: 1, stop: () => false, progress: () => {} };
   const { result } = await searchCampaign(
     inThisThread(),
-    new OpenCompositeSystem(draft),
+    new GenericCompositeSystem(draft),
     runsOf(draft, plainAct(2)),
     200,
     1,

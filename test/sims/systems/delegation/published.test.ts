@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
 import { CompositeJudge } from '../../../../properties/judge.ts';
-import { judgementFor, type PropertyId } from '../../../../properties/property.ts';
+import { monitorSettingsFor, type PropertyId } from '../../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../../properties/registry.ts';
 import { SeededChoices } from '../../../../sims/run/choices.ts';
 import { traceLines } from '../../../../sims/run/observations/trace-lines.ts';
@@ -36,7 +36,7 @@ describe('runs of delegated tasks', () => {
     const choices = new SeededChoices(`bytes/${run}`);
     const simulator = system.simulation(PURCHASE, scenario);
     simulator.run(choices);
-    return { simulator, played: runWithChoices(system, PURCHASE, scenario, choices.tape(simulator.sites)) };
+    return { simulator, played: runWithChoices(system, PURCHASE, scenario, choices.toSequence(simulator.choicePoints)) };
   });
 
   it('have the same bytes everywhere', () => {
@@ -53,7 +53,7 @@ describe('runs of delegated tasks', () => {
       for (const observation of played.trace) {
         const { composite, seq } = observation;
         const judge =
-          judges.get(composite) ?? new CompositeJudge(DELEGATION_PROPERTIES, judgementFor(REFERENCE_SWITCHES));
+          judges.get(composite) ?? new CompositeJudge(DELEGATION_PROPERTIES, monitorSettingsFor(REFERENCE_SWITCHES));
         judges.set(composite, judge);
         for (const id of judge.observe(observation)) if (!at.has(id)) at.set(id, seq);
       }

@@ -9,7 +9,7 @@ import type { PartyEvent } from '../../../../../model/system/model.ts';
 import type { Seat } from '../../model-party.ts';
 import type { CreateParty, PartyObject, PartyReaction } from '../objects.ts';
 import { type LengthInModel, PartyTimers } from './party-timers.ts';
-import { Steps } from './steps.ts';
+import { PartyStepRunner } from './steps.ts';
 
 export type { ProgramTimer } from './party-timers.ts';
 
@@ -54,7 +54,7 @@ export function withFakeTimers(
 ): CreateParty {
   return async ({ disk, dataDir }) => {
     const timers = new PartyTimers(Number(disk.get(SAVED_TIME) ?? FIRST_TIME), lengthInModel);
-    const steps = new Steps(timers);
+    const steps = new PartyStepRunner(timers);
     const host: FakeTimersHost = {
       disk,
       dataDir,
@@ -71,7 +71,7 @@ export function withFakeTimers(
   };
 }
 
-function partyObjectOf(party: FakeTimersParty, steps: Steps, saveTime: () => void): PartyObject {
+function partyObjectOf(party: FakeTimersParty, steps: PartyStepRunner, saveTime: () => void): PartyObject {
   const step = (react: () => unknown): Promise<PartyReaction> => steps.take(react, () => party.state?.());
   const fire = (id: string): void => {
     steps.timers.fire(id);

@@ -22,7 +22,7 @@ const CREATION = { lookMs: 10, mostLooks: 500 };
  */
 let lastStep: Promise<unknown> = Promise.resolve();
 
-export class Steps {
+export class PartyStepRunner {
   readonly timers: PartyTimers;
   readonly promises = new PartyPromises();
   /** True if the party has left the message of the present step in the network. */

@@ -1,6 +1,6 @@
 /** Model-written ports of two registers as Stateright's examples configure them: ABD and single-decree Paxos. Each client puts once, then gets. */
 import { createMachine, enqueueActions } from 'xstate';
-import type { World } from '../../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../../model/system/model.ts';
 import { always, sometimes } from '../../../../../runs/authoring.ts';
 import { send } from '../fixture.ts';
 
@@ -151,15 +151,15 @@ export function register<State extends object>(server: Handler<State>, servers: 
       out((client + 1) % servers, { kind: 'get', client, request: client + count });
     },
   });
-  const historyOf = (world: World) => world.clients?.[0]?.context.history as readonly Calls[];
+  const historyOf = (world: GlobalStateView) => world.clients?.[0]?.context.history as readonly Calls[];
   return {
     roles: {
       server: { machine: machineOf(server), count: servers, input: (index: number) => index, unhandled: 'wait' },
       clients: { machine: clients, unhandled: 'wait' },
     },
     properties: {
-      linearizable: always((world: World) => isLinearizable(historyOf(world))),
-      chosen: sometimes((world: World) => historyOf(world).some(({ read }) => read > 0)),
+      linearizable: always((world: GlobalStateView) => isLinearizable(historyOf(world))),
+      chosen: sometimes((world: GlobalStateView) => historyOf(world).some(({ read }) => read > 0)),
     },
   };
 }

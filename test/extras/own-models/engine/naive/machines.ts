@@ -1,6 +1,6 @@
 /** A sketch as a user would write it, in XState. */
 import { assign, createMachine, enqueueActions, fromPromise, raise } from 'xstate';
-import type { World } from '../../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../../model/system/model.ts';
 import { always, leadsTo } from '../../../../../runs/authoring.ts';
 import { send } from '../fixture.ts';
 import {
@@ -86,7 +86,7 @@ function machineOf({ states }: Sketch['hub'], other: string) {
 
 const asked =
   (name: ConditionName) =>
-  ({ hub = [], node = [] }: World) =>
+  ({ hub = [], node = [] }: GlobalStateView) =>
     CONDITIONS[name](
       [...hub, ...node].map(({ value, context }) => ({
         state: String(value),
@@ -106,7 +106,7 @@ export function definitionOf(sketch: Sketch, pairs: readonly (readonly [Conditio
     invokes: { work: { errors: [] } },
   });
   const properties = pairs.flatMap(([first, second]) => [
-    [`never-${first}-${second}`, always((world: World) => !(asked(first)(world) && asked(second)(world)))],
+    [`never-${first}-${second}`, always((world: GlobalStateView) => !(asked(first)(world) && asked(second)(world)))],
     [`${first}-to-${second}`, leadsTo(asked(first), asked(second))],
   ]);
   return {

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { CompiledModel } from '../../../../../extras/own-models/engine/compiled.ts';
 import { Space } from '../../../../../extras/own-models/engine/space.ts';
-import type { Step } from '../../../../../extras/own-models/engine/steps.ts';
+import type { GenericStep } from '../../../../../extras/own-models/engine/steps.ts';
 import { NO_MONITORS } from '../../../../../extras/own-models/engine/system.ts';
 import { possibleAt, Walk } from '../../../../../extras/own-models/engine/walk.ts';
 import { readSystem, systemModel } from '../../../../../extras/own-models/system/system-model.ts';
@@ -26,7 +26,7 @@ function seenIn(space: Space, state: Int32Array): string {
 }
 
 /** As `Actors` names it. */
-function nameOf({ compiled: { tables, model } }: Space, { kind, party, what }: Step): string {
+function nameOf({ compiled: { tables, model } }: Space, { kind, party, what }: GenericStep): string {
   const about = () => {
     if (kind === 'restart') return '';
     if (kind === 'timer') return tables.events.at(tables.timers.at(what).event).type;

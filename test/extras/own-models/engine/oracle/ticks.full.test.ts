@@ -1,13 +1,13 @@
 /** A search by whole milliseconds is the oracle of zones. With closed bounds both reach the same states, and miss the same deadlines. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { walkToBreach } from '../../../../../extras/own-models/engine/counterexamples.ts';
-import { OPEN_SCENARIOS } from '../../../../../extras/own-models/engine/scenario.ts';
-import { Search } from '../../../../../extras/own-models/engine/search.ts';
+import { walkToViolation } from '../../../../../extras/own-models/engine/counterexamples.ts';
+import { GENERIC_SCENARIOS } from '../../../../../extras/own-models/engine/scenario.ts';
+import { GenericSearch } from '../../../../../extras/own-models/engine/search.ts';
 import { Space } from '../../../../../extras/own-models/engine/space.ts';
 import { Walk } from '../../../../../extras/own-models/engine/walk.ts';
-import type { Model, PartyEvent, Reaction } from '../../../../../model/system/model.ts';
-import { finished } from '../../../../../sims/model-checker/slices.ts';
+import type { Model, PartyEvent, BehaviourReaction } from '../../../../../model/system/model.ts';
+import { runToCompletion } from '../../../../../sims/model-checker/slices.ts';
 import { Campaign } from '../../../../../sims/run/campaign/campaign.ts';
 import { seedOr, sizeOf } from '../../../../search.ts';
 import { systemOf, UNLIMITED } from '../fixture.ts';
@@ -42,7 +42,7 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
     const key = JSON.stringify([who, state, what, event]);
     if (!answers.has(key))
       answers.set(key, parties[who]?.behaviour[what]?.(states[who]?.get(state), event as PartyEvent));
-    return answers.get(key) as Reaction<unknown> | undefined;
+    return answers.get(key) as BehaviourReaction<unknown> | undefined;
   };
   const travels = (world: World, who: number, place: number) => {
     const { isDown, inbox } = world.parties[who] as Party;
@@ -52,7 +52,7 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
     party.timers = party.timers.filter((each) => !isGone(each));
     for (const each of party.timers) each.after = each.after.filter((other) => other !== name);
   };
-  const apply = (world: World, who: number, reaction: Reaction<unknown> | undefined) => {
+  const apply = (world: World, who: number, reaction: BehaviourReaction<unknown> | undefined) => {
     const party = world.parties[who] as Party;
     const before = [...party.timers];
     if (reaction === undefined) return;
@@ -93,7 +93,7 @@ function byTicks({ parties, happenings, network, time }: Model, within: number) 
     let isDue = false;
     for (const [who, { timers, inbox, isDown }] of now.parties.entries()) {
       const step = (
-        reaction: Reaction<unknown> | undefined,
+        reaction: BehaviourReaction<unknown> | undefined,
         change: (party: Party, world: World) => unknown = () => {},
       ) => {
         const world: World = JSON.parse(text);
@@ -158,25 +158,25 @@ test.each(SEEDS)(
         fc.pre(ticked !== undefined);
         const { tables } = system.compiled;
         const space = new Space(system.compiled, { isExact: true, symmetry: false });
-        const search = new Search(space, UNLIMITED);
+        const search = new GenericSearch(space, UNLIMITED);
         try {
-          finished(search.run());
+          runToCompletion(search.run());
         } catch (error) {
           /** The search may refuse a timer that is started while it runs, but only if the ticks have seen that too. */
           fc.pre(!(ticked.startsRunningTimer && /starts the timer .* while it runs/.test(String(error))));
           throw error;
         }
         const textOf = (state: number) =>
-          [...space.standingsOf(search.visited.state(state))]
+          [...space.partyStatesOf(search.visited.state(state))]
             .map((standing, party) => `${Object(tables.states[party]?.at(standing >> 1)).key} ${standing % 2 === 1}`)
             .join();
         const reached = [...new Set(Array.from({ length: search.visited.size }, (_, state) => textOf(state)))].sort();
         expect([reached, search.found.has(1)]).toEqual([ticked.reached, ticked.isLate]);
         lateness.add(search.found.has(1));
         for (const breach of search.found.values())
-          expect(() => walkToBreach(new Walk(space), search, breach).times()).not.toThrow();
+          expect(() => walkToViolation(new Walk(space), search, breach).times()).not.toThrow();
         const known = tables.states.map(({ all }) => all.length);
-        const scenarios = OPEN_SCENARIOS.map((each) => ({ ...each, maximumEvents: 100 }));
+        const scenarios = GENERIC_SCENARIOS.map((each) => ({ ...each, maximumEvents: 100 }));
         const { violations } = new Campaign(system, { act: {}, scenarios, seed: `${seed}` }).block(0, 30, false);
         expect([0, 1].filter((place) => violations[place] && !search.found.has(place))).toEqual([]);
         expect(tables.states.map(({ all }) => all.length)).toEqual(known);

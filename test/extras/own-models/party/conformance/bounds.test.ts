@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
 import { always, type CreateParty, checkPartyLog, defineSystem, testParty } from '../../../../../index.ts';
-import type { World } from '../../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../../model/system/model.ts';
 import { send } from '../../engine/fixture.ts';
 
 type Counting = { readonly context: { readonly count: number } };
@@ -12,7 +12,7 @@ const ADD = { type: 'ADD' };
 const context = { count: 0 };
 const add = assign({ count: (given: Counting) => given.context.count + 1 }) as never;
 const isBelowTwo = (given: Counting): boolean => given.context.count < 2;
-const countOf = ({ counter }: World): number => Number(counter?.[0]?.context.count);
+const countOf = ({ counter }: GlobalStateView): number => Number(counter?.[0]?.context.count);
 
 const unbounded = createMachine({ context, on: { ADD: { actions: add } } });
 const guarded = createMachine({ context, on: { ADD: { guard: isBelowTwo, actions: add } } });
@@ -111,7 +111,7 @@ describe('a pass', () => {
   };
   const WITHIN = {
     roles: { counter: { machine: unbounded, spontaneous: [ADD] } },
-    within: (world: World) => countOf(world) <= 2,
+    within: (world: GlobalStateView) => countOf(world) <= 2,
   };
 
   test('names `within`, and a step that it has cut', async () => {
@@ -126,7 +126,7 @@ describe('a pass', () => {
   });
 
   test('names a `when` that has held an event back', async () => {
-    const spontaneous = [{ event: ADD, when: (world: World) => countOf(world) < 2 }];
+    const spontaneous = [{ event: ADD, when: (world: GlobalStateView) => countOf(world) < 2 }];
     const bounds = await boundsOf({ roles: { counter: { machine: unbounded, spontaneous } } });
     expect(bounds['the `when` of ADD at counter']).toContain('{count: 2}');
   });

@@ -11,7 +11,7 @@ import { systemPieces } from '../../../../../extras/own-models/system/pieces.ts'
 import { systemModel } from '../../../../../extras/own-models/system/system-model.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../../../model/system/definition.ts';
 import { isSystem } from '../../../../../model/system/definition-schema.ts';
-import { type Reaction, SystemRefused } from '../../../../../model/system/model.ts';
+import { type BehaviourReaction, SystemRefused } from '../../../../../model/system/model.ts';
 import type { ConformanceResult } from '../../../../../properties/results/result.ts';
 import { DEFAULT_RUNS } from '../../../../../runs/extras/own-models/party.ts';
 import { DEFAULT_MAX_STATES } from '../../../../../runs/library/tester.ts';
@@ -88,7 +88,7 @@ function reactAlike(tested: TestedRole, mutant: PartyMachine): boolean {
     for (const { to, stimulus } of transitions.filter(({ from }) => from === number)) {
       const stepOf = (machine: PartyMachine, state: unknown) => {
         const waits = stimulus.kind === 'message' && machine.behaviour.defers?.(state, stimulus.event);
-        const reaction: Reaction<unknown> = machine.reaction(state, stimulus) ?? { state, outputs: [] };
+        const reaction: BehaviourReaction<unknown> = machine.reaction(state, stimulus) ?? { state, outputs: [] };
         const { value, context } = machine.behaviour.view(reaction.state);
         const outputs = reaction.outputs.map(comparedText).sort();
         return { next: reaction.state, text: comparedText([waits, value, { ...context }, outputs, reaction.invokes]) };

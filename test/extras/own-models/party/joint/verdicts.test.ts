@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { twoPhase } from '../../../../../examples/systems/two-phase.ts';
 import { always, checkPartyLog } from '../../../../../index.ts';
-import type { World } from '../../../../../model/system/model.ts';
+import type { GlobalStateView } from '../../../../../model/system/model.ts';
 import { type Logs, runsOf, TOKEN_GAME, verdictsOn } from './logs.ts';
 
 const { left = [], right = [] } = runsOf(TOKEN_GAME)(1, 4);
@@ -55,7 +55,7 @@ test('the warning about such a copy keeps the logs from passing, unless it is ac
   const logs = [left, renumbered([...right, right[1]])];
   const system = {
     ...UNOBSERVED,
-    properties: { anything: always((world: World) => Object.keys(world).length > 0) },
+    properties: { anything: always((world: GlobalStateView) => Object.keys(world).length > 0) },
   } as never;
   const codeWith = async (options: object) =>
     (await checkPartyLog({ logs }, { system, complete: true, ...options })).exitCode;
@@ -72,11 +72,11 @@ test('a response that is taken before its request was sent fails', () => {
 });
 
 test('a violation only warns where the model may rule out its order, or beyond its bounds', async () => {
-  const isEarly = (world: World): boolean => world.left?.[0]?.context.round === 0;
+  const isEarly = (world: GlobalStateView): boolean => world.left?.[0]?.context.round === 0;
   const wrong = { ...UNOBSERVED, properties: { early: always(isEarly) } };
   const reading = {
     ...wrong.roles.left,
-    spontaneous: [{ event: { type: 'PASS' }, when: (world: World) => world.right?.[0]?.isUp }],
+    spontaneous: [{ event: { type: 'PASS' }, when: (world: GlobalStateView) => world.right?.[0]?.isUp }],
   };
   expect((await checked(wrong, { left, right })).exitCode).toBe(1);
   for (const more of [
@@ -91,7 +91,7 @@ test('a violation only warns where the model may rule out its order, or beyond i
 });
 
 test('under any timing, complete logs fail if a property is false at their end', async () => {
-  const exitCodeIf = async (holds: (world: World) => boolean): Promise<number> => {
+  const exitCodeIf = async (holds: (world: GlobalStateView) => boolean): Promise<number> => {
     const system = { ...UNOBSERVED, network: { timely: true }, properties: { holds: always(holds) } };
     return (await checked(system, { left, right }, true)).exitCode;
   };
@@ -111,7 +111,7 @@ test('logs that are cut anywhere raise no alarm', () => {
 test('a property that may be written for the data of its model fails on other data only under `complete`', async () => {
   const system = {
     ...UNOBSERVED,
-    properties: { early: always((world: World) => world.left?.[0]?.context.round === 0) },
+    properties: { early: always((world: GlobalStateView) => world.left?.[0]?.context.round === 0) },
   };
   const logs = { left: left.with(1, { ...left[1], params: { event: { type: 'PASS', force: 9 } } }), right };
   expect([(await checked(system, logs)).exitCode, (await checked(system, logs, true)).exitCode]).toEqual([2, 1]);

@@ -8,7 +8,7 @@ import { headMachine } from '../../../../../model/composite/variants/head.ts';
 import { legMachine } from '../../../../../model/composite/variants/leg.ts';
 import { placeOfKey } from '../../../../../model/machine/statechart.ts';
 import { MachineTable } from '../../../../../model/machine/table.ts';
-import { addresseesOf, type Group, type LogAccess, type Message, type Output } from '../../../../../model/outputs.ts';
+import { addresseesOf, type Group, type LogAccess, type CompositeMessage, type Output } from '../../../../../model/outputs.ts';
 
 const RETRY_MS = 1_000;
 
@@ -120,7 +120,7 @@ export const chartCoordinator =
     }
 
     /** A message is not repeated while it waits for its answer. */
-    async function send(leg: Actor, message: Message): Promise<void> {
+    async function send(leg: Actor, message: CompositeMessage): Promise<void> {
       const key = `${leg.child?.childId} ${message.type}`;
       if (waiting.has(key)) return;
       waiting.add(key);
@@ -129,7 +129,7 @@ export const chartCoordinator =
       if (event !== undefined) hear(leg, event);
     }
 
-    async function answerTo({ childId, sinkId, handle, ttlMs }: Child, message: Message) {
+    async function answerTo({ childId, sinkId, handle, ttlMs }: Child, message: CompositeMessage) {
       const named = { childId, sinkId, handle };
       if (message.type === 'PREPARE') {
         const { decision, reasonCode } = await call('sink.prepare', { ...named, ttlMs });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { type Draft, parseDraft } from '../../../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../../../properties/registry.ts';
 import type { Act } from '../../../../../sims/composite/act.ts';
-import { PLAIN_SEARCH, type SearchOptions } from '../../../../../sims/model-checker/search/options.ts';
+import { PLAIN_SEARCH, type StateSearchOptions } from '../../../../../sims/model-checker/search/options.ts';
 import { explore } from '../../../../../sims/model-checker/search/search.ts';
 import { StateSpace } from '../../../../../sims/model-checker/successors/state-space.ts';
 import { compositeAssembly } from '../../../../../sims/systems/composite/model-checked/assembly.ts';
@@ -21,7 +21,7 @@ function draftOf(name: string): Draft {
 const MITIGATION = 'reference+profile=mitigation_cdl';
 const TWO: CompositeBounds = { ...FAULT_FREE, coordinatorCrashes: 1, lostReplies: 'all', refusedWithoutValue: true };
 
-function exploreDraft(name: string, bounds: CompositeBounds, options: Partial<SearchOptions> = {}, act = actOf(2)) {
+function exploreDraft(name: string, bounds: CompositeBounds, options: Partial<StateSearchOptions> = {}, act = actOf(2)) {
   const space = new StateSpace(compositeAssembly(draftOf(name), act, bounds, PROPERTIES.filter(isStepProperty)), {
     deadMessages: true,
   });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../../../properties/registry.ts';
 import { FAULT_FREE } from '../../../../../sims/systems/composite/model-checked/bounds.ts';
-import { type Estimate, estimateOf, tooLarge } from '../../../../../sims/systems/composite/model-checked/estimate.ts';
+import { type Estimate, estimateOf, estimatingIfTooLarge } from '../../../../../sims/systems/composite/model-checked/estimate.ts';
 import { isStepProperty } from '../../../../../sims/systems/composite/model-checked/observer.ts';
 import { actOf } from '../../../model-checker/acts.ts';
 
@@ -12,7 +12,7 @@ const options = { deadMessages: true, symmetry: true };
 function estimated(children: number, mostBytes: number): Estimate | undefined {
   if (!draft.ok) throw new Error('no reference');
   const judged = PROPERTIES.filter(isStepProperty);
-  const slices = tooLarge(draft.value, actOf(children), FAULT_FREE, judged, { ...options, mostBytes });
+  const slices = estimatingIfTooLarge(draft.value, actOf(children), FAULT_FREE, judged, { ...options, mostBytes });
   for (;;) {
     const slice = slices.next();
     if (slice.done === true) return slice.value;

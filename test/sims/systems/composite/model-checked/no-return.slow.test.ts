@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../../../model/observation.ts';
 import type { PropertyId } from '../../../../../properties/property.ts';
 import { MAIN_SCENARIOS } from '../../../../../sims/composite/built-in-scenarios.ts';
-import type { Scenario } from '../../../../../sims/composite/scenario.ts';
+import type { CompositeScenario } from '../../../../../sims/composite/scenario.ts';
 import { Campaign, scenarioOf } from '../../../../../sims/run/campaign/campaign.ts';
 import { shrink } from '../../../../../sims/run/shrinking/shrink.ts';
 import { runTimeline } from '../../../../../sims/run/timeline/run-timeline.ts';
 import { strictAct } from '../../../act-fixture.ts';
 import { composite } from '../../../fixture.ts';
 
-const [SCENARIO] = MAIN_SCENARIOS as [Scenario];
+const [SCENARIO] = MAIN_SCENARIOS as [CompositeScenario];
 
 /** The first failing run in a scenario, shortened: who did what at the point of no return, or why there is none. */
 function pointOf(draft: string, property: PropertyId, scenario: string) {

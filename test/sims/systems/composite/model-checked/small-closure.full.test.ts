@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../../../model/composite/draft.ts';
 import type { Act } from '../../../../../sims/composite/act.ts';
-import { finished } from '../../../../../sims/model-checker/slices.ts';
+import { runToCompletion } from '../../../../../sims/model-checker/slices.ts';
 import { checkingSmallSettings } from '../../../../../sims/systems/composite/model-checked/small-closure.ts';
 import { sampleOf } from '../../../../search.ts';
 import { actOf } from '../../../model-checker/acts.ts';
@@ -11,7 +11,7 @@ import { actOf } from '../../../model-checker/acts.ts';
 function closure(name: string, children = 3) {
   const draft = parseDraft(name);
   if (!draft.ok) throw new Error(`not a draft: ${name}`);
-  return finished(checkingSmallSettings(draft.value, actOf(children)));
+  return runToCompletion(checkingSmallSettings(draft.value, actOf(children)));
 }
 
 describe('closure in small composites', () => {

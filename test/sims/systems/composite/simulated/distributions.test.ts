@@ -2,7 +2,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../../../../sims/composite/built-in-scenarios.ts';
 import { type FaultKey, OUTSIDE_FAULT_STIMULI, type OutsideFaultClass } from '../../../../../sims/composite/faults.ts';
-import { FAULT_CLASSES, type Scenario } from '../../../../../sims/composite/scenario.ts';
+import { FAULT_CLASSES, type CompositeScenario } from '../../../../../sims/composite/scenario.ts';
 import { TOTAL_WEIGHT } from '../../../../../sims/run/choices.ts';
 import {
   type Distribution,
@@ -17,7 +17,7 @@ const NAMES = ['message', 'logCall', 'coordinatorCrash', 'childCrash', 'prepare'
 const BASE = scenarioNamed('everything');
 const { delays, outages } = timingOf(ACT, BASE);
 
-const distributionsIn = (scenario: Scenario) => distributionsOf(scenario, timingOf(ACT, scenario));
+const distributionsIn = (scenario: CompositeScenario) => distributionsOf(scenario, timingOf(ACT, scenario));
 const only = (faultClass: FaultKey) => 1 << FAULT_CLASSES.indexOf(faultClass);
 /** What the choices of a distribution mean where only these classes are on. */
 const choicesOf = (distribution: Distribution<object>, on: number) =>

@@ -1,9 +1,9 @@
 /** The loop of the simulator, on runs whose few faults are chosen by hand. */
 import { describe, expect, test } from 'vitest';
-import { SECOND } from '../../../../../sims/composite/engine-letters.ts';
-import type { Faults, Scenario } from '../../../../../sims/composite/scenario.ts';
+import { SECOND } from '../../../../../sims/composite/engine-observation-ids.ts';
+import type { Faults, CompositeScenario } from '../../../../../sims/composite/scenario.ts';
 import { type ChoiceSequence, ReplayedChoices, TOTAL_WEIGHT } from '../../../../../sims/run/choices.ts';
-import { type Run, runWithChoices } from '../../../../../sims/run/run.ts';
+import { type SimulatedRunRecord, runWithChoices } from '../../../../../sims/run/run.ts';
 import { timingOf } from '../../../../../sims/systems/composite/simulated/timing.ts';
 import { stateName } from '../../../../model/walk.ts';
 import { ACT, composite, scenarioNamed } from '../../../fixture.ts';
@@ -14,27 +14,27 @@ const SWEEPER = 'reference+abort_writers=and_sweeper';
 
 /** In a scenario with one fault of weight 1, this choice is that fault. */
 const STRIKES = TOTAL_WEIGHT - 1;
-const withFault = (fault: keyof Faults, more: Partial<Scenario> = {}): Scenario => ({
+const withFault = (fault: keyof Faults, more: Partial<CompositeScenario> = {}): CompositeScenario => ({
   ...CALM,
   faults: { ...CALM.faults, [fault]: 1 },
   ...more,
 });
 
-const runOf = (scenario: Scenario, tape: ChoiceSequence = {}, draft = 'reference') =>
+const runOf = (scenario: CompositeScenario, tape: ChoiceSequence = {}, draft = 'reference') =>
   runWithChoices(composite(draft), ACT, scenario, tape);
 
 /** A run that nobody records or narrates. */
-function unrecorded(scenario: Scenario, tape: ChoiceSequence = {}, draft = 'reference') {
+function unrecorded(scenario: CompositeScenario, tape: ChoiceSequence = {}, draft = 'reference') {
   const simulator = composite(draft).simulation(ACT, scenario);
-  const choices = new ReplayedChoices(tape, simulator.sites);
+  const choices = new ReplayedChoices(tape, simulator.choicePoints);
   return { simulator, choices, outcome: simulator.run(choices) };
 }
 
-const linesOf = ({ trace }: Run, type: string) => trace.filter((each) => each.type === type);
-const partiesOf = (run: Run, type: string) => linesOf(run, type).map(({ party }) => party);
-const stepsOf = ({ steps }: Run, start: string) => steps.filter(({ stimulus }) => stimulus.startsWith(start));
-const stimuliOf = (run: Run, start: string) => stepsOf(run, start).map(({ stimulus }) => stimulus);
-const endOf = ({ trace }: Run): number => trace.at(-1)?.at ?? Number.NaN;
+const linesOf = ({ trace }: SimulatedRunRecord, type: string) => trace.filter((each) => each.type === type);
+const partiesOf = (run: SimulatedRunRecord, type: string) => linesOf(run, type).map(({ party }) => party);
+const stepsOf = ({ steps }: SimulatedRunRecord, start: string) => steps.filter(({ stimulus }) => stimulus.startsWith(start));
+const stimuliOf = (run: SimulatedRunRecord, start: string) => stepsOf(run, start).map(({ stimulus }) => stimulus);
+const endOf = ({ trace }: SimulatedRunRecord): number => trace.at(-1)?.at ?? Number.NaN;
 
 const CHILDREN = ['pay', 'book', 'notify'];
 const FIRST_PREPARE_IS_LOST: ChoiceSequence = { 'message coordinator>book': [STRIKES] };
@@ -106,7 +106,7 @@ describe('crashes', () => {
 
   test('A crash is drawn only for a party that has reacted, and not after a bound or a stopped timer.', () => {
     const { simulator, choices } = unrecorded(withFault('childCrash'));
-    const asked = simulator.sites.filter((_, site) => choices.taken(site) > 0);
+    const asked = simulator.choicePoints.filter((_, site) => choices.taken(site) > 0);
     expect(asked).toEqual(CHILDREN.map((child) => `crash ${child}`));
   });
 
@@ -232,13 +232,13 @@ describe('time bounds', () => {
 });
 
 function standingIn({ simulator }: ReturnType<typeof unrecorded>, index: number): Record<string, string> {
-  const parties = simulator.standing(index);
+  const parties = simulator.partyStates(index);
   return Object.fromEntries(parties.map(({ party, table, state }) => [party, stateName(table.keys[state] ?? '[]')]));
 }
 
 describe('where the parties stand', () => {
   /** `pay` refuses the second composite, after the first one has committed. */
-  const refusing = (scenario: Partial<Scenario>, draft?: string) =>
+  const refusing = (scenario: Partial<CompositeScenario>, draft?: string) =>
     unrecorded(withFault('refusal', { composites: 2, ...scenario }), { 'prepare pay': [0, STRIKES] }, draft);
 
   test('Each composite has its own state of each party.', () => {

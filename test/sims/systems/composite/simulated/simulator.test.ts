@@ -11,12 +11,12 @@ const simulators = SCENARIOS.map((scenario) => [scenario.name, composite().simul
 const FAULTS = ['fault', 'crashed', 'log.down'];
 
 describe.each(simulators)('in the scenario %s', (_, simulator) => {
-  const tape = tapes(simulator.sites);
+  const tape = tapes(simulator.choicePoints);
 
   law.prop([tape], { numRuns: byLevel({ run: 50, full: 1000 }) })(
     'the reference violates nothing, whatever the tape',
     (drawn) => {
-      const outcome = simulator.run(new ReplayedChoices(drawn, simulator.sites));
+      const outcome = simulator.run(new ReplayedChoices(drawn, simulator.choicePoints));
       expect(outcome.violated).toBe(0n);
       expect(outcome.quiet).toBe(true);
     },
@@ -34,8 +34,8 @@ describe.each(simulators)('in the scenario %s', (_, simulator) => {
     (seed) => {
       const seeded = new SeededChoices(seed);
       const outcome = simulator.run(seeded);
-      const recorded = seeded.tape(simulator.sites);
-      expect(simulator.run(new ReplayedChoices(recorded, simulator.sites))).toEqual(outcome);
+      const recorded = seeded.toSequence(simulator.choicePoints);
+      expect(simulator.run(new ReplayedChoices(recorded, simulator.choicePoints))).toEqual(outcome);
       const run = runRecorded(simulator, recorded);
       expect(run.tape).toEqual(recorded);
       expect(runWithChoices(composite(), ACT, simulator.scenario, run.tape).trace).toEqual(run.trace);
@@ -43,9 +43,9 @@ describe.each(simulators)('in the scenario %s', (_, simulator) => {
   );
 
   law.prop([tape], { numRuns: runsOf(25) })('recording a run does not change it', (drawn) => {
-    const plain = simulator.run(new ReplayedChoices(drawn, simulator.sites));
+    const plain = simulator.run(new ReplayedChoices(drawn, simulator.choicePoints));
     runRecorded(simulator, drawn);
-    expect(simulator.run(new ReplayedChoices(drawn, simulator.sites))).toEqual(plain);
+    expect(simulator.run(new ReplayedChoices(drawn, simulator.choicePoints))).toEqual(plain);
   });
 
   test('an empty tape is a run without faults that ends EFFECTUATED', () => {
@@ -79,7 +79,7 @@ describe('log access', () => {
     expect(typesIn(three.trace)).toEqual(typesIn(one.trace));
   });
 
-  law.prop([tapes(composite().simulation(ACT, scenarioNamed('log')).sites)], { numRuns: runsOf(100) })(
+  law.prop([tapes(composite().simulation(ACT, scenarioNamed('log')).choicePoints)], { numRuns: runsOf(100) })(
     'atomic: the effect and its answer are neighbours, nothing comes between them',
     (drawn) => {
       const { trace } = runWithChoices(composite(), ACT, scenarioNamed('log'), drawn);
@@ -107,7 +107,7 @@ describe('log access', () => {
     for (let k = 0; k < 3000 && !found; k++) {
       choices.reseed(`late write ${k}`);
       simulator.run(choices);
-      found = late(runRecorded(simulator, choices.tape(simulator.sites)).trace);
+      found = late(runRecorded(simulator, choices.toSequence(simulator.choicePoints)).trace);
     }
     expect(found).toBe(true);
   });
@@ -115,7 +115,7 @@ describe('log access', () => {
 
 test('the sites of a scenario are a finite list without repetition, and nothing else is asked', () => {
   for (const [, simulator] of simulators) {
-    expect(new Set(simulator.sites).size).toBe(simulator.sites.length);
+    expect(new Set(simulator.choicePoints).size).toBe(simulator.choicePoints.length);
     const asked = new Set<number>();
     const bounds = new Set<boolean>();
     const choices = new SeededChoices('sites');
@@ -126,7 +126,7 @@ test('the sites of a scenario are a finite list without repetition, and nothing 
         return choices.pick(site, n);
       },
     });
-    for (const site of asked) expect(simulator.sites[site]).toBeTypeOf('string');
+    for (const site of asked) expect(simulator.choicePoints[site]).toBeTypeOf('string');
     expect([...bounds].filter((good) => !good)).toEqual([]);
   }
 });

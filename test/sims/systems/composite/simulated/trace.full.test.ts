@@ -6,7 +6,7 @@ import { MUTATIONS } from '../../../../../model/composite/mutations.ts';
 import { type Observation, observationSchema } from '../../../../../model/observation.ts';
 import { CompositeJudge } from '../../../../../properties/judge.ts';
 import type { PropertyId } from '../../../../../properties/property.ts';
-import { judgementFor } from '../../../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../../../properties/property.ts';
 import { hasProperty } from '../../../../../properties/property-set.ts';
 import { PROPERTIES } from '../../../../../properties/registry.ts';
 import { SCENARIOS } from '../../../../../sims/composite/built-in-scenarios.ts';
@@ -36,7 +36,7 @@ function downAndActing(trace: readonly Observation[]): readonly Observation[] {
 
 describe.each(SCENARIOS.map((scenario) => [scenario.name, scenario] as const))('a trace of %s', (_, scenario) => {
   const simulator = composite().simulation(ACT, scenario);
-  const tape = tapes(simulator.sites);
+  const tape = tapes(simulator.choicePoints);
   const played = (drawn: ChoiceSequence) => runRecorded(simulator, drawn);
 
   law.prop([tape], { numRuns: runsOf(20) })('is made of valid observations', (drawn) => {
@@ -106,7 +106,7 @@ interface Verdicts {
 
 /** The interpreted judge over a recorded trace, one per composite. */
 function judged(trace: readonly Observation[], draft: string): Verdicts {
-  const judgement = judgementFor(composite(draft).draft.switches);
+  const judgement = monitorSettingsFor(composite(draft).draft.switches);
   const results = composites(trace).map((one) => {
     const judge = new CompositeJudge(PROPERTIES, judgement);
     for (const observation of one) judge.observe(observation);
@@ -132,7 +132,7 @@ describe('the compiled monitors of the simulator and the judge of recorded trace
 
   describe.each(drafts)('%s', (draft) => {
     const simulators = scenarios.map((scenario) => composite(draft).simulation(ACT, scenario));
-    const sites = simulators.map((simulator) => tapes(simulator.sites, 12));
+    const sites = simulators.map((simulator) => tapes(simulator.choicePoints, 12));
     const drawn = fc
       .nat(simulators.length - 1)
       .chain((index) => fc.tuple(fc.constant(index), sites[index] ?? fc.constant({})));
@@ -142,7 +142,7 @@ describe('the compiled monitors of the simulator and the judge of recorded trace
       const counters = new Counters(PROPERTIES.length);
       const recorder = new Recorder();
       Object.assign(simulator, { counters, recorder });
-      const outcome = simulator.run(new ReplayedChoices(tape, simulator.sites));
+      const outcome = simulator.run(new ReplayedChoices(tape, simulator.choicePoints));
       const verdicts = judged(composite(draft).trace(recorder, ACT), draft);
       for (const id of verdicts.violated) seen.add(id);
       expect(verdicts).toEqual({

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { REFERENCE_SWITCHES } from '../../../../../model/composite/switches.ts';
 import { CompositeJudge } from '../../../../../properties/judge.ts';
-import { judgementFor } from '../../../../../properties/property.ts';
+import { monitorSettingsFor } from '../../../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../../../properties/registry.ts';
 import { PLAIN_SEARCH as EVERY_STATE } from '../../../../../sims/model-checker/search/options.ts';
 import { findingShortestPaths } from '../../../../../sims/model-checker/verification.ts';
@@ -69,7 +69,7 @@ describe('the shortest way to a leak or a double reversal', () => {
     ).find(({ property }) => property.id === named);
     expect(found?.path.length).toBe(steps);
     /** The same observations, one by one and without tables, say the same. */
-    const judge = new CompositeJudge(DELEGATION_PROPERTIES, judgementFor(REFERENCE_SWITCHES));
+    const judge = new CompositeJudge(DELEGATION_PROPERTIES, monitorSettingsFor(REFERENCE_SWITCHES));
     const broken = found?.path.trace.map((observation) => judge.observe(observation)) ?? [];
     expect(broken[found?.path.lastIndex ?? -1]).toContain(named);
   });
