@@ -250,7 +250,7 @@ export class Conditions {
       id: claim.id,
       kind: claim.kind,
       within: claim.kind === 'leadsTo' ? claim.within : undefined,
-      place: monitors + index,
+      propertyIndex: monitors + index,
       exercisedBy: claim.needsEvent === true ? tables.party(claim.observer as string) : undefined,
       holds: cached(`the property ${claim.id}`, claim.holds),
       from: claim.kind === 'leadsTo' ? cached(`the property ${claim.id}`, claim.from) : undefined,

@@ -181,7 +181,7 @@ export class GenericExplorer {
     const untrue = space.conditions.claims.filter(({ kind, holds }, index) =>
       kind === 'always' ? !holds.holds(partyStates) : step.kind === 'late' && step.what === index,
     );
-    const violates = [...broken, ...untrue.map(({ propertyIndex: propertyIndex }) => propertyIndex)].map(
+    const violates = [...broken, ...untrue.map(({ propertyIndex }) => propertyIndex)].map(
       (propertyIndex) => system.properties[propertyIndex] as Property,
     );
     const party = step.party < 0 ? undefined : space.compiled.tables.idOf(step.party);

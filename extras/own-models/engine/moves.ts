@@ -7,7 +7,7 @@ import type { InternalEvent } from '../../../model/system/model.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import type { CachedCondition, Conditions } from './conditions.ts';
 import { type Inboxes, KEEPS, LOSES, QUEUES_COPY, RECEIVES } from './inboxes.ts';
-import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD } from './narration.ts';
+import { BY_FAULT, BY_ITSELF, BY_MESSAGE, BY_PERMANENT_CRASH } from './narration.ts';
 import { DOWN, type NodeParts, type Nodes, STOPPED, UP } from './nodes.ts';
 import { type GenericStep, StepCatalog } from './steps.ts';
 import { ARM, CALL, CRASH, DISARM, type Op, RESTART, type ReactionRow, type ModelTables } from './tables.ts';
@@ -239,7 +239,7 @@ export class Moves {
       /** Most events are ignored in most states. Computing the outcome now keeps such events out of the cached list. */
       const outcome = when === undefined && typeof what !== 'string' ? compute() : undefined;
       if (outcome === null) return [];
-      const by = what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT;
+      const by = what === 'stop' ? BY_PERMANENT_CRASH : fault < 0 ? BY_ITSELF : BY_FAULT;
       return moveOf(this.steps.of('happening', index, party), by, compute, { when, fault, outcome });
     });
   }

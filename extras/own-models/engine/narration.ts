@@ -16,7 +16,7 @@ import { CALL, CRASH, RESTART, type ReactionRow, SEND, START, type ModelTables }
 type Stepped = ObservationOf<'stepped'>;
 
 /** Why a party takes an event: a message, an internal event, a fault, or a permanent crash. A value of 0 or more is the number of a timer. */
-export const [BY_MESSAGE, BY_ITSELF, BY_FAULT, FOR_GOOD] = [-1, -2, -3, -4];
+export const [BY_MESSAGE, BY_ITSELF, BY_FAULT, BY_PERMANENT_CRASH] = [-1, -2, -3, -4];
 
 /** Stands for no line, because the party writes its own observations. */
 export const NO_TRACE_LINE = -1;
@@ -166,7 +166,7 @@ export class Narration {
   /** Returns the kind of a step and its lead. */
   private leadOf({ party, event: number, isIgnored }: ReactionRow, by: number): readonly [Stepped['step'], string] {
     if (number === START) return ['start', 'starts'];
-    if (number === CRASH) return ['crash', by === FOR_GOOD ? 'CRASHES for good' : 'CRASHES'];
+    if (number === CRASH) return ['crash', by === BY_PERMANENT_CRASH ? 'CRASHES for good' : 'CRASHES'];
     if (number === RESTART) return ['restart', 'restarts'];
     if (this.tables.events.at(number).type === 'xstate.init') return ['start', 'starts'];
     if (by >= 0) return ['timer', `times out (${this.tables.timers.at(by).name})`];

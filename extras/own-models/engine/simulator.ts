@@ -11,7 +11,7 @@ import type { PartyState } from '../../../sims/run/timeline/party-states.ts';
 import type { RunOutcome, Simulation } from '../../../sims/system.ts';
 import type { CompiledModel } from './compiled.ts';
 import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
-import { BY_FAULT, BY_ITSELF, BY_MESSAGE, FOR_GOOD, NO_TRACE_LINE } from './narration.ts';
+import { BY_FAULT, BY_ITSELF, BY_MESSAGE, BY_PERMANENT_CRASH, NO_TRACE_LINE } from './narration.ts';
 import { LATENCY, RunClock } from './run-clock.ts';
 import { type RunEvent, runEventsOf, SOON, drawCrashInStep } from './run-events.ts';
 import { RunJudge } from './run-judge.ts';
@@ -34,7 +34,7 @@ export class GenericSimulator implements Simulation {
   narrator: Pick<Recorder, 'stimulus'> | undefined;
   counters: Counters;
   /** For each party, twice its state, plus 1 if it is down. */
-  readonly partyStates: Int32Array;
+  readonly packedStates: Int32Array;
 
   private readonly compiled: CompiledModel;
   private readonly tables: ModelTables;
@@ -71,8 +71,8 @@ export class GenericSimulator implements Simulation {
     this.partitions = model.network.partitions > 0 ? compiled.partitions() : [];
     const network = this.partitions.length > 0 ? ['the network'] : [];
     this.choicePoints = [...tables.actors.flatMap(({ id }) => [id, `to ${id}`]), 'inside a step', ...network];
-    this.partyStates = new Int32Array(model.parties.length);
-    this.network = new RunNetwork(tables, this.partyStates, (entry, cause) =>
+    this.packedStates = new Int32Array(model.parties.length);
+    this.network = new RunNetwork(tables, this.packedStates, (entry, cause) =>
       this.push(
         this.clock.latency(tables.messages.at(entry).to * 2 + 1, () => LATENCY),
         MESSAGE,
@@ -97,7 +97,7 @@ export class GenericSimulator implements Simulation {
     for (let slot = clock.pop(); slot >= 0 && !this.isOutside; slot = clock.pop()) {
       isCut = clock.taken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
       if (isCut) break;
-      if (this.tables.model.time !== undefined) judge.checkDeadlines(this.partyStates, clock.now, !clock.isInFaultWindow);
+      if (this.tables.model.time !== undefined) judge.checkDeadlines(this.packedStates, clock.now, !clock.isInFaultWindow);
       const before = clock.taken;
       this.cause = queue.cause[slot] as number;
       this.dispatch(queue.kind[slot] as number, queue.firstArgument[slot] as number);
@@ -107,13 +107,13 @@ export class GenericSimulator implements Simulation {
     }
     this.narrator?.stimulus(clock.now, 'end of run');
     const how = this.isOutside ? 'outside' : isCut && this.compiled.judging.endsInRetries !== true ? 'cut' : 'quiet';
-    judge.end(how, this.partyStates, clock.now, this.cause);
+    judge.end(how, this.packedStates, clock.now, this.cause);
     return { violated: judge.violated, events: clock.taken, quiet: how === 'quiet', hash: judge.hash };
   }
 
   partyStates(): readonly PartyState[] {
     return this.tables.parties.flatMap(({ id, behaviour }, party) => {
-      const state = this.tables.states[party]?.at((this.partyStates[party] as number) >> 1) as number;
+      const state = this.tables.states[party]?.at((this.packedStates[party] as number) >> 1) as number;
       return behaviour.table === undefined ? [] : [{ party: id, table: behaviour.table, state }];
     });
   }
@@ -122,7 +122,7 @@ export class GenericSimulator implements Simulation {
     const { clock, tables } = this;
     clock.reset(choices, this.counters);
     this.judge.reset(this.recorder, this.counters);
-    for (const list of [this.partyStates, this.faultCounts]) list.fill(0);
+    for (const list of [this.packedStates, this.faultCounts]) list.fill(0);
     this.eventsDue.fill(-1);
     this.timers.reset();
     this.network.reset();
@@ -149,9 +149,9 @@ export class GenericSimulator implements Simulation {
   /** Checks the current state. Then each enabled fault may be injected, which is a step too. */
   private checkAndInjectFaults(): void {
     const { countdowns, faults, clock } = this;
-    if (!this.isOutside && this.compiled.conditions.within?.holds(this.partyStates) === false) this.leaveWithin();
+    if (!this.isOutside && this.compiled.conditions.within?.holds(this.packedStates) === false) this.leaveWithin();
     if (this.isOutside) return;
-    this.judge.checkState(this.partyStates, clock.now);
+    this.judge.checkState(this.packedStates, clock.now);
     if (!this.scenario.whereEnabled || !clock.isInFaultWindow) return;
     for (let slot = 0; slot < faults.length; slot++) {
       const fault = faults[slot] as RunEvent;
@@ -183,11 +183,11 @@ export class GenericSimulator implements Simulation {
   }
 
   private canHappen({ party, event, when, fault }: RunEvent): boolean {
-    const partyState = this.partyStates[party] as number;
+    const partyState = this.packedStates[party] as number;
     if ((partyState & 1) === 1) return false;
     if (fault >= 0 && this.faultCounts[fault] === this.tables.model.faults[fault]?.times) return false;
     return (
-      (when === undefined || when.holds(this.partyStates)) && !this.tables.row(party, partyState >> 1, event).isIgnored
+      (when === undefined || when.holds(this.packedStates)) && !this.tables.row(party, partyState >> 1, event).isIgnored
     );
   }
 
@@ -219,18 +219,18 @@ export class GenericSimulator implements Simulation {
   private takeInternalEvent({ name, what, party, event, fault }: RunEvent): void {
     if (fault >= 0) this.countFault(fault, NETWORK_FAULTS.length + fault);
     this.narrator?.stimulus(this.clock.now, `${name}: ${this.tables.idOf(party)}`);
-    this.step(party, event, what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT);
+    this.step(party, event, what === 'stop' ? BY_PERMANENT_CRASH : fault < 0 ? BY_ITSELF : BY_FAULT);
     if (event === CRASH) this.goDown(party, what);
   }
 
   private goDown(party: number, what: RunEvent['what']): void {
-    (this.partyStates[party] as number) |= 1;
+    (this.packedStates[party] as number) |= 1;
     this.timers.stopAll(party);
     if (what === 'crash') this.push(this.clock.outage(party * 2), COMES_BACK, party);
   }
 
   private restart(party: number): void {
-    (this.partyStates[party] as number) &= ~1;
+    (this.packedStates[party] as number) &= ~1;
     this.narrator?.stimulus(this.clock.now, `restart: ${this.tables.idOf(party)}`);
     this.step(party, RESTART, BY_ITSELF);
     this.network.release();
@@ -238,7 +238,7 @@ export class GenericSimulator implements Simulation {
 
   /** Lets a party react to an event, and carries out its outputs. `by` is the cause for the trace: a timer's number, or a constant such as `BY_MESSAGE`. */
   private step(party: number, event: number, by: number): void {
-    const { tables, partyStates: partyStates } = this;
+    const { tables, packedStates: partyStates } = this;
     const fullStep = tables.row(party, (partyStates[party] as number) >> 1, event);
     const tear =
       fullStep.torn.length === 0 ? undefined : drawCrashInStep(fullStep, this.crashesOf(party), this.clock, tables.actors.length * 2);
@@ -267,7 +267,7 @@ export class GenericSimulator implements Simulation {
 
   /** Passes an event to an observer. That is no step of the run, so a seed gives the same run with and without observers. */
   private notifyObserver(observer: number, event: number): void {
-    const { partyStates: partyStates } = this;
+    const { packedStates: partyStates } = this;
     partyStates[observer] = this.tables.row(observer, (partyStates[observer] as number) >> 1, event).next << 1;
     this.judge.noteObserverEvent(observer);
   }
@@ -276,7 +276,7 @@ export class GenericSimulator implements Simulation {
     const { outside } = this.counters;
     this.isOutside = true;
     outside.runs++;
-    for (const { id, propertyIndex: place } of this.compiled.conditions.violatedOutside(this.partyStates))
+    for (const { id, propertyIndex: place } of this.compiled.conditions.violatedOutside(this.packedStates))
       if (this.violatedAt[place] === -1) outside.violations.set(id, (outside.violations.get(id) ?? 0) + 1);
   }
 
@@ -309,7 +309,7 @@ export class GenericSimulator implements Simulation {
     started.isRunning = false;
     this.cause = started.cause;
     const counted = countedTimers?.indexOf(name) ?? -1;
-    if (counted >= 0 && !tables.row(party, (this.partyStates[party] as number) >> 1, event).isIgnored)
+    if (counted >= 0 && !tables.row(party, (this.packedStates[party] as number) >> 1, event).isIgnored)
       this.counters.countInjection(NETWORK_FAULTS.length + faults.length + counted);
     if (time === undefined) clock.waitUntil(started.due);
     this.narrator?.stimulus(clock.now, `timer ${name} fires at ${tables.idOf(party)}`);
@@ -373,7 +373,7 @@ export class GenericSimulator implements Simulation {
   /** A duplicate that cannot arrive now is dropped, as if it had never been made. */
   private redeliver(message: number): void {
     const { to, event } = this.tables.messages.at(message);
-    if (this.network.isBlocked(message) || this.tables.defers(to, (this.partyStates[to] as number) >> 1, event)) return;
+    if (this.network.isBlocked(message) || this.tables.defers(to, (this.packedStates[to] as number) >> 1, event)) return;
     this.reportArrival(message);
     this.writeLine(this.compiled.narration.networkFault(message, 'repeated'));
     this.deliver(message);

@@ -177,7 +177,7 @@ export class Space {
 
   /** Returns the party states of a global state. The default buffer is overwritten by the next call. */
   partyStatesOf(states: Int32Array, at = 0, into = this.next): PartyStates {
-    const { partyStates: partyStates } = this.nodes;
+    const { partyStates } = this.nodes;
     for (let party = 0; party < into.length; party++)
       into[party] = (partyStates[party] as number[])[states[at + party] as number] as number;
     return into;

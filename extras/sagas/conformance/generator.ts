@@ -35,7 +35,7 @@ function rangeOf({ capabilities, given }: Learnt): TargetRange {
 }
 
 /** Returns the base scenario of a workflow. Its last step is refused, so that the search meets both steps and inverses. */
-function baseOf(document: Workflow, { hasVirtualClock: hasVirtualClock, hasJournal }: TargetRange): SagaCaseScenario {
+function baseOf(document: Workflow, { hasVirtualClock, hasJournal }: TargetRange): SagaCaseScenario {
   const brief = ({ retries }: Workflow['steps'][number]) => ({
     ...retries,
     backoff_ms: Math.min(retries.backoff_ms, 20),

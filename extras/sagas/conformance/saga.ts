@@ -91,7 +91,7 @@ export class Saga {
     const [rules, withAdded] = [new CallRules(context, ledger, input, this.history), scenario.withAdded === true];
     const { effects, faults } = this;
     const { outage = LASTING_READS } = scenario;
-    this.services = new Services({ context: context, ledger, effects, rules, witness, plan: faults, withAdded, outage, holdMs });
+    this.services = new Services({ context, ledger, effects, rules, witness, plan: faults, withAdded, outage, holdMs });
     for (const each of ledger.steps) each.isClosed = each.name === plan.refuses;
     witness.started(ledger, context.graceMs);
   }

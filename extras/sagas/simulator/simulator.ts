@@ -166,7 +166,7 @@ export class TimedSimulator implements Simulation {
         party,
         event: event === undefined ? null : this.tableOf(part).event(event),
         when: when === undefined ? 0 : 1 << this.facts.indexOf(when),
-        isMishap: budget !== undefined,
+        isFault: budget !== undefined,
         fault: MESSAGE_FAULTS.length + faultNames.indexOf(name),
         isIgnorable: budget !== undefined && ignorable.includes(budget),
         after: after[name] ?? SOON,

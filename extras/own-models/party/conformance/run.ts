@@ -160,7 +160,7 @@ export class PartyRun {
   /** Shrinks a failure and runs it again. A wrong reaction counts even if it is seen only once. A missing response may be the fault of a busy machine. */
   private async shrinkAndConfirm(id: CaseId, first: Failed): Promise<CaseResult> {
     this.settings.progress?.('a test has failed; looking for a shorter one');
-    const { path, testResult: testResult } = await shortest(this.tested, this.runner, first);
+    const { path, testResult } = await shortest(this.tested, this.runner, first);
     const hasPassedBefore = [...this.passed, first.path.before].some((each) => beginsWith(each, path));
     if (hasPassedBefore && this.settings.target.cannotCrash !== null)
       return this.caseWithoutFailure(id, testResult, { verdict: 'could not run', fault: 'target', why: NOT_RESET });

@@ -28,7 +28,7 @@ async function compared(a: string, b: string, passedBySearch: readonly string[] 
     ],
     seededRuns: new ComparedRuns(inThisThread(), [first.value, second.value], options),
   };
-  const effort = { proves: () => false, refutes: () => false, repeatsSurveys: false };
+  const effort = { proves: () => false, refutes: () => false, searchesOpen: () => false, repeatsSurveys: false };
   const judged = (side: ComparedSide) => judgeDraft(side, plan, effort, new KnownEvidence(), options);
   return differenceOf([await judged(BASELINE), await judged(CHANGED)], properties);
 }
