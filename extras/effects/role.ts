@@ -1,6 +1,7 @@
 /**
- * A program as it is, under test. This role has no contract and no list of cases: a file describes the program, and the
- * search finds the schedules. So it is no `Role`, and this is all that the rest of the code sees of it.
+ * The entry to `test effects` and `learn` for the rest of the code, which imports it through `runs/roles.ts`. Other roles have a contract and a
+ * fixed list of cases. Here an effects file describes an unchanged program, and a search finds the schedules, so `EFFECTS` does not implement the
+ * interface `Role`.
  */
 
 import { EFFECTS_FILE } from '../../conformance/harness/effects-file/reader/read.ts';
@@ -25,6 +26,7 @@ export type { EffectsResult } from './search/result.ts';
 
 export const EFFECTS = {
   name: ROLE,
+  /** The version of the suite, which rises in a release that changes what is tried or checked. */
   suite: SUITE,
   jsonSchema: effectsJsonSchema,
   planSchema: effectsPlanSchema,
@@ -36,6 +38,7 @@ export const EFFECTS = {
   flowPartsOf,
   whyNotContained,
   search: searchEffects,
+  /** Combines the results of several searches into one. */
   merged: mergedEffects,
   isComposeFile,
   needForOwnHosts,

@@ -1,4 +1,8 @@
-/** Follows one channel of AMQP, in order to label its messages and to know what it has left open. */
+/**
+ * Tracks the state of one AMQP channel for `amqp-wire.ts`, which shows it every command in both directions. It has two jobs: to label publications,
+ * deliveries and acknowledgements, so that they can be fault points, and to know whether the channel still holds a message, in which case the broker
+ * cannot be reset between runs.
+ */
 import { bodyOf, type Command, Fields } from './amqp-frames.ts';
 import { GENERATED_NAME, type Label } from './passage.ts';
 
@@ -27,9 +31,9 @@ export class AmqpChannel {
   publishedCount: number | undefined;
   private readonly declared: Declared;
   private readonly exclusiveQueues: Set<string>;
-  /** By the tag of the consumer. One that was cancelled may still get deliveries that were on their way. */
+  /** The queue of each consumer, by its tag. One that was cancelled may still get deliveries that were on their way. */
   private readonly consumers = new Map<string, Source & { isCancelled?: boolean }>();
-  /** By the tag of the delivery. */
+  /** The deliveries that await an acknowledgement, by their tags. */
   private readonly unacknowledged = new Map<number, Label>();
   /** The requests that await a response, the oldest first. */
   private readonly consumeRequests: Source[] = [];
@@ -46,7 +50,7 @@ export class AmqpChannel {
     this.exclusiveQueues = exclusiveQueues;
   }
 
-  /** It holds no message that could still get into a queue. */
+  /** True if the channel holds no message that could still get into a queue. */
   get isSettled(): boolean {
     return this.isClosed || (this.unacknowledged.size === 0 && (this.uncommitted?.size ?? 0) === 0);
   }
@@ -55,7 +59,7 @@ export class AmqpChannel {
     return !this.isClosed && [...this.consumers.values()].some((each) => each.queue === queue && !each.isCancelled);
   }
 
-  /** Takes a command of the client. */
+  /** Returns the label of a client's command, or undefined if the command is no publication, commit or acknowledgement. */
   labelOf({ method, bytes }: Command): Label | undefined {
     const fields = new Fields(bytes);
     switch (method) {

@@ -1,4 +1,7 @@
-/** The bytes of AMQP 0-9-1: frames, the methods that the harness looks at, and their fields. */
+/**
+ * Parses and builds the bytes of AMQP 0-9-1 for the relay before RabbitMQ (`amqp-wire.ts`): frames, the methods that the harness looks at, and their
+ * fields.
+ */
 import type { Socket } from 'node:net';
 import { onMessages } from '../../../conformance/harness/stores/relay.ts';
 
@@ -13,6 +16,7 @@ const BODY_SIZE_AT = HEAD_SIZE + 4;
 /** A client begins with "AMQP" and a version. */
 const GREETING_SIZE = 8;
 
+/** Each method has the number of its class and its own number, as the specification gives them. */
 const METHODS = {
   'connection.start-ok': [10, 11],
   'connection.tune-ok': [10, 31],
@@ -114,16 +118,17 @@ export function bodyOf(bytes: Buffer): string {
   return bytes[0] === BODY_FRAME ? bytes.toString('latin1', HEAD_SIZE, size - 1) : bodyOf(bytes.subarray(size));
 }
 
-/** Zero if the bytes begin no frame. */
+/** Returns the size of the frame that the bytes begin: zero if they begin none, and undefined if its head is incomplete. */
 function sizeOfFrame(bytes: Buffer): number | undefined {
   if (bytes.length < HEAD_SIZE) return undefined;
   const isFrame = [METHOD_FRAME, HEADER_FRAME, BODY_FRAME, HEARTBEAT_FRAME].includes(bytes.readUInt8(0));
   return isFrame ? HEAD_SIZE + bytes.readUInt32BE(3) + 1 : 0;
 }
 
-/** Among the flags that follow the size of the body in a content header. */
+/** This bit is among the property flags that follow the size of the body in a content header. */
 const HAS_EXPIRATION = 0x100;
 
+/** Whether the command makes the broker run a timer: it gives a queue or a message a lifetime, or declares a quorum queue or a stream. */
 export function startsTimer({ method, bytes }: Command): boolean {
   if (method === 'queue.declare') return /x-(message-ttl|expires)|quorum|stream/.test(bytes.toString('latin1'));
   if (method !== 'basic.publish') return false;

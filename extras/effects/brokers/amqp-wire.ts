@@ -1,5 +1,5 @@
 /**
- * Passes a connection to RabbitMQ through. Whatever login and virtual host the program names, it gets those of the harness.
+ * Relays one connection to RabbitMQ. Whatever login and virtual host the program names, it gets those of the harness.
  *
  * The broker is told that there are no heartbeats, and the client gets them from the harness. So neither side gives up when the
  * clock jumps, or while a message is held.
@@ -30,14 +30,14 @@ const REPLY_SUCCESS = 200;
 const [QUIET_MS, QUIET_JUMPS] = [1_000, 4];
 
 export class AmqpWire extends Passage<Command> {
-  /** No other connection can look into these. */
+  /** The exclusive queues of this connection, which no other connection can inspect. */
   readonly exclusiveQueues = new Set<string>();
   private readonly login: Login;
   private readonly declared: Declared;
   private readonly channels = new Map<number, AmqpChannel>();
   private quietMs = 0;
   private isOpen = false;
-  /** As the client has asked for. Zero means none. */
+  /** The interval of heartbeats that the client has asked for. Zero means none. */
   private heartbeatSeconds = 0;
   private heartbeatTimer: NodeJS.Timeout | undefined;
 
@@ -50,17 +50,19 @@ export class AmqpWire extends Passage<Command> {
     void this.closed.then(() => clearInterval(this.heartbeatTimer));
   }
 
-  /** No delivery is unacknowledged, and each exclusive queue has a consumer, which has therefore emptied it. */
+  /** True if no delivery is unacknowledged, and each exclusive queue has a consumer, which has therefore emptied it. */
   get holdsNoMessage(): boolean {
     const channels = [...this.channels.values()];
     const isConsumed = (queue: string) => channels.some((channel) => channel.consumes(queue));
     return channels.every(({ isSettled }) => isSettled) && [...this.exclusiveQueues].every(isConsumed);
   }
 
+  /** True if the last command is so long ago that the broker needs no timer for it. */
   get isQuiet(): boolean {
     return this.quietMs > QUIET_MS && !this.isLeaving;
   }
 
+  /** Is called after each jump of the virtual clock. */
   noticeJump(ms: number): void {
     this.quietMs += Math.min(ms, QUIET_MS / QUIET_JUMPS);
     this.sendHeartbeat();

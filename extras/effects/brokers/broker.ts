@@ -1,11 +1,15 @@
-/** What the harness needs of a message broker. Nothing in this folder knows of a run, or of faults. */
+/**
+ * Declares what the harness needs of a message broker, which `nats.ts` and `rabbitmq.ts` implement and `edges/broker-edge.ts` uses. One broker
+ * serves a whole search: `restore` resets it between runs, and `clear` between deployments (installations of the program). Nothing in this folder
+ * knows of faults.
+ */
 import type { Socket } from 'node:net';
 import type { Network } from '../sandbox/network.ts';
 
 export interface BrokerSetting {
-  /** The folder of the search, whose janitor also ends the server. */
+  /** The folder of the search. The process that cleans it up also ends the server. */
   readonly parent: string;
-  /** The server runs behind `prefix`, on free ports of that network's loopback. */
+  /** The network in which the server listens, on free ports of the loopback. The server's command begins with its `prefix`. */
   readonly network: Pick<Network, 'prefix' | 'listen' | 'connect'>;
   /** The variables of the virtual clock, which must not go back while the server lives. */
   readonly clock: object | undefined;
@@ -37,7 +41,10 @@ export interface Broker {
   clear(): Promise<void>;
   /** Must be called after each jump of the virtual clock, before the program is woken. */
   noticeJump(ms: number): void;
-  /** `conformance/harness/clock/followers.ts` explains these. */
+  /**
+   * Says how the virtual clock treats the server's timers: it sees them (`published`), may ignore them (`idle`), or cannot see them (`hidden`). See
+   * `conformance/harness/clock/followers.ts`.
+   */
   readonly timers: 'published' | 'idle' | 'hidden';
   /** Whether some queue has been declared with a route for dead letters. */
   readonly hasDeadLetterRoute: boolean;
@@ -60,8 +67,8 @@ export interface BrokerMessage {
   /** Its body, and for a delivery of AMQP its routing key. That tells a heartbeat from work in the same queue. */
   readonly content?: string;
   /**
-   * Passes it on. A publication need not be heard: then the program hears nothing more on this connection, and the promise resolves
-   * once the broker has dealt with the message.
+   * Passes the message on. If `isHeard` is false, the program receives nothing more on this connection, and the promise resolves once the broker has
+   * handled the message. That simulates a lost confirmation.
    */
   send(isHeard: boolean): Promise<void>;
   /** Breaks the connection on both sides. The broker still reads what was passed on, and requeues what is unacknowledged. */

@@ -1,4 +1,4 @@
-/** The brokers that the harness can start. */
+/** The entry to this folder. It creates the message broker of the kind that an effects file names. */
 import type { Broker, BrokerSetting } from './broker.ts';
 import { Nats } from './nats.ts';
 import { RabbitMq } from './rabbitmq.ts';

@@ -1,4 +1,7 @@
-/** One direction of a connection. Its messages are handled one after another, and its source is not read far ahead of them. */
+/**
+ * An `OrderedQueue` handles the messages of one direction of a relayed connection, one after another, so that none overtakes a paused one. It stops
+ * reading its source socket while too many bytes are waiting.
+ */
 import type { Socket } from 'node:net';
 
 /** So many bytes may wait for their turn. */
@@ -20,7 +23,7 @@ export class Lane {
     return this.backlog === 0;
   }
 
-  /** `size` is that of the message, in bytes. */
+  /** Runs `handle` after all earlier messages are handled. `size` is that of the message, in bytes. */
   inTurn(size: number, handle: () => unknown): void {
     if (this.isShut) return;
     this.changeBacklog(size);

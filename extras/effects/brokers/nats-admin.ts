@@ -59,13 +59,13 @@ export class NatsAdmin {
     return this.list(`CONSUMER.LIST.${config.name}`, ({ consumers }) => consumers);
   }
 
-  /** False if the stream forbids that. */
+  /** Removes all messages of a stream. Returns false if the stream forbids that. */
   async purge({ config }: Stream): Promise<boolean> {
     const { error } = await this.ask(`STREAM.PURGE.${config.name}`);
     return error === undefined;
   }
 
-  /** Its consumers go with it. */
+  /** Deletes a stream with its consumers. */
   async delete({ config }: Stream): Promise<void> {
     const { error } = await this.ask(`STREAM.DELETE.${config.name}`);
     if (error) throw new CouldNotRun('harness', `NATS did not delete the stream ${config.name}: ${error.description}`);

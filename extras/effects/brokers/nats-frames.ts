@@ -1,4 +1,7 @@
-/** The bytes of the NATS protocol: lines, of which some announce a payload. */
+/**
+ * Parses and builds the NATS protocol for the relay and for the harness's own connection. The protocol consists of lines, of which some announce a
+ * payload: `PUB orders 5` is followed by five bytes and a line end.
+ */
 import type { Socket } from 'node:net';
 import { onMessages } from '../../../conformance/harness/stores/relay.ts';
 

@@ -28,14 +28,14 @@ function verbOfAck(payload: string): string {
 }
 
 export class NatsTraffic {
-  /** A stream remembers the ids of messages for minutes, in order to drop duplicates. The clock has jumped so far since the last one. */
+  /** How far the clock has jumped since the last message with an id. A stream remembers such ids for minutes, in order to drop duplicates. */
   sinceMessageIdMs = Infinity;
   private readonly publishedSubjects = new Set<string>();
   private readonly replySubjects = new Set<string>();
   /** The subjects of the messages from streams, by the subjects of their acknowledgements. */
   private readonly deliveredSubjects = new Map<string, string>();
 
-  /** Takes an operation of a program. */
+  /** Returns the label of a program's operation, or undefined if it is no publication or acknowledgement. */
   labelOf({ name, words: [subject = ''], payload }: Operation): Label | undefined {
     if (name !== 'PUB') return undefined;
     if (!OF_SERVER.test(subject))
@@ -76,7 +76,7 @@ export class NatsTraffic {
     return { sort: 'deliver', verb: 'deliver', subject: this.shown(subject), isRedelivery, content };
   }
 
-  /** For a moment at which no message is under way. */
+  /** Resets all state. Call it only while no message is under way. */
   forget(): void {
     this.sinceMessageIdMs = Infinity;
     this.publishedSubjects.clear();

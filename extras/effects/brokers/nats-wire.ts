@@ -1,4 +1,7 @@
-/** Passes a connection to NATS through. Whatever credentials the program has, the server gets those of the harness. */
+/**
+ * Relays one connection to NATS. Whatever credentials the program has, the server gets those of the harness. The base class in
+ * `relayed-connection.ts` keeps the order of the messages, and explains the methods that this class implements.
+ */
 import { attempt } from '../../../conformance/io/launch/tree.ts';
 import { lineOf, type Operation, onOperations, publicationOf } from './nats-frames.ts';
 import { ackSubjectOf, type NatsTraffic } from './nats-traffic.ts';

@@ -1,4 +1,8 @@
-/** NATS with JetStream. It is written in Go, so it gets the virtual clock by the launcher, or where that does not work by `conformance/harness/clock/library/go.c`. */
+/**
+ * Runs a NATS server with JetStream, and empties it between runs. The server is written in Go, which bypasses the C library, so the usual preload
+ * cannot give it the virtual clock. It gets the clock from the *launcher*, which traces its system calls, or where that does not work from
+ * `conformance/harness/clock/library/go.c`. In the second case the harness cannot see its timers (`hidden`).
+ */
 import { delimiter } from 'node:path';
 import { whyDeaf } from '../../../conformance/harness/clock/executables.ts';
 import { doesLauncherWork } from '../../../conformance/harness/clock/launcher-trial.ts';
@@ -26,6 +30,7 @@ write_deadline: "24h"
 const serverPath = (): string =>
   installedPath('nats-server', [...(process.env.PATH ?? '').split(delimiter), PACKAGE_FOLDER]);
 
+/** Returns why the installed server cannot follow the virtual clock, or undefined if it can. */
 export const whyNatsIsDeaf = (): string | undefined => {
   const why = attempt(() => whyDeaf(serverPath(), { allowsGo: true }));
   return why === undefined || doesLauncherWork() ? undefined : `${why}, and this machine cannot trace it`;

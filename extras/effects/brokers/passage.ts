@@ -1,4 +1,8 @@
-/** A connection that is passed through, in any protocol: `near` leads to the program, and `far` to the broker. */
+/**
+ * The base class for one connection that the harness relays between the program (`near`) and a broker (`far`). A subclass parses its protocol into
+ * units, and calls `takeFromProgram` or `takeFromBroker` with each. A unit with a label is a message, and goes to the callback `deal`, which may
+ * pause it, drop it or send it. Every other unit is passed on, in order.
+ */
 import type { Socket } from 'node:net';
 import { within } from '../../../conformance/io/clock.ts';
 import type { BrokerMessage } from './broker.ts';
@@ -24,13 +28,14 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
   readonly closed: Promise<unknown>;
   /** What `deal` has thrown. */
   failure: unknown;
-  /** The program's side is gone. */
+  /** True once the program's side is gone. */
   isLeaving = false;
   private readonly ends: Ends;
-  private readonly upward: Lane;
-  private readonly downward: Lane;
+  private readonly toBroker: Lane;
+  private readonly toProgram: Lane;
   private readonly farClosed: Promise<void>;
   private readonly awaited = new Set<(unit: Unit) => void>();
+  /** True once nothing more is passed on to the program. */
   private isMuted = false;
 
   constructor(ends: Ends) {
@@ -40,8 +45,8 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
       this.cut();
     };
     this.ends = ends;
-    this.upward = new Lane(near, failed);
-    this.downward = new Lane(far, failed);
+    this.toBroker = new Lane(near, failed);
+    this.toProgram = new Lane(far, failed);
     const nearClosed = closeOf(near);
     this.farClosed = closeOf(far);
     this.closed = Promise.all([nearClosed, this.farClosed]);
@@ -53,14 +58,14 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
 
   /** No message is waiting or held. */
   get isIdle(): boolean {
-    return this.upward.isEmpty && this.downward.isEmpty;
+    return this.toBroker.isEmpty && this.toProgram.isEmpty;
   }
 
   /** Breaks the program's side at once, and closes the broker's in order. */
   cut(): void {
     if (this.isLeaving) return;
     this.isLeaving = true;
-    this.upward.shut();
+    this.toBroker.shut();
     this.mute();
     const { near, far } = this.ends;
     near.destroy();
@@ -71,13 +76,13 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
     void within(left, LEAVING_MS).then(() => far.destroy());
   }
 
-  /** For a broker that has crashed. */
+  /** Breaks both sides at once, for a broker that has crashed. */
   sever(): void {
     this.ends.far.destroy();
     this.cut();
   }
 
-  /** Undefined for a unit of the program that is no message. It is asked when the unit's turn has come. */
+  /** Returns the label of a unit of the program, or undefined if it is no message. It is called when the unit's turn has come. */
   protected abstract labelOf(unit: Unit): Label | undefined;
 
   /** Notes a unit of the program as it is passed on, and returns the bytes that the broker gets. */
@@ -90,31 +95,31 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
   protected abstract takeLeave(): Promise<void>;
 
   protected takeFromProgram(unit: Unit): void {
-    const send = async (isHeard: boolean) => {
+    const send = async (deliversResponses: boolean) => {
       if (this.isLeaving) return;
-      if (!isHeard) this.mute();
+      if (!deliversResponses) this.mute();
       const written = writeTo(this.ends.far, this.forward(unit));
-      await Promise.all([written, isHeard ? undefined : this.barrierAfter(unit)]);
+      await Promise.all([written, deliversResponses ? undefined : this.barrierAfter(unit)]);
     };
-    this.upward.inTurn(unit.bytes.length, () => this.offer(this.labelOf(unit), send));
+    this.toBroker.inTurn(unit.bytes.length, () => this.offer(this.labelOf(unit), send));
   }
 
   /** A barrier sees the unit at once, even if a delivery before it is held. */
   protected takeFromBroker(unit: Unit, label: Label | undefined): void {
     for (const look of this.awaited) look(unit);
-    this.downward.inTurn(unit.bytes.length, () => this.offer(label, () => this.tellProgram(unit.bytes)));
+    this.toProgram.inTurn(unit.bytes.length, () => this.offer(label, () => this.tellProgram(unit.bytes)));
   }
 
   protected async tellProgram(bytes: Buffer): Promise<void> {
     if (!this.isMuted) await writeTo(this.ends.near, bytes);
   }
 
-  /** The program has not read all that it was told. */
+  /** True if the program has not read all that was written to it. */
   protected get isProgramBehind(): boolean {
     return this.ends.near.writableNeedDrain;
   }
 
-  /** Sends words of the harness. Only whole units are ever written, so these fall between two of them. */
+  /** Sends a command of the harness. Only whole units are ever written, so these bytes fall between two of them. */
   protected tellBroker(bytes: Buffer): void {
     if (this.ends.far.writable) this.ends.far.write(bytes);
   }
@@ -136,21 +141,21 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
 
   private mute(): void {
     this.isMuted = true;
-    this.downward.shut();
+    this.toProgram.shut();
   }
 
-  /** What it wrote before it left still has its turn. */
+  /** Closes the connection after the units that the program wrote before it left. */
   private noticeProgramLeft(): void {
     this.mute();
-    this.upward.inTurn(0, () => this.cut());
+    this.toBroker.inTurn(0, () => this.cut());
   }
 
   private noticeBrokerLeft(): void {
     const hangUp = () => this.ends.near.destroySoon();
-    this.upward.shut();
+    this.toBroker.shut();
     if (this.isMuted) hangUp();
-    else this.downward.inTurn(0, hangUp);
-    /** A lane that is shut has no turn in which the program's leaving could be noted. */
+    else this.toProgram.inTurn(0, hangUp);
+    /** A queue that is shut runs nothing more, so `noticeProgramLeft` could not cut the connection. */
     void this.closed.then(() => this.cut());
   }
 }

@@ -18,9 +18,11 @@ type Count = (channel: Channel, queue: string) => Promise<{ readonly messageCoun
 
 export class RabbitMq extends BrokerServer<AmqpWire> {
   private readonly login: Login = { username: 'finality', password: this.site.password };
+  /** The queues and exchanges that the relayed connections (`wires`) have declared, since AMQP cannot list them. */
   private readonly declared: Declared = { queues: new Set(), exchanges: new Set() };
   private admin: RabbitMqAdmin | undefined;
 
+  /** While no queue has a timer and no command is recent, the virtual clock may ignore the server's timers (`idle`). */
   get timers(): 'idle' | 'published' {
     return this.declared.hasTimers !== true && [...this.wires].every(({ isQuiet }) => isQuiet) ? 'idle' : 'published';
   }
@@ -80,7 +82,7 @@ export class RabbitMq extends BrokerServer<AmqpWire> {
     return [...this.wires].every(({ holdsNoMessage }) => holdsNoMessage);
   }
 
-  /** Leaves out the exclusive queues, for which their wires answer. */
+  /** Adds up a count over all queues. It leaves out exclusive queues, which `areWiresEmpty` covers. */
   private async sumOverQueues(count: Count): Promise<number> {
     const admin = await this.connectedAdmin();
     let sum = 0;

@@ -1,4 +1,7 @@
-/** What all brokers share: their starts and their end, the connections that are passed, and when they can be restored. */
+/**
+ * The base class of `Nats` and `RabbitMq`. It starts, restarts and ends the server, tracks the relayed connections (`wires`), and decides when the
+ * broker can be reset for the next run. `broker.ts` documents the public methods. `site` has the server's folder and processes.
+ */
 import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { isError } from '../../../conformance/io/realms.ts';
@@ -96,7 +99,7 @@ export abstract class BrokerServer<Wire extends AnyPassage> implements Broker {
   /** Whether it is certain that the broker has no message. */
   protected abstract isEmpty(): Promise<boolean>;
 
-  /** False if some may be left. */
+  /** Removes all messages. Returns false if some may be left. */
   protected abstract removeMessages(): Promise<boolean>;
 
   protected abstract removeEverything(): Promise<void>;

@@ -29,12 +29,12 @@ export class Site {
     this.network = network;
   }
 
-  /** That of the server, which is started last. Its helpers work only when it asks them. */
+  /** The id of the server's process, which is started last. Its helpers work only when it asks them. */
   get pids(): readonly number[] {
     return this.processes.slice(-1).flatMap(({ child, exit }) => (exit === undefined ? (child.pid ?? []) : []));
   }
 
-  /** Returns the path of the file. */
+  /** Writes a file into the folder, and returns its path. */
   write(name: string, text: string): string {
     const path = join(this.folder, name);
     writeFileSync(path, text);

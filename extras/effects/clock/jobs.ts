@@ -1,4 +1,7 @@
-/** The commands of a file that a scheduler would run, and whether one of them ever does anything. */
+/**
+ * Finds the scheduled jobs of an effects file: the commands that cron would run in production, which the harness runs while time passes. `watchJob`
+ * also notes whether a job ever does anything. If one never does, `lookups.miss` warns the user, since the test then says nothing about that job.
+ */
 
 import type { Lookups, Path } from '../../../conformance/harness/effects-file/lookups.ts';
 import { keptNamesOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -9,17 +12,18 @@ import { changedFiles, fileStampsIn } from './turns.ts';
 
 export interface ScheduledJob {
   readonly name: string;
+  /** The path at which the effects file defines the job. */
   readonly place: Path;
   readonly command: string;
 }
 
-/** `recover`, and each command among the actions that claims nothing and names no order. */
+/** Returns `recover`, and each command among the actions that promises no effect (`claims`) and uses no value of an order. */
 export function jobsOf(spec: Spec): readonly ScheduledJob[] {
-  const personal = ['order', 'order.uuid', 'key', ...keptNamesOf(spec)];
+  const perOrderPlaceholders = ['order', 'order.uuid', 'key', ...keptNamesOf(spec)];
   const actions = spec.actions.flatMap(({ name, place = [], claims, atMost, routes }) => {
     const command = routes[0]?.run;
     if (command === undefined || claims.size > 0 || atMost !== undefined) return [];
-    return placeholdersIn(command).some((each) => personal.includes(each)) ? [] : [{ name, place, command }];
+    return placeholdersIn(command).some((each) => perOrderPlaceholders.includes(each)) ? [] : [{ name, place, command }];
   });
   return spec.recover === undefined
     ? actions
@@ -33,7 +37,7 @@ export interface Watched {
   readonly deployment: { readonly dir: string };
 }
 
-/** Called before a command starts. The function that is returned, called after it, tells whether it was a job that has acted. */
+/** Call this before a command starts, and call the returned function after it. That function says whether the command was a job that changed something. */
 export function watchJob({ spec, events, lookups, deployment: { dir } }: Watched, command: string): () => boolean {
   const jobs = jobsOf(spec).filter((job) => job.command === command);
   if (jobs.length === 0) return () => false;

@@ -15,8 +15,8 @@ export const JUMPS: readonly number[] = [
 ];
 
 /**
- * The offsets from the start of a jump at which the program's scheduled jobs run. They also run at its end. Jobs take most of the
- * time of a run, so a run in coarse steps has `FEW_STOPS`, and only a run in finer ones has all `STOPS`.
+ * The program's scheduled jobs run at these offsets from the start of a jump, and at its end. Jobs take most of the time of a run, so a run in
+ * coarse steps has `FEW_STOPS`, and only a run in finer ones has all `STOPS`.
  */
 export const FEW_STOPS: readonly number[] = [6 * MINUTE, 61 * MINUTE];
 export const STOPS: readonly number[] = [

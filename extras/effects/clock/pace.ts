@@ -1,4 +1,10 @@
-/** The two ways in which time can pass for a program: on a clock that the harness moves, or in real time. */
+/**
+ * Implements the two ways in which time can pass for a program: on a virtual clock that the harness moves, or in real time. `scheduler.ts` uses
+ * either through `Pace`. The program is *at rest* when all its processes only wait.
+ *
+ * `Followers` tracks the processes on the virtual clock, and their timers. The `Fence` keeps the program away from data outside the test while the
+ * clock is ahead, since a clean-up job might take that data for old and delete it.
+ */
 import type { Followers, Timer } from '../../../conformance/harness/clock/followers.ts';
 import type { Fence } from '../../../conformance/harness/fence/fence.ts';
 
@@ -16,7 +22,7 @@ export interface Pace {
   step(ms: number): Promise<void> | undefined;
 }
 
-/** Why a program must do without the clock because of its fence, if so. The words can follow "since". */
+/** Returns why the fence forbids the virtual clock for this program, or undefined if it does not. The text can follow the word "since". */
 export function whyFenceStopsClock({ whyNot, refused }: Fence): string | undefined {
   const why =
     whyNot ?? (refused && `the program needs ${refused}, which is outside the test, while the clock is ahead`);
@@ -42,7 +48,7 @@ export const virtualPace = (followers: Followers, fence: Fence): Pace => ({
   },
 });
 
-/** In real time, so much passes between two looks at the processes. */
+/** In real time, the harness polls the processes at this interval. */
 const LOOK_MS = 50;
 /** A program that was seen to compute is looked at again sooner. */
 const BUSY_LOOK_MS = 20;

@@ -1,10 +1,12 @@
 /**
- * The scheduler has the one wait of a run: it lets the program come to rest, takes a step of time, and repeats. So a run of real
- * processes goes like one of a simulator, and a slow program or a busy machine only makes it take longer.
+ * The scheduler has the one wait of a run: it lets the program come to rest, takes a step of time, and repeats. So a run of real processes goes like
+ * one of a simulator, and a slow program or a busy machine only makes it take longer.
+ * Several waits may be under way at once, as when a call is held for a rival during the client's wait for a response. They are ordered by *holds*.
+ * The harness opens a hold whenever the program may be waiting for the harness itself, and time passes only for the waits of the newest hold. The
+ * client's waits belong to no hold, so they go on when all holds are over.
  *
- * Several waits may be under way at once, as when a call is held for a rival during the client's wait for a response. They are
- * ordered by *holds*. The harness opens a hold whenever the program may be waiting for the harness itself, and time passes only
- * for the waits of the newest hold. The client's waits belong to no hold, so they go on when all holds are over.
+ * The program is *at rest* when all its processes only wait. A `WaitProgress` tracks how much time has passed in one wait, and how large its next
+ * step may be.
  */
 
 import type { Event } from '../../../conformance/harness/events/events.ts';
@@ -15,15 +17,16 @@ import type { Pace } from './pace.ts';
 import { type Sleeping, SleepLoops } from './sleep-loops.ts';
 import { Stretch, type Wait } from './stretch.ts';
 
-/** What it needs of the run. */
+/** The scheduler needs these parts of the current run. */
 export interface Scheduled extends Sleeping {
   readonly events: readonly Event[];
   readonly signal: AbortSignal;
   readonly deployment: { readonly processor: { isAlwaysBusy: boolean } };
-  /** Things that end by themselves when their time has come, such as holds at a provider. */
+  /** The resources that end by themselves when their time has come, such as reservations at a provider. */
   readonly expiring: { readonly nextExpiry: number; expire(): void } | undefined;
   now(): number;
   record(event: Event): void;
+  /** Tells the run that the harness itself causes a wait, so that the wait is not taken for a hang. */
   disturbed(ms: number): void;
   halt(error: CouldNotRun): void;
   pause(ms: number): Promise<void>;
@@ -36,11 +39,11 @@ export interface Waiter {
 
 /** A wait whose turn it is as soon as the program is at rest. */
 interface Pending {
-  readonly stretch: Stretch;
+  readonly progress: Stretch;
   readonly hold: Waiter | undefined;
-  /** It only lets the program's sleeps pass while a response is awaited, and leaves the size of the steps to other waits. */
+  /** True if the wait only lets the program's sleeps pass while a response is awaited, and leaves the size of the steps to other waits. */
   readonly isPassive: boolean;
-  /** Its `atRest` has seen the present moment, so it needs a step next. */
+  /** True once the wait's callback `atRest` has seen the present moment, so that the wait needs a step next. */
   needsStep: boolean;
   resume(isAtRest: boolean): void;
 }
@@ -55,18 +58,18 @@ export const RESTLESS = 'a process computes without a pause';
 const GRACE_MS = 50;
 
 export class Scheduler implements Waiter {
-  /** The latest step has gone past a timer. */
+  /** True if the latest step has gone past a timer. */
   hasJustSkipped = false;
   readonly loops: SleepLoops;
   private readonly run: Scheduled;
   private readonly pace: Pace;
   private readonly holds: Waiter[] = [];
   private readonly pending = new Set<Pending>();
-  private readonly stretches = new Set<Stretch>();
+  private readonly progresses = new Set<Stretch>();
   private readonly alarms = new Set<Alarm>();
   private isDriving = false;
   /** Ends the pause of a loop that has nothing to do. */
-  private rouse = () => {};
+  private wakeLoop = () => {};
 
   constructor(run: Scheduled, pace: Pace) {
     this.run = run;
@@ -81,13 +84,13 @@ export class Scheduler implements Waiter {
     return this.pace.isVirtual;
   }
 
-  /** A long wait has had no news for a while. Whatever the program does now comes from one of its slow timers. */
+  /** True if a long wait has seen no progress for a while. Whatever the program does then comes from one of its slow timers. */
   get isLate(): boolean {
     const { settleMs } = this.run.spec.limits;
-    return [...this.stretches].some(({ wait, calmMs }) => wait.shown !== undefined && calmMs > settleMs);
+    return [...this.progresses].some(({ wait, calmMs }) => wait.shown !== undefined && calmMs > settleMs);
   }
 
-  /** A wait of the client. */
+  /** Waits on behalf of the client, outside all holds. */
   advance(wait: Wait): Promise<Stretch> {
     return this.waitIn(undefined, wait, false);
   }
@@ -104,7 +107,7 @@ export class Scheduler implements Waiter {
     }
   }
 
-  /** A wait during which the harness keeps a call of the program waiting. */
+  /** Waits in a new hold, while the harness keeps a call of the program paused. */
   hold(wait: Wait): Promise<Stretch> {
     return this.holding((waiter) => waiter.advance({ mayEndRestless: true, ...wait }));
   }
@@ -124,7 +127,7 @@ export class Scheduler implements Waiter {
   }
 
   private async waitIn(hold: Waiter | undefined, wait: Wait, isPassive: boolean): Promise<Stretch> {
-    const stretch = new Stretch(wait, this.run.events, hold !== undefined || isPassive);
+    const progress = new Stretch(wait, this.run.events, hold !== undefined || isPassive);
     let isEnded = false;
     let entry: Pending | undefined;
     const end = () => {
@@ -138,24 +141,24 @@ export class Scheduler implements Waiter {
           this.pending.delete(own);
           resolve(isAtRest);
         };
-        const own: Pending = { stretch, hold, isPassive, needsStep, resume };
+        const own: Pending = { progress, hold, isPassive, needsStep, resume };
         entry = own;
         this.pending.add(own);
         void this.drive();
       });
-    this.stretches.add(stretch);
+    this.progresses.add(progress);
     try {
       for (let needsStep = false; !isEnded && !this.run.signal.aborted; needsStep = true) {
         if (!(await nextRest(needsStep))) break;
-        await wait.atRest?.(stretch);
-        if (stretch.isOver) break;
+        await wait.atRest?.(progress);
+        if (progress.isOver) break;
       }
     } finally {
-      this.stretches.delete(stretch);
-      stretch.review();
-      stretch.end();
+      this.progresses.delete(progress);
+      progress.review();
+      progress.end();
     }
-    return stretch;
+    return progress;
   }
 
   /** The waits for which time may pass now. */
@@ -165,10 +168,10 @@ export class Scheduler implements Waiter {
 
   /** The loop that serves all waits. It ends when none is due, and is started again by a new wait or by the end of a hold. */
   private async drive(): Promise<void> {
-    if (this.isDriving) return this.rouse();
+    if (this.isDriving) return this.wakeLoop();
     this.isDriving = true;
     for (let waits = this.due; waits.length > 0 && !this.run.signal.aborted; waits = this.due) {
-      const giveUpAt = preciseTime() + this.patienceOf(waits);
+      const giveUpAt = preciseTime() + this.restTimeoutOf(waits);
       const isAtRest = await this.rest(waits, giveUpAt);
       const { due } = this;
       /** A wait or a hold that has begun meanwhile may come with work for the program. */
@@ -180,14 +183,17 @@ export class Scheduler implements Waiter {
     this.isDriving = false;
   }
 
-  /** Half of the limit leaves a held request the time to end. The watchdog alone limits the wait for a response. */
-  private patienceOf(waits: readonly Pending[]): number {
+  /**
+   * Returns how long the program may take to come to rest. Half of the run's limit leaves a paused request the time to end. Passive waits have no
+   * limit here: the run's watchdog ends them.
+   */
+  private restTimeoutOf(waits: readonly Pending[]): number {
     const { runMs } = this.run.spec.limits;
     const active = waits.filter(({ isPassive }) => !isPassive);
-    return Math.min(...active.map(({ stretch }) => (stretch.wait.mayEndRestless ? runMs / 2 : runMs)));
+    return Math.min(...active.map(({ progress }) => (progress.wait.mayEndRestless ? runMs / 2 : runMs)));
   }
 
-  /** False if the program is still at work when the waits have changed, or at `giveUpAt`. */
+  /** Waits until the program is at rest. Returns false if it is still at work when the waits have changed, or at `giveUpAt`. */
   private rest(waits: readonly Pending[], giveUpAt: number): Promise<boolean> {
     const { run } = this;
     if (waits.some(({ isPassive }) => !isPassive)) run.disturbed(0);
@@ -198,7 +204,7 @@ export class Scheduler implements Waiter {
   }
 
   private giveUpRest(waits: readonly Pending[]): void {
-    const mayEnd = waits.filter(({ stretch }) => stretch.wait.mayEndRestless === true);
+    const mayEnd = waits.filter(({ progress }) => progress.wait.mayEndRestless === true);
     for (const each of mayEnd) each.resume(false);
     if (mayEnd.length > 0) return;
     this.run.deployment.processor.isAlwaysBusy = true;
@@ -210,12 +216,12 @@ export class Scheduler implements Waiter {
     const { run, pace } = this;
     const { whyNot } = pace;
     if (whyNot !== undefined) return run.halt(new CouldNotRun('target', whyNot));
-    for (const { stretch, isPassive } of waits) {
-      if (stretch.wait.shown !== undefined && !isPassive) stretch.reviewAndHidePolls();
-      else stretch.review();
+    for (const { progress, isPassive } of waits) {
+      if (progress.wait.shown !== undefined && !isPassive) progress.reviewAndHidePolls();
+      else progress.review();
     }
-    const mustAct = ({ stretch, needsStep }: Pending) =>
-      stretch.isOver || (stretch.wait.atRest !== undefined && !needsStep);
+    const mustAct = ({ progress, needsStep }: Pending) =>
+      progress.isOver || (progress.wait.atRest !== undefined && !needsStep);
     const acting = waits.filter(mustAct);
     for (const each of acting) each.resume(true);
     if (acting.length > 0) return yieldToEventLoop();
@@ -223,7 +229,7 @@ export class Scheduler implements Waiter {
     const hasNothingToSkip = waits.every(({ isPassive }) => isPassive) && pace.nextTimerMs === Infinity;
     if (!hasNothingToSkip || this.alarms.size > 0) return this.step(waits);
     await new Promise<void>((resolve) => {
-      this.rouse = resolve;
+      this.wakeLoop = resolve;
       setTimeout(resolve, GRACE_MS).unref();
     });
   }
@@ -231,9 +237,9 @@ export class Scheduler implements Waiter {
   private async step(waits: readonly Pending[]): Promise<void> {
     const { run, pace, alarms } = this;
     const active = waits.filter(({ isPassive }) => !isPassive);
-    const leastMs = Math.min(...(active.length > 0 ? active : waits).map(({ stretch }) => stretch.leastStepMs));
+    const leastMs = Math.min(...(active.length > 0 ? active : waits).map(({ progress }) => progress.leastStepMs));
     const limits = [
-      ...waits.map(({ stretch }) => stretch.mostStepMs),
+      ...waits.map(({ progress }) => progress.mostStepMs),
       ...[...alarms].map(({ at }) => at - run.now()),
       run.expiring?.nextExpiry ?? Infinity,
       pace.longestStepMs,
@@ -241,7 +247,7 @@ export class Scheduler implements Waiter {
     const wantedMs = Math.min(Math.max(leastMs, pace.nextTimerMs), ...limits);
     const ms = Math.ceil(Math.max(1, this.loops.step(wantedMs, pace.timers)));
     this.hasJustSkipped = Stretch.isSkipping(ms, pace.nextTimerMs);
-    if (this.isVirtual && waits.some(({ stretch }) => stretch.wait.shown !== undefined)) run.record(clockStep(ms));
+    if (this.isVirtual && waits.some(({ progress }) => progress.wait.shown !== undefined)) run.record(clockStep(ms));
     for (const each of waits) {
       each.stretch.pass(ms);
       each.needsStep = false;

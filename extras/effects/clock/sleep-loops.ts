@@ -1,6 +1,6 @@
 /**
  * A step of the clock that goes past a timer makes it fire once in place of many times. That does no harm to a poller, but a program
- * that counts its sleeps, as in "twenty times three seconds", never gets to the end. Not every tick of every run can be played, so
+ * that counts its sleeps, as in "twenty times three seconds", never gets to the end. It would take too long to simulate every tick of every run, so
  * this file chooses the sleeps that are *followed*, which no step goes past:
  * - After a fault, those of a length that the idle program does not have, and those that are so long that they take few steps.
  * - In an `exact` run, also the short ones of the idle program. Such a run confirms a failure that more time might have mended.
@@ -15,17 +15,23 @@ import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 
 export interface Sleeping {
   readonly spec: Spec;
+  /** The size of the clock's steps. The search takes `coarse` ones, and confirms a failure in `exact` ones. */
   readonly grain: Grain;
+  /** `firstTriedAt` is infinite until the run begins to offer faults. */
   readonly faults: { readonly injectedCount: number; readonly firstTriedAt: number };
+  /** What the run without faults has found. It is undefined during that run itself. */
   readonly root: { readonly idleSleepsMs?: readonly number[] | undefined } | undefined;
   readonly time: { readonly isJumping: boolean } | undefined;
 }
 
-/** How many steps of one run may be shortened. Those of an exact run last for a horizon of sleeps of 100 ms. */
+/** At most this many steps of one run are shortened. The steps of an exact run are enough for sleeps of 100 ms throughout the horizon. */
 const [MAX_STEPS, MAX_EXACT_STEPS] = [400, 6_500];
-/** Runtimes sleep for less than the first in the middle of their work, and pollers for less than the second. */
+/**
+ * Shorter sleeps are not followed. Runtimes sleep for less than `SHORTEST_NEW_MS` in the middle of their work, and pollers for less than
+ * `SHORTEST_IDLE_MS`.
+ */
 const [SHORTEST_NEW_MS, SHORTEST_IDLE_MS] = [50, 300];
-/** A sleep is cheap to follow if so many of it fill the horizon. The HTTP server of Node wakes 20 times in ten minutes. */
+/** A sleep is cheap to follow if at most this many of it fill the horizon. The HTTP server of Node wakes 20 times in ten minutes. */
 const FEW_ROUNDS = 24;
 /** More very short sleeps in a row than this are a poll. */
 const MAX_REMNANTS = 3;
@@ -83,12 +89,12 @@ export class SleepLoops {
     this.run = run;
   }
 
-  /** Only of the run without faults: the lengths of the sleeps that the idle program keeps repeating. */
+  /** The lengths of the sleeps that the idle program keeps repeating. Only the run without faults measures them. */
   get skippedLengthsMs(): number[] {
     return this.idle.lengthsMs;
   }
 
-  /** The step to take in place of `wantedMs`. */
+  /** Returns the step to take in place of `wantedMs`. It is shorter if a followed sleep ends sooner. */
   step(wantedMs: number, timers: readonly Timer[]): number {
     const { faults, grain, root, time } = this.run;
     if (faults.injectedCount > this.knownFaults) [this.knownFaults, this.sinceFaultMs] = [faults.injectedCount, 0];
@@ -140,6 +146,6 @@ export class SleepLoops {
   }
 }
 
-/** So coarse that the speed of the machine hardly shows in a report. */
+/** Rounds a time down so coarsely that the speed of the machine hardly shows in a report. */
 const roundedDown = (ms: number): number =>
   ([300, 120, 60, 10].find((seconds) => seconds * SECOND <= ms) ?? 1) * SECOND;

@@ -1,4 +1,8 @@
-/** A *stretch* is the time that passes in one wait. It follows what the program does meanwhile, and says how large the next step may be. */
+/**
+ * `WaitProgress` tracks one wait of the scheduler: how much time has passed, and how large the next step may be. Steps are small just after *news*
+ * (an event that is no poll or heartbeat), since a retry may follow soon. They grow with the time since then, `calmMs`, so that two idle days take
+ * few steps.
+ */
 import { type Grain, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Event } from '../../../conformance/harness/events/events.ts';
 import { isChange, newsIn } from '../history/news.ts';
@@ -7,17 +11,17 @@ import { isClockStep } from '../history/time.ts';
 /** What to wait for. The wait ends at the first of `mostMs`, `calmMs`, `until` and `isOver`. */
 export interface Wait {
   readonly mostMs: number;
-  /** It ends once there has been no news for so long. */
+  /** The wait ends once there has been no news for this long. */
   readonly calmMs?: number;
-  /** It ends at once when this settles, even if the program is at work. */
+  /** The wait ends at once when this promise settles, even if the program is at work. */
   readonly until?: Promise<unknown> | undefined;
   /** Asked whenever the program is at rest. */
   readonly isOver?: (() => boolean) | undefined;
   /** Awaited whenever the program is at rest, before `isOver` is asked. No time passes for this wait meanwhile. */
   readonly atRest?: ((stretch: Stretch) => Promise<unknown>) | undefined;
-  /** No step goes beyond this moment of the stretch, so that `atRest` can act then. */
+  /** No step goes beyond this offset from the start of the wait, so that `atRest` can act then. */
   readonly nextStopMs?: (() => number) | undefined;
-  /** By default `fine`. */
+  /** How fast the steps grow. The default is `fine`, which is the slowest. */
   readonly grain?: Grain;
   /** Whether the history shows its steps: all of them, or only those that news has followed. By default it shows none. */
   readonly shown?: 'always' | 'before news';
@@ -33,7 +37,7 @@ const LEAST_EXACT_STEP_MS = 10;
 /** While a call is open, a heartbeat may be keeping a lease. So fine and medium steps stay below this for half an hour. */
 const HEARTBEAT_MS = 4 * SECOND;
 /** After so many steps with news, the steps grow although there is more. */
-const MAX_STIRS = 30;
+const MAX_STEP_RESETS = 30;
 
 export class Stretch {
   readonly wait: Wait;
@@ -43,12 +47,12 @@ export class Stretch {
   /** How many reviews have found a change among the news. */
   changeCount = 0;
   private readonly events: readonly Event[];
-  /** A request is open, or a call of the program is held. */
+  /** True if a request is open, or a call of the program is paused. */
   private readonly isInCall: boolean;
   private readonly knownCalls = new Set<string>();
   private reviewedCount: number;
   private stepsSinceNews: Event[] = [];
-  private stirs = 0;
+  private activityCount = 0;
 
   /** `events` is the run's list, which grows. */
   constructor(wait: Wait, events: readonly Event[], isInCall: boolean) {
@@ -63,7 +67,7 @@ export class Stretch {
     return this.passedMs >= mostMs || this.calmMs >= calmMs || isOver?.() === true;
   }
 
-  /** Not every tick of two days can be played, so a step skips the timers within a share of the calm. */
+  /** The smallest next step. It is a share of the time since the latest news, and the timers within it fire together. */
   get leastStepMs(): number {
     const { calmMs, isInCall } = this;
     const grain = this.wait.grain === 'exact' ? 'fine' : (this.wait.grain ?? 'fine');
@@ -80,7 +84,7 @@ export class Stretch {
     return Math.min(Math.min(mostMs, nextStopMs?.() ?? Infinity) - this.passedMs, calmMs - this.calmMs);
   }
 
-  /** The timer that is due in `timerMs` would be late by more than the program can be expected to bear. */
+  /** Whether a step of `stepMs` would make the timer that is due in `timerMs` later than the program can be expected to bear. */
   static isSkipping(stepMs: number, timerMs: number): boolean {
     return stepMs > Math.max(LEAST_STEP_MS, timerMs) + LEAST_STEP_MS;
   }
@@ -112,11 +116,13 @@ export class Stretch {
     for (const event of this.review(hasActed)) event.isIdle = true;
   }
 
+  /** Notes that the program has done something, which makes the steps small again. */
   stir(): void {
     this.stepsSinceNews = [];
-    if (this.stirs++ < MAX_STIRS) this.calmMs = 0;
+    if (this.activityCount++ < MAX_STEP_RESETS) this.calmMs = 0;
   }
 
+  /** Hides the steps after the last news from the report, if the wait asks for that. */
   end(): void {
     if (this.wait.shown === 'before news') for (const step of this.stepsSinceNews) step.isIdle = true;
   }

@@ -1,9 +1,10 @@
 /**
- * The fault `time-passes`, with the points at which it can strike, and the file's scheduled jobs, which run while time passes there
- * and at the end.
+ * Injects the fault `time-passes`, which makes the virtual clock jump while something waits, such as a request on its way to a provider. It also
+ * runs the file's scheduled jobs during such a jump, and at the end of a run. `at` offers the fault to the schedule, and `hold`, `crash` or `jump`
+ * carries it out.
  *
- * A point before a second request combines two faults: `time-passes`, and the one that sends that request (`rival`, `followed` or
- * `together`). If either is left out, so is the point.
+ * A point before a second request combines two faults: `time-passes`, and the one that sends that request (`rival`, `followed` or `together`). If
+ * either is left out, so is the point. The names of the delays are part of the ids of points in saved failures, and must not change.
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
@@ -26,14 +27,16 @@ import { FEW_STOPS, JUMPS, STOPS } from './jump-lengths.ts';
 import type { Scheduled, Scheduler, Waiter } from './scheduler.ts';
 import type { Wait as SchedulerWait, Stretch } from './stretch.ts';
 
-interface Host extends Pick<Scheduled, 'signal' | 'record' | 'pause'>, Watched {
+interface TimeContext extends Pick<Scheduled, 'signal' | 'record' | 'pause'>, Watched {
   readonly scheduler: Scheduler;
   readonly grain: Grain;
   readonly schedule: FaultSchedule;
   readonly values: Values;
   readonly faults: { isRetry(purpose: string, place: string): boolean };
+  /** `front` is the instance that takes the client's requests. */
   readonly deployment: { readonly dir: string; readonly front: Instance };
   readonly races: { releaseHeldJobs(): void };
+  /** Offers these faults at a place, and returns the one that the schedule has there. */
   faultAt<Name extends FaultName>(call: string, faults: readonly Name[]): Name | undefined;
   start(command: string, own: Readonly<Record<string, string>>, values: Values): Program;
   killCaller(caller: Instance): Promise<void>;
@@ -49,33 +52,34 @@ export type Wait =
 export class Time {
   /** The file's `clock`, in ms. */
   readonly length: number;
-  /** Of the fault, once it has struck. */
+  /** The length of the jump, once the fault has been injected. */
   jumpMs: number | undefined;
-  /** The time of the fault is passing right now. */
+  /** True while the jump is under way. */
   isJumping = false;
   /** How much of the jump had passed when the caller gave up, or a provider last changed. */
   turnMs: number | undefined;
   /** The program must not be started before this resolves. */
   downtime: Promise<void> | undefined;
-  /** The form in which the fault has struck. */
+  /** The kind of delay that was injected. */
   wait: Wait | undefined;
-  private readonly run: Host;
+  private readonly run: TimeContext;
   private readonly started: Program[] = [];
+  /** The offsets within a jump at which the scheduled jobs run. */
   private readonly stops: readonly number[];
-  /** The stretches that are under way, each with the time from which on its statements get no faults. */
-  private readonly passages = new Map<Stretch, number>();
+  /** The waits that are under way, each with the offset from which on its statements get no faults. */
+  private readonly activeWaits = new Map<Stretch, number>();
   /** The scheduled job that has just been started, until the program is at rest again. */
   private startedJob: ScheduledJob | undefined;
   private passed = 0;
 
-  constructor(run: Host, clock: string) {
+  constructor(run: TimeContext, clock: string) {
     this.run = run;
     this.stops = run.grain === 'coarse' ? FEW_STOPS : STOPS;
     this.length = msOf(clock);
   }
 
   get isPassing(): boolean {
-    return this.passages.size > 0;
+    return this.activeWaits.size > 0;
   }
 
   /** How much time the faults and pauses of this run have let pass. */
@@ -89,16 +93,16 @@ export class Time {
   }
 
   /**
-   * How often a poller asks in a jump depends on the steps of the clock, so no schedule can name one of its calls. Writes to
-   * providers stay fault points, unless `recover` sends them.
+   * Whether this point is exempt from faults at the moment. How often a poller asks in a jump depends on the steps of the clock, so no schedule can
+   * name one of its calls. Writes to providers stay fault points, unless `recover` sends them.
    */
   spares(point: string): boolean {
     if (this.startedJob?.place[0] === 'recover') return true;
-    const isInJump = [...this.passages].some(([{ passedMs }, sparedFromMs]) => passedMs >= sparedFromMs);
+    const isInJump = [...this.activeWaits].some(([{ passedMs }, sparedFromMs]) => passedMs >= sparedFromMs);
     return (isInJump || this.startedJob !== undefined) && !isProviderWrite(parsePoint(point).place);
   }
 
-  /** A schedule has the fault at most once. */
+  /** Returns the fault if it can still be offered, since a schedule has it at most once. */
   faults(effect?: Effect): readonly 'time-passes'[] {
     return (this.wait ?? this.jumpMs) === undefined ? allowed(['time-passes'], this.run.spec, effect) : [];
   }
@@ -135,7 +139,7 @@ export class Time {
     return this.jumpBy(Math.min(this.length, most), why, hooks, waiter);
   }
 
-  /** A schedule may shorten the jump. */
+  /** Lets up to `most` ms pass, or less if the schedule says so. `why` is the text of the note in the history. */
   async jumpBy(most: number, why: string, hooks: Hooks, waiter: Waiter = this.run.scheduler): Promise<void> {
     const { run } = this;
     const ms = Math.min(run.schedule.find((step) => step.ms !== undefined)?.ms ?? Infinity, most);
@@ -165,7 +169,10 @@ export class Time {
     await run.scheduler.awaiting(Promise.race([over, run.pause(run.spec.limits.runMs)]), horizonMs);
   }
 
-  /** Returns how much has passed, and how much of that had when a provider last changed. */
+  /**
+   * Lets up to `ms` pass, and runs the scheduled jobs at each stop. Returns how much has `passed`, and as `turn` the offset at which a provider last
+   * changed.
+   */
   async pass(
     ms: number,
     hooks: Hooks = {},
@@ -179,23 +186,23 @@ export class Time {
     const stops = [...this.stops.filter((each) => each < ms), ms];
     let turn: number | undefined;
     let reviewedCount: number | undefined;
-    const afterWork = async (stretch: Stretch, hasActed: boolean) => {
-      await hooks.atRest?.(stretch);
+    const afterWork = async (progress: Stretch, hasActed: boolean) => {
+      await hooks.atRest?.(progress);
       const events = run.events.slice(reviewedCount ?? run.events.length);
-      if (events.some((each) => each.type === 'late' || changesIn(each).length > 0)) turn = stretch.passedMs;
+      if (events.some((each) => each.type === 'late' || changesIn(each).length > 0)) turn = progress.passedMs;
       reviewedCount = run.events.length;
-      stretch.reviewAndHidePolls(hasActed);
+      progress.reviewAndHidePolls(hasActed);
     };
-    const atRest = async (stretch: Stretch) => {
-      this.passages.set(stretch, sparedFromMs);
-      this.passed = Math.max(this.passed, before + stretch.passedMs);
-      await afterWork(stretch, false);
-      if (stretch.passedMs < (stops[0] ?? Infinity)) return;
+    const atRest = async (progress: Stretch) => {
+      this.activeWaits.set(progress, sparedFromMs);
+      this.passed = Math.max(this.passed, before + progress.passedMs);
+      await afterWork(progress, false);
+      if (progress.passedMs < (stops[0] ?? Infinity)) return;
       stops.shift();
-      for (const job of jobs) await afterWork(stretch, await this.runJob(job, running, waiter));
+      for (const job of jobs) await afterWork(progress, await this.runJob(job, running, waiter));
     };
     const nextStopMs = () => Math.min(stops[0] ?? Infinity, hooks.nextStopMs?.() ?? Infinity);
-    const stretch = await waiter.advance({
+    const progress = await waiter.advance({
       grain: run.grain,
       ...hooks,
       mostMs: ms,
@@ -203,8 +210,8 @@ export class Time {
       atRest,
       nextStopMs,
     });
-    this.passages.delete(stretch);
-    return { passed: stretch.passedMs, turn };
+    this.activeWaits.delete(progress);
+    return { passed: progress.passedMs, turn };
   }
 
   /** A job that sleeps, or waits for a lock, goes on while time passes. One that fails has its next turn. True if it has acted. */

@@ -1,7 +1,9 @@
 /**
- * A *turn* of the program ends at the first rest after it has changed something: at a provider, in a store, or in its folder. The
- * harness cannot see whether that was a job or an expiry, and does not need to. Only the first change of each kind in one wait counts,
- * so that a heartbeat or a log makes one turn at most.
+ * A *turn* of the program ends at the first rest after it has changed something: at a provider, in a store, or in its folder. The harness cannot see
+ * whether that was a job or an expiry, and does not need to. Only the first change of each kind in one wait counts, so that a heartbeat or a log
+ * makes one turn at most.
+ *
+ * The client counts its waits in turns, so that a schedule means the same on a fast and a slow machine.
  */
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -37,14 +39,14 @@ export class Turns {
   }
 
   /** Called at each rest. Returns whether a turn has just ended. */
-  hasEnded(stretch: Stretch): boolean {
+  hasEnded(progress: Stretch): boolean {
     const before = this.stamps;
     this.stamps = fileStampsIn(this.dir);
     const newFiles = changedFiles(before, this.stamps).filter((name) => !this.knownFiles.has(name));
     for (const name of newFiles) this.knownFiles.add(name);
-    if (newFiles.length > 0) stretch.stir();
-    const hasEnded = newFiles.length > 0 || stretch.changeCount > this.knownChangeCount;
-    this.knownChangeCount = stretch.changeCount;
+    if (newFiles.length > 0) progress.stir();
+    const hasEnded = newFiles.length > 0 || progress.changeCount > this.knownChangeCount;
+    this.knownChangeCount = progress.changeCount;
     this.count += Number(hasEnded);
     return hasEnded;
   }

@@ -1,10 +1,13 @@
-/** Commands of Redis as fault points: a name that is the same in every run, and what kind of statement each is. */
+/**
+ * Names and classifies the commands of Redis for `redis.ts`. A command's *shape* is its name as a fault point, such as `SET lock:{order} NX`. Saved
+ * failures store shapes, so a shape must be the same in every run and release. `Words` are a command and its arguments.
+ */
 import { createHash } from 'node:crypto';
 import type { StatementResponse } from '../../../conformance/harness/events/events.ts';
 import type { Words } from '../../../conformance/harness/stores/redis-wire.ts';
 import type { Kind } from '../../../conformance/harness/stores/statements.ts';
 
-/** Commands about the connection or the server, those that block, and pub/sub. */
+/** Matches the kind `upkeep`, which is no fault point: commands about the connection or the server, those that block, and pub/sub. */
 const UPKEEP =
   /^(AUTH|SELECT|PING|ECHO|TIME|INFO|CLIENT|COMMAND|CONFIG|QUIT|RESET|SCRIPT|FUNCTION|MULTI|DISCARD|(UN)?WATCH|WAIT\w*|B[LRZ]\w+|XREAD\w*|S?PUB\w+)$/;
 /** Every other command is taken for a write. */
@@ -19,7 +22,10 @@ export function kindOfCommands(commands: readonly Words[]): Kind {
   return queued.length > 0 && queued.every((name) => READ.test(name)) ? 'read' : 'write';
 }
 
-/** `key` is scrubbed. Any other part of it that may be an id or a token is left out. */
+/**
+ * Replaces each part of a key that may be an id or a token by `?`. The caller has already removed the run's random text, which leaves an order as
+ * `order-1a`.
+ */
 export const shapeOfKey = (key: string): string =>
   key
     .replace(/order-1[a-z]?/g, '{order}')
@@ -34,12 +40,15 @@ const digestOf = (script: string): string => createHash('sha1').update(script, '
 export class Scripts {
   private readonly callsByDigest = new Map<string, readonly string[]>();
 
-  /** Client libraries send a digest first, and the text only when the server has answered NOSCRIPT. That try does nothing. */
+  /**
+   * Whether the command names a script by an unknown digest. Client libraries send the digest first, and the text only after the server's NOSCRIPT.
+   * That first try does nothing.
+   */
   lacks([command = '', digest = '']: Words): boolean {
     return command.startsWith('EVALSHA') && !this.callsByDigest.has(digest.toLowerCase());
   }
 
-  /** None for a command that is no script. */
+  /** Returns the commands that a Lua script calls, and none for a command that is no script. */
   callsOf([command = '', first = '', second = '']: Words): readonly string[] {
     if (command.startsWith('EVALSHA')) return this.callsByDigest.get(first.toLowerCase()) ?? [];
     if (!/^(EVAL|SCRIPT)/.test(command)) return [];
@@ -53,7 +62,10 @@ export class Scripts {
 /** The keys and the values of a command, without the text of its script and the number of that script's keys. */
 export const argumentsOf = (words: Words): Words => words.slice(/^(EVAL|FCALL)/.test(words[0] ?? '') ? 3 : 1);
 
-/** The command with its first key. A script has the same name whether it comes by its text or by its digest. */
+/**
+ * Returns the command with the shape of its first key. A script has the same name whether it comes by its text or by its digest. `scrubbed` removes
+ * the values that differ between runs.
+ */
 export function shapeOfCommand(words: Words, scrubbed: (text: string) => string): string {
   const [command = '', first, count, firstOfScript] = words;
   const shaped = (key: string | undefined) => (key === undefined ? [] : [shapeOfKey(scrubbed(key))]);
@@ -84,7 +96,7 @@ export function keysAwaitedBy([command = '', ...rest]: Words): Words {
 export const claimIn = (words: Words): string | undefined =>
   words[0] === 'SETNX' || optionsOf(words).includes('NX') ? words[1] : undefined;
 
-/** From the first line of an answer. It shows no stored text, and a count or an amount only if it `showsNumbers`. */
+/** Summarizes a response from its first line in the protocol RESP. The summary shows no stored text, and no number of more than seven digits. */
 export function answerOf(line: string): StatementResponse {
   if (/^([$*]-1|_)$/.test(line)) return { kind: 'nothing', text: 'nil' };
   if (/^[-!]/.test(line)) return { kind: 'error', text: `error ${/^-([A-Z]+)/.exec(line)?.[1] ?? ''}`.trimEnd() };

@@ -1,16 +1,19 @@
-/** One database of a deployment, as the harness itself uses it. Its connections do not go through the program's port. */
+/**
+ * A `DatabaseCopy` is one clone of the template database, which one deployment of the program uses. The harness saves, restores and inspects it
+ * through this class, whose connections (`Link`) bypass the relay and so meet no faults. `Engine` has what differs between PostgreSQL and MySQL.
+ */
 
 import type { Account, Engine, Link } from '../../../conformance/harness/stores/engine.ts';
 import type { Routines } from '../../../conformance/harness/stores/statements.ts';
 import { sleep } from '../../../conformance/io/clock.ts';
 import { Snapshot } from './snapshot.ts';
 
-/** MySQL lets another connection decide a branch only once it has noticed that the branch's own connection is closed. */
+/** MySQL lets another connection roll back a prepared transaction only once it has noticed that the transaction's own connection is closed. */
 const [ROLLBACK_TRIES, ROLLBACK_PAUSE_MS] = [100, 20];
 
 export class Copy {
   readonly name: string;
-  /** The xids that the program has used here. */
+  /** The ids of the distributed transactions that the program has used here. */
   readonly xids = new Set<string>();
   private readonly engine: Engine;
   private readonly account: Account;
@@ -47,6 +50,7 @@ export class Copy {
     await this.snapshot;
   }
 
+  /** Puts the saved rows back. Returns false if that has failed, or if none were saved. */
   async restore(): Promise<boolean> {
     return (await (await this.snapshot)?.restore().catch(() => false)) ?? false;
   }
@@ -55,11 +59,12 @@ export class Copy {
     return (await this.engine.tables(await this.linked())).length > 0;
   }
 
+  /** Whether a statement is waiting for a lock. */
   async isBlocked(): Promise<boolean> {
     return this.engine.isBlocked(await this.linked(), this.name).catch(() => false);
   }
 
-  /** They are read at the first call, since a program may run its migrations when it starts. */
+  /** Returns the names of the stored functions and triggers. They are read at the first call, since a program may run its migrations when it starts. */
   routines(): Promise<Routines> {
     this.knownRoutines ??= this.linked()
       .then((link) => link.rows(this.engine.routines))
@@ -75,7 +80,7 @@ export class Copy {
     return this.xids.size === 0 ? [] : this.engine.prepared(await this.linked(), [...this.xids]);
   }
 
-  /** A branch that is still prepared would keep the database from being dropped. */
+  /** Rolls back the prepared transactions, which would keep the database from being dropped. */
   async rollBackPrepared(): Promise<void> {
     for (let tries = 0; tries < ROLLBACK_TRIES; tries++) {
       const left = await this.prepared().catch(() => []);

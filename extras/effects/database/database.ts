@@ -1,6 +1,10 @@
 /**
- * The database of one deployment: a copy of its own of the template, and of each *further database* that the setup has created.
- * A connection that names one of those gets it. Any other name leads to the *first* database.
+ * Gives one deployment (an installation of the program) its SQL database, and relays the program's connections to it. The file's `setup` fills a
+ * template once, and each deployment gets a copy of that, and of each *further database* that the setup has created. A connection that names a
+ * further database gets it. Any other name leads to the *first* database.
+ *
+ * `host` is the current run, whose `refuse` ends it without a verdict. `server.tenancy` is set if the server is the user's own. A `Guard` then
+ * refuses statements that would reach beyond the test's databases. An *xid* is the id of a distributed transaction.
  */
 
 import type { Socket } from 'node:net';
@@ -23,16 +27,16 @@ import { Store } from './store.ts';
 export interface DatabaseOptions {
   /** Statements get only the faults that can make a difference. */
   readonly isPruned: boolean;
-  /** It may serve several runs. */
+  /** True if the database may serve several runs, so that its rows must be saved and restored. */
   readonly isKeeping: boolean;
 }
 
-/** The migrations of a real application take minutes, and a request that hangs should not be given as long. */
-const SETUP_PATIENCE = 10;
+/** The setup gets this multiple of the usual time limit, since the migrations of a real application take minutes. */
+const SETUP_TIMEOUT_FACTOR = 10;
 const CHANGES_DATABASES = /\b(create|replace|drop)\s+(database|schema)\b/i;
 /** A program connects to one of these to wait for the server, or to create its database. */
 const OF_EVERY_SERVER = ['', 'postgres', 'template1', 'mysql', 'information_schema'];
-/** The errors of MySQL and of PostgreSQL. */
+/** Matches the error for a duplicate xid, in MySQL and in PostgreSQL. */
 const DUPLICATE_XID = /^error (1440|42710)$/;
 const SHARED_XID =
   'the program uses one xid in two databases, which the harness keeps on one server: give each branch a qualifier or a name of its own';
@@ -48,7 +52,7 @@ export class Database extends Store {
   /** The name under which the services of a system ask for the first database. */
   private aliasOfFirst: string | undefined;
   private isSettingUp = false;
-  /** For the queries of the file, which have no more rights than the program. */
+  /** The connection for the queries of the effects file, which have no more rights than the program. */
   private reader: Promise<{ readonly link: Link; readonly user: string }> | undefined;
   private refusal: string | undefined;
 
@@ -59,7 +63,7 @@ export class Database extends Store {
     this.names = new StatementNames(server.written.kind);
   }
 
-  /** Of the statements that were fault points, by their names. */
+  /** The tables of each statement that was a fault point, by the statement's name. */
   get tables(): ReadonlyMap<string, Tables> {
     return this.names.tables;
   }
@@ -77,7 +81,7 @@ export class Database extends Store {
     return !(await Promise.all(this.copies.map((copy) => copy.restore()))).includes(false);
   }
 
-  /** The rows of a query of the file, as JSON. It does not go through the port. */
+  /** Runs a query of the effects file, and returns its rows as JSON. The query bypasses the relay. */
   async query(name: string, sql: string, values: Values): Promise<{ readonly text: string; readonly json: unknown }> {
     const escaped: Values = (each) => asText(values(each)) && this.server.engine.escaped(asText(values(each)) ?? '');
     const [guard, statement] = [this.guard(), filledText(sql, escaped)];
@@ -120,7 +124,10 @@ export class Database extends Store {
     return { user: login.user, link: await (this.server.tenancy ? copy.newLink(login) : copy.linked()) };
   }
 
-  /** A script that sets up may go on after a refusal, as `psql` does. Nothing is judged after a refusal under test, or a lack of rights. */
+  /**
+   * Returns the guard of a server of the user's. A setup script may go on after a refusal, as `psql` does, so that is only a warning. A refusal
+   * while faults are tried, or a lack of rights, ends the run.
+   */
   private guard(): Guard | undefined {
     return this.server.tenancy?.guard(this.first, (why) => {
       this.refusal = why;
@@ -135,17 +142,17 @@ export class Database extends Store {
     const account = await server.account();
     const entrance = this.listen(host, account.address, (near, far) => this.pass(near, far));
     const names = await server.copy(async (template) => {
-      await this.leadTo(template, entrance, host);
+      await this.makeFirst(template, entrance, host);
       await this.setUp(host);
     });
     const [first = '', ...further] = names;
     this.copies = names.map((name) => new Copy(name, server.engine, account));
     this.further = further;
-    await this.leadTo(first, entrance, host);
+    await this.makeFirst(first, entrance, host);
   }
 
   /** Makes this database the first, and gives the placeholders their values. */
-  private async leadTo(name: string, entrance: Entrance, host: Host): Promise<void> {
+  private async makeFirst(name: string, entrance: Entrance, host: Host): Promise<void> {
     const { user, password } = await this.server.login();
     /** A password such as `postgres` is the user's, and is hidden with the URL that has it. */
     if (!/^[a-z]*$/.test(password)) host.deployment.credentials.add(password);
@@ -163,7 +170,7 @@ export class Database extends Store {
     const title = `setup of ${name}`;
     this.isSettingUp = true;
     try {
-      if (setup !== undefined) await host.helper(title, setup, undefined, SETUP_PATIENCE);
+      if (setup !== undefined) await host.helper(title, setup, undefined, SETUP_TIMEOUT_FACTOR);
     } catch (error) {
       if (this.refusal === undefined || !(error instanceof CouldNotRun)) throw error;
       throw new CouldNotRun(error.fault, `${this.refusal}. Then ${error.message}`);

@@ -1,4 +1,8 @@
-/** What a store needs of the run, and how it names a statement to it. */
+/**
+ * Declares what the relay before a database or Redis needs of the current run (`StoreContext`, which `RunContext` in `drivers/` implements), and how
+ * the relay describes a statement. A *place* is a statement's name as a fault point. The *routine* is what the idle program sends by itself, which
+ * gets no faults.
+ */
 import type { Socket } from 'node:net';
 import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -16,6 +20,7 @@ import type { Site } from '../sandbox/site.ts';
 
 export interface Host {
   readonly spec: Spec;
+  /** The listeners and the network in which the program runs. */
   readonly site: Site;
   readonly schedule: readonly { readonly at: string; readonly fault: FaultName }[];
   readonly deployment: {
@@ -23,22 +28,29 @@ export interface Host {
     callerOf(socket: Socket): Instance;
   };
   readonly outputs: { unrecordedCount: number };
+  /** The lines that the report lists under "Not seen". */
   readonly unseen: Unseen[];
+  /** Notes which names of the effects file were found, so that a misspelt one is reported. */
   readonly lookups: Lookups;
+  /** The fault points of the run without faults. It is undefined during that run itself. */
   readonly root: { readonly points: readonly Point[] } | undefined;
   readonly path: FaultPath;
   readonly scheduler: Scheduler;
+  /** Set during background work and `recover`, for which no request waits. */
   readonly phase: Phase | undefined;
-  /** Faults are being tried. */
+  /** True during the part of the run in which faults may be injected. */
   readonly isTrying: boolean;
   /** Statements are recorded although no faults are tried, as those of an earlier action are. */
   readonly isRecordingStatements: boolean;
+  /** Removes the values that differ between runs from a text. */
   scrubbed(text: string): string;
-  /** It also puts the name of each value that a step has kept in its place, as `{cart}`. */
+  /** Does what `scrubbed` does, and replaces each value that a step has saved by its name, as `{cart}`. */
   withNames(text: string): string;
-  helper(name: string, command: string, values: undefined, patience: number): Promise<string>;
-  /** A race may hold a statement there. */
+  /** Runs a command of the file that is not under test, and returns its output. `timeoutFactor` multiplies the usual time limit. */
+  helper(name: string, command: string, values: undefined, timeoutFactor: number): Promise<string>;
+  /** Pauses the statement while a rival runs, if the schedule has one here. */
   meet(arrival: Arrival): Promise<void>;
+  /** Learns which statements the program repeats by itself. A `fingerprint` identifies a transaction by its statements. */
   readonly polls: {
     noticeCall(place: string): void;
     noticeCommit(fingerprint: string): void;
@@ -50,6 +62,7 @@ export interface Host {
     isRoutine(placeOrFingerprint: string): boolean;
   };
   record(event: Event): void;
+  /** Ends the run without a verdict. */
   refuse(error: CouldNotRun): void;
 }
 
@@ -57,18 +70,18 @@ export interface Host {
 export interface Named extends Pick<CallEvent, 'fields' | 'scriptCalls' | 'states'>, Pick<Access, 'plainWrites'> {
   readonly call: string;
   readonly label: string;
-  /** What a system's routine knows it by, if that is more exact than `call`. */
+  /** The name by which the routine is recognized, if that is more exact than `call`. */
   readonly identity?: string;
   readonly kind: Kind;
   readonly tables: readonly string[];
   readonly databases?: readonly string[] | undefined;
-  /** Its text does not rule out that it commits. */
+  /** True if the statement's text does not rule out that it commits. */
   readonly mayCommit?: boolean;
   readonly branch?: Branch;
-  /** It is a worker's first write to Redis since a blocking command has removed a job, which now exists only in that worker. */
+  /** True for a worker's first write to Redis since a blocking command has removed a job, which then exists only in that worker. */
   readonly followsPop?: boolean;
-  /** Of a commit: the fingerprint of the transaction that it ends. */
+  /** For a commit, this is the fingerprint of the transaction that it ends. */
   readonly transaction?: string;
-  /** Outside a transaction, a rival can also meet it between its work and its commit. */
+  /** The names of a second pause point, between the work of a statement outside a transaction and its implicit commit. */
   readonly commit?: Pick<Named, 'call' | 'label'>;
 }

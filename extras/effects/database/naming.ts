@@ -1,4 +1,10 @@
-/** Gives each SQL statement of a deployment the name under which it is a fault point, and says what it does. */
+/**
+ * Gives each SQL statement the name under which it is a fault point, such as `sql(COMMIT)`, and says what the statement does. The name comes from
+ * the statement's *shape*, which is its text without values. Saved failures store these names, so they must be the same in every run and release.
+ *
+ * A *branch* is one database's part of a distributed transaction (XA in MySQL), and an *xid* is its id. `routines` are the database's stored
+ * functions and triggers.
+ */
 import type { DatabaseKind } from '../../../conformance/harness/effects-file/flow-schema.ts';
 import type { Branch } from '../../../conformance/harness/events/events.ts';
 import { branchIdOf, branchStepOf, transactionIdOf, xidIn } from '../../../conformance/harness/stores/branches.ts';
@@ -22,14 +28,14 @@ import { statesIn } from './states.ts';
 interface Connection {
   readonly transaction: Transaction;
   readonly routines: Routines;
-  /** The name of its database, unless that is the first. */
+  /** The name of the connection's database if the setup has created that one, and undefined for the default database. */
   readonly further: string | undefined;
-  /** In MySQL, a statement can reach each of the further databases by its name. */
+  /** The databases that the setup has created, if a statement can reach them by name, as in MySQL. */
   readonly reachable: readonly string[];
 }
 
 export class StatementNames {
-  /** Of the statements that were named, by their names. */
+  /** The tables of each read and write so far, by its label. */
   readonly tables = new Map<string, Tables>();
   private readonly dialect: DatabaseKind;
   /** By the id of a branch, the fingerprint of the transaction that has prepared it. */
@@ -56,8 +62,8 @@ export class StatementNames {
     const isBareCommit = kind === 'commit' && committedTables.length === 0;
     const ownFingerprint = () => `${transaction.fingerprint(scrubbedShapeOf, routines)}${whereText}`;
     const commit = { call: placeOfStatement('sql', `commit of ${label}`), label: `commit of ${label}` };
-    /** A stored failure may name the commit of a `with` that only reads. */
-    const isHeld =
+    /** A statement that does several things can be paused before its commit. A saved failure may also name the commit of a `with` that only reads. */
+    const mayPauseBeforeCommit =
       isCompound(shape, routines) || schedule.some(({ at }) => withoutEdge(parsePoint(at).place) === commit.call);
     const qualifiers = [...shape.matchAll(/([\w$-]+)`?\./g)].map(([, name]) => name);
     const reached = reachable.filter((name) => qualifiers.includes(name));
@@ -73,11 +79,14 @@ export class StatementNames {
       mayCommit: kind === 'write' && !staysInTransaction(shape),
       ...(branch && { branch }),
       ...(isBareCommit && { transaction: this.fingerprintOf(ownFingerprint(), branch) }),
-      ...(isHeld && { commit }),
+      ...(mayPauseBeforeCommit && { commit }),
     };
   }
 
-  /** All decisions look alike, so that on a prepared branch is known by the work that was prepared. */
+  /**
+   * Returns the fingerprint by which a repeated transaction is recognized. All commits of prepared branches look alike, so each is known by the work
+   * that was prepared.
+   */
   private fingerprintOf(own: string, branch: Branch | undefined): string {
     if (branch?.step === 'prepare') this.preparedBy.set(branch.id, own);
     const prepared = branch?.step === 'prepare' ? undefined : this.preparedBy.get(branch?.id ?? '');

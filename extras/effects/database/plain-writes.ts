@@ -1,4 +1,8 @@
-/** Tells the writes that do nothing but add, change or remove items. Only those show for certain whether a store still has a job. */
+/**
+ * Recognizes *plain writes*: statements that do nothing but add, change or remove items of one table or key, such as `LPUSH jobs`. The checker
+ * follows them to see whether a store still has a job. Each function returns undefined if the statement may do more than that, since nothing is
+ * certain then.
+ */
 import type { PlainWrite } from '../../../conformance/harness/events/events.ts';
 import type { Words } from '../../../conformance/harness/stores/redis-wire.ts';
 import { type Routines, tablesOf } from '../../../conformance/harness/stores/statements.ts';
@@ -10,7 +14,7 @@ const VERB_OF_SQL: Readonly<Record<string, PlainWrite['verb']>> = {
   delete: 'removes',
 };
 
-/** `shape` is the statement without its values. */
+/** `shape` is the statement without its values, and `routines` names the database's stored functions and triggers. */
 export function plainWritesOfSql(shape: string, routines: Routines): readonly PlainWrite[] | undefined {
   const verb = VERB_OF_SQL[/^(insert|update|delete)\b[^;]*$/i.exec(shape)?.[1]?.toLowerCase() ?? ''];
   const [collection, ...furtherTables] = tablesOf(shape, 'write').names;

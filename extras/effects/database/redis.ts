@@ -1,4 +1,10 @@
-/** The Redis of one deployment: an empty server of its own, which lives as long as the deployment does. */
+/**
+ * Starts an empty Redis for one deployment (an installation of the program), and relays the program's commands to it, each as a fault point. It also
+ * tracks locks that are set by `SET … NX`, and jobs that a worker pops by a blocking command.
+ *
+ * `host` is the current run, and `near` is the socket to the program. A *shape* is a command or key without ids. `send(false)` passes a command on
+ * and drops its response.
+ */
 
 import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
@@ -28,19 +34,19 @@ import type { Host } from './host.ts';
 import { plainWritesOfRedis } from './plain-writes.ts';
 import { Store } from './store.ts';
 
-/** DEBUG RELOAD puts the keys back. */
+/** The server has no TCP port, and allows DEBUG RELOAD, by which `restore` puts the saved keys back. */
 const SETTINGS = ['--port', '0', '--enable-debug-command', 'local'];
 /** A client that gets no clear answer can be expected to ask again for so long. */
 const MAX_LEASE_MS = 15 * 60_000;
 
 export class Redis extends Store {
   private readonly processes: Process[] = [];
-  /** For each key that was set by NX, the start of an instance that knows that it has set it. */
+  /** For each key that was set by NX, the instance and incarnation that knows that it holds this lock, or undefined if none does. */
   private readonly holders = new Map<string, { readonly caller: Instance; readonly incarnation: number } | undefined>();
   /** The connections on which a command is being dealt with, and whether another has come since. */
   private readonly busy = new Map<Socket, boolean>();
   /** The workers that have removed a job by a blocking command, and have written nothing since. */
-  private readonly poppers = new Set<string>();
+  private readonly workersWithPoppedJob = new Set<string>();
   private readonly scripts = new Scripts();
   private path = '';
   private kept: Promise<boolean> | undefined;
@@ -60,7 +66,7 @@ export class Redis extends Store {
   async restore(): Promise<boolean> {
     await this.drained();
     this.holders.clear();
-    this.poppers.clear();
+    this.workersWithPoppedJob.clear();
     return (await this.kept) === true && this.carriesOut(['DEBUG', 'RELOAD', 'NOSAVE']);
   }
 
@@ -84,7 +90,7 @@ export class Redis extends Store {
       const arrived = (words: Words) => {
         if (this.busy.has(near) && kindOfCommands([words]) !== 'upkeep') this.busy.set(near, true);
       };
-      passRedis({ near, far, arrived, deal: (request) => this.dealWith(request, near) });
+      passRedis({ near, far, arrived, deal: (request) => this.passRequest(request, near) });
     });
     const login = password === '' ? '' : `:${encodeURIComponent(password)}@`;
     const url = `redis://${login}${entrance.host}:${entrance.port}`;
@@ -95,16 +101,16 @@ export class Redis extends Store {
     return redisCarriesOut(this.path, this.service.password, words);
   }
 
-  private async dealWith(request: Request, near: Socket): Promise<void> {
+  private async passRequest(request: Request, near: Socket): Promise<void> {
     const { commands, send, refuse, ask } = request;
     const kind = this.scripts.lacks(commands[0] ?? []) ? 'upkeep' : kindOfCommands(commands);
     const scriptCalls = commands.flatMap((words) => this.scripts.callsOf(words));
     if (kind === 'upkeep') return this.recordIfJobTaken(commands, answerOf(await send(true)), near);
     const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
     const isRefused = request.isAtReplica && kind === 'write';
-    const sent = (isHeard: boolean) => {
+    const sent = (deliversResponse: boolean) => {
       this.busy.delete(near);
-      return (isRefused ? refuse(isHeard) : send(isHeard)).then((line) => answerOf(line));
+      return (isRefused ? refuse(deliversResponse) : send(deliversResponse)).then((line) => answerOf(line));
     };
     const failed = async () => {
       this.busy.delete(near);
@@ -128,12 +134,12 @@ export class Redis extends Store {
           fields: commands.flatMap(argumentsOf).flatMap(fieldsIn),
           scriptCalls,
           plainWrites: plainWritesOfRedis(commands),
-          followsPop: this.poppers.has(deployment.callerOf(near).name),
+          followsPop: this.workersWithPoppedJob.has(deployment.callerOf(near).name),
           tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []),
         };
       },
     );
-    if (kind === 'write' && event !== undefined && event.isRoutine !== true) this.poppers.delete(event.from);
+    if (kind === 'write' && event !== undefined && event.isRoutine !== true) this.workersWithPoppedJob.delete(event.from);
     if (
       isRefused ||
       event?.fault === 'request-lost' ||
@@ -157,7 +163,7 @@ export class Redis extends Store {
     /** Some libraries shuffle their queues, and add keys for priorities that cannot be printed. */
     const label = `${words[0]} ${tables.filter((key) => key !== '?').toSorted()[0] ?? '?'}`;
     const event = host.path.eventOf({ caller, callee: this.service.name, label });
-    if (removesItem(event)) this.poppers.add(event.from);
+    if (removesItem(event)) this.workersWithPoppedJob.add(event.from);
     host.record({
       ...event,
       isStatement: true,
@@ -192,7 +198,10 @@ export class Redis extends Store {
     for (const key of releases.flat()) if (this.holders.has(key)) this.holders.set(key, undefined);
   }
 
-  /** A lock that nobody will release turns one try away. Then time passes for it, so that the next try shows what follows. */
+  /**
+   * Notes who holds a lock. A lock whose holder is gone refuses one try. The harness then deletes it as if it had expired, so that the next try
+   * shows what follows. The event's `lock` is `lasts` for a key without an expiry, and `lapses` for such a deleted one.
+   */
   private async watchLock(key: string, event: CallEvent, near: Socket, ask: Request['ask']): Promise<void> {
     const caller = this.host?.deployment.callerOf(near);
     if (event.fault !== null || event.response?.kind === 'ok')

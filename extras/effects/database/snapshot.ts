@@ -16,13 +16,14 @@ export class Snapshot {
 
   async take(): Promise<void> {
     const { engine, link } = this;
+    /** These settings turn off the checks, such as those of foreign keys, that would get in the way of a restore. */
     for (const setting of engine.unguarded) await link.rows(setting);
     this.checksums = await engine.checksums(link);
     for (const table of this.checksums.keys())
       await link.rows(`create temporary table ${this.copyOf(table)} as select * from ${table}`);
   }
 
-  /** False if the database is not as it was: a table has come or gone, or a trigger has changed the rows. */
+  /** Puts the saved rows back. Returns false if the database is still not as it was: a table has come or gone, or a trigger has changed the rows. */
   async restore(): Promise<boolean> {
     const { engine, link, checksums } = this;
     const now = await engine.checksums(link);

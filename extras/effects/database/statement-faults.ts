@@ -1,4 +1,8 @@
-/** The faults that can make a difference at an SQL statement. */
+/**
+ * Lists the faults that can make a difference at a statement, for `statement-messages.ts`. `kill-after` and `reply-lost` come after the server has
+ * run the statement. `request-lost` and `error-before` keep the statement from the server. `serialization-failure` is a conflict that aborts the
+ * transaction. `kill-before` is added by the caller, for background jobs only.
+ */
 import type { Kind } from '../../../conformance/harness/stores/statements.ts';
 
 export type StatementFault =

@@ -1,4 +1,10 @@
-/** Makes a message of a statement: says whether it is a fault point, which faults it can get, and how they look on its wire. */
+/**
+ * Turns a statement to a database or to Redis into a message for `FaultPath`: it decides whether the statement is a fault point, which faults it can
+ * get, and how they look on the connection. `store.ts` calls `passStatement` for each statement.
+ *
+ * `host` is the current run (`context.ts` explains its fields). The program's *routine* is what it sends while it is idle, such as polls, which get
+ * no faults. The kind `upkeep` means statements such as `BEGIN` and `SET`. `statement.send(false)` passes a statement on and drops its response.
+ */
 import type { Socket } from 'node:net';
 import { type InstalledService, routeOf } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent, StatementResponse } from '../../../conformance/harness/events/events.ts';
@@ -27,12 +33,12 @@ export interface Passing {
   hangUp(): void;
 }
 
-/** Returns its event, unless it is not recorded. */
+/** Passes a statement on, with its fault. Returns its event, or undefined if it is not recorded. */
 export async function passStatement(
-  passing: Passing,
-  nameIt: (host: Host) => Named | Promise<Named>,
+  relayed: Passing,
+  nameStatement: (host: Host) => Named | Promise<Named>,
 ): Promise<CallEvent | undefined> {
-  const { host, service, statement, near } = passing;
+  const { host, service, statement, near } = relayed;
   const isIgnored = service.ignore?.some((part) => statement.text.includes(part)) === true;
   if (host.isTrying && isIgnored) host.lookups.find(service.place);
   const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
@@ -42,8 +48,8 @@ export async function passStatement(
 
   const caller = host.deployment.callerOf(near);
   const asSent = host.path.eventOf({ caller, callee: service.name, label: '' });
-  const plain = await host.scheduler.holding(() => nameIt(host));
-  const named = namedByEdge(plain, caller, service);
+  const plain = await host.scheduler.holding(() => nameStatement(host));
+  const named = withCallerAndStore(plain, caller, service);
   const { label, kind, tables, databases, branch, fields, scriptCalls, states, plainWrites } = named;
   const access = {
     ...(service.kind === 'redis' && { isRedis: true as const }),
@@ -57,14 +63,15 @@ export async function passStatement(
   };
   let event: CallEvent = { ...asSent, label, fields, scriptCalls, states, isStatement: true, access, outcome: 'ok' };
   if (host.isTrying && kind !== 'upkeep') host.lookups.find(service.place);
-  if (isRecorded) event = (await host.path.pass(messageOf(passing, named, caller, event))) ?? event;
+  if (isRecorded) event = (await host.path.pass(messageOf(relayed, named, caller, event))) ?? event;
   else noteResponse(event, await statement.send(true));
-  if (mayCommit(passing, named) && statement.hasEndedTransaction?.()) access.isInTransaction = false;
+  if (mayCommit(relayed, named) && statement.hasEndedTransaction?.()) access.isInTransaction = false;
   if (mayBeRoutine) learnRoutine(host, named, event);
   return isRecorded ? event : undefined;
 }
 
-function namedByEdge(named: Named, { service: caller }: Instance, store: InstalledService): Named {
+/** Puts the caller and the store before each name, as in `orders>db sql(COMMIT)`. */
+function withCallerAndStore(named: Named, { service: caller }: Instance, store: InstalledService): Named {
   const { call, identity = call, transaction, commit } = named;
   const withEdge = (name: string) => onEdge(caller.name, store.name, name);
   return {
@@ -78,7 +85,10 @@ function namedByEdge(named: Named, { service: caller }: Instance, store: Install
 
 const nameInRoutine = ({ transaction, identity, call }: Named): string => transaction ?? identity ?? call;
 
-/** A service may find its first job in the rows of the setup, and that work is no routine. */
+/**
+ * Notes a statement that came before the first request. A service may find its first job in the rows of the setup, so a write is not taken for
+ * routine at once.
+ */
 function learnRoutine(host: Host, named: Named, event: CallEvent): void {
   const name = nameInRoutine(named);
   const mayHaveWritten = named.kind === 'commit' || (named.kind === 'write' && isToRedis(event));
@@ -92,8 +102,8 @@ function learnRoutine(host: Host, named: Named, event: CallEvent): void {
 const mayCommit = ({ statement }: Passing, named: Named): boolean =>
   named.mayCommit === true && statement.hasEndedTransaction !== undefined;
 
-function messageOf(passing: Passing, named: Named, caller: Instance, facts: CallEvent): Message {
-  const { host, service, statement, near } = passing;
+function messageOf(relayed: Passing, named: Named, caller: Instance, facts: CallEvent): Message {
+  const { host, service, statement, near } = relayed;
   const { call: place, label, kind, commit } = named;
   const arrival: Arrival = { caller, place, label, isWrite: kind !== 'read', isGone: () => !near.readable };
   const isRoutine = isOfRoutine(host, named);
@@ -102,7 +112,7 @@ function messageOf(passing: Passing, named: Named, caller: Instance, facts: Call
   const isPoint = !isCommitOfPoll(host, named) && !isRoutine && !isLeftOut;
   const isWatched = host.isTrying || facts.phase !== undefined;
   const waits =
-    isDurable(kind, statement.isInTransaction) || mayCommit(passing, named) ? WAITS : (['a slow request'] as const);
+    isDurable(kind, statement.isInTransaction) || mayCommit(relayed, named) ? WAITS : (['a slow request'] as const);
   const open = (event: CallEvent) => {
     /** One sender's routine does not make a poll of another's statement. */
     if (event.fault === null && (!isRoutine || named.transaction !== undefined)) noticeRepeat(host, named);
@@ -113,7 +123,7 @@ function messageOf(passing: Passing, named: Named, caller: Instance, facts: Call
     const beforeCommit = mayMeetBeforeCommit
       ? () => host.meet({ ...arrival, place: commit.call, label: commit.label, isWrite: true })
       : undefined;
-    return transportOf(passing, event, beforeCommit);
+    return transportOf(relayed, event, beforeCommit);
   };
   return {
     ...arrival,
@@ -121,7 +131,7 @@ function messageOf(passing: Passing, named: Named, caller: Instance, facts: Call
     mayBeHeld: isPoint,
     ...(isPoint && isWatched && { waits }),
     admit: () => ({
-      faults: faultsFor(passing, named, facts.isOfWorker === true, caller.isWorker),
+      faults: faultsFor(relayed, named, facts.isOfWorker === true, caller.isWorker),
       isSpared: !isPoint || near.destroyed,
       facts: { ...facts, ...(isRoutine && { isRoutine }) },
       open,
@@ -183,9 +193,9 @@ function isOfRoutine(host: Host, named: Named): boolean {
   return polls.isRoutine(nameInRoutine(named)) && !(isStored && schedule.length === 1);
 }
 
-function faultsFor(passing: Passing, named: Named, isOfJob: boolean, isOfWorker: boolean): readonly StatementFault[] {
-  const { host, service, statement, isPruned } = passing;
-  const kind = mayCommit(passing, named) ? 'commit' : named.kind;
+function faultsFor(relayed: Passing, named: Named, isOfJob: boolean, isOfWorker: boolean): readonly StatementFault[] {
+  const { host, service, statement, isPruned } = relayed;
+  const kind = mayCommit(relayed, named) ? 'commit' : named.kind;
   /** A stored failure may name a fault that pruning leaves out. */
   const isScheduled = (name: StatementFault) =>
     host.schedule.some(({ at, fault }) => fault === name && isAtStatement(at, named.call));
@@ -206,7 +216,7 @@ function faultsFor(passing: Passing, named: Named, isOfJob: boolean, isOfWorker:
   return [...faults];
 }
 
-/** Whether the command writes a key that a book or a list reads. */
+/** Whether the command writes a key that the harness reads in order to count an effect. */
 function writesRecord({ spec }: Host, { tables }: Named): boolean {
   const queries = countedEffectsOf(spec).map((effect) => routeOf(effect, 'list')?.run);
   const recordWords = wordsOfQuery(queries.join(' '));

@@ -1,4 +1,8 @@
-/** What a database and Redis have in common: a port of the harness, through which each statement of the program passes. */
+/**
+ * `Store` is the base class of `Database` and `Redis`. It listens at a port of the harness, connects each of the program's connections to the real
+ * server, and hands each statement to `passStatement`, which may inject a fault. A store belongs to one deployment (an installation of the program),
+ * and serves one run after another. `host` is the current run.
+ */
 import { connect, type Socket } from 'node:net';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
@@ -11,7 +15,7 @@ import { passStatement } from './statement-messages.ts';
 /** A store or a broker, as one deployment has it. */
 export interface InstalledServer {
   readonly service: InstalledService;
-  /** Its `url`, or a part of that such as `port`. */
+  /** Returns the value of a placeholder: the server's `url`, or a part of that such as `port`. */
   value(part: string): unknown;
   /** Notes its contents when the program is ready for the first time, since that may have added some. */
   keep(): Promise<void>;
@@ -20,7 +24,7 @@ export interface InstalledServer {
   /** Whether a message waits for another one. */
   isBlocked(): Promise<boolean>;
   close(): Promise<void>;
-  /** Only of a server that runs in the site's network, and outlives the deployment. */
+  /** The server's processes, if it runs in the program's network and outlives the deployment. */
   readonly pids?: readonly number[];
 }
 
@@ -28,6 +32,7 @@ export abstract class Store implements InstalledServer {
   readonly service: InstalledService;
   /** The run that it serves, or has served last. */
   protected host: Host | undefined;
+  /** The values that `value` returns. */
   protected readonly parts = new Map<string, unknown>();
   /** Statements get only the faults that can make a difference. */
   private readonly isPruned: boolean;
@@ -50,6 +55,7 @@ export abstract class Store implements InstalledServer {
     return this.parts.get(part);
   }
 
+  /** Hands the store to a run, and starts it the first time. `missStore` prepares a warning for the case that no statement ever comes. */
   open(host: Host): Promise<void> {
     this.host = host;
     const { name, place } = this.service;
@@ -88,14 +94,17 @@ export abstract class Store implements InstalledServer {
     return topology.entranceOf(this.service.name);
   }
 
-  /** The program is not to blame for what follows. */
+  /** Ends the run without a verdict, since the program is not to blame for an unreachable server. */
   protected unreachable(error: unknown): void {
     this.host?.refuse(
       new CouldNotRun('adapter', `the ${this.service.name} cannot be reached: ${Object(error).message}`),
     );
   }
 
-  /** Waits until the server has dealt with all that came on connections which the program has closed, of those `before` one. */
+  /**
+   * Waits until the server has handled all that came on connections which the program has closed. With `before`, it waits only for the connections
+   * older than that one.
+   */
   protected async drained(before?: Socket): Promise<void> {
     for (const [near, far] of [...this.sockets]) {
       if (near === before) return;

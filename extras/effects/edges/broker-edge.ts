@@ -1,4 +1,8 @@
-/** A broker as one deployment has it: the entrance at which each publication, delivery and acknowledgement becomes a message. */
+/**
+ * Relays the program's connections to one message broker, and hands each publication, delivery and acknowledgement to `passOnEdge`, which makes it a
+ * fault point. It lives as long as one deployment (an installation of the program), and serves one run after another. `host` is the current run, and
+ * `near` is the socket to the program.
+ */
 import type { Socket } from 'node:net';
 import { threadIdsOf } from '../../../conformance/harness/clock/threads.ts';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
@@ -13,7 +17,7 @@ import type { Transport } from '../messages/message.ts';
 import { passOnEdge, shapeOfName } from './edge-messages.ts';
 import type { Host } from './host.ts';
 
-/** After a restart, the time limit of the run begins anew only after so long. */
+/** A restart of the broker may take this long without counting against the run's time limit. */
 const RESTART_MS = 60_000;
 
 /** The content of a delivery by AMQP begins with its routing key. */
@@ -33,7 +37,7 @@ export class BrokerEdge implements InstalledServer {
     this.broker = broker;
   }
 
-  /** With their threads, since /proc takes the id of one for that of a process, and to kill it ends the broker. */
+  /** The broker's processes, with the ids of their threads: /proc takes such an id for that of a process, and to kill it would end the broker. */
   get pids(): readonly number[] {
     return this.broker.pids.flatMap(withDescendants).flatMap(threadIdsOf);
   }
@@ -72,10 +76,11 @@ export class BrokerEdge implements InstalledServer {
     const { broker, service } = this;
     await broker.start();
     await broker.clear();
+    /** This warning is reported only if no run calls `lookups.find` for the broker. */
     host.lookups.miss(service.place, `no message passed ${service.name} while it was tested`, false);
     host.site.topology.accept(service.name, (near) => {
       this.sockets.add(near.on('close', () => this.sockets.delete(near)));
-      broker.pass(near, (message) => this.deal(message, near)).catch((error: unknown) => this.refuseIfGone(error));
+      broker.pass(near, (message) => this.passMessage(message, near)).catch((error: unknown) => this.refuseIfGone(error));
     });
   }
 
@@ -83,7 +88,7 @@ export class BrokerEdge implements InstalledServer {
     if (error instanceof CouldNotRun) this.host?.refuse(error);
   }
 
-  private async deal(message: BrokerMessage, near: Socket): Promise<void> {
+  private async passMessage(message: BrokerMessage, near: Socket): Promise<void> {
     const { host, service } = this;
     if (host === undefined) return message.send(true);
     if (host.isTrying) host.lookups.find(service.place);
@@ -94,6 +99,7 @@ export class BrokerEdge implements InstalledServer {
       sort: message.sort,
       label: `${message.verb} ${shapeOfName(message.subject, host)}`.trimEnd(),
       content: message.content,
+      /** `withNames` replaces the values that differ between runs by placeholders, such as `{order}`. */
       fields: () => partsOf(message).map(host.withNames).flatMap(fieldsIn),
       isGone: () => !near.readable,
       open: (event) => this.transportOf(message, event, host),

@@ -1,6 +1,9 @@
 /**
- * Makes a message of what one service sends to another, or exchanges with a broker. Its *sort* chooses its faults, whatever its
- * protocol. What a service sends again and again before the first request is its routine, and gets none.
+ * Turns what one service sends to another, or exchanges with a broker, into a fault point, and hands it to `FaultPath`. The message's `sort` chooses
+ * its faults, whatever its protocol. What a service sends again and again before the first request, such as a heartbeat, is its *routine*, and gets
+ * no faults.
+ *
+ * The *place* of a message, such as `orders>wallet POST /debit`, is stored in saved failures, and must be the same in every run.
  */
 import { hash } from 'node:crypto';
 import type { CallEvent, Field, MessageSort } from '../../../conformance/harness/events/events.ts';
@@ -14,16 +17,17 @@ import type { Instance } from '../sandbox/instance.ts';
 import type { Host } from './host.ts';
 
 export interface EdgeMessage {
-  /** For a delivery, the consumer. */
+  /** The instance that sends the message. For a delivery, it is the consumer. */
   readonly caller: Instance;
   readonly callee: string;
   readonly mayRestartCallee: boolean;
   readonly sort: MessageSort;
   readonly label: string;
-  /** What it says beyond its label, such as the query and the body of a call. */
+  /** The message's content, such as the query and the body of a call. */
   readonly content?: string | undefined;
-  /** The same, by its parts. */
+  /** Returns the content as pairs of name and value. */
   fields(): readonly Field[];
+  /** Whether the caller has closed the connection. */
   isGone(): boolean;
   open(event: CallEvent): Transport;
 }
@@ -39,6 +43,7 @@ const FAULTS: Readonly<Record<MessageSort, readonly MessageFault[]>> = {
   ack: ['request-lost'],
 };
 
+/** The fault `time-passes` can delay each sort of message in these ways. */
 const WAITS_AT: Readonly<Record<MessageSort, readonly Wait[]>> = {
   read: WAITS,
   call: WAITS,
@@ -56,17 +61,18 @@ export const shapeOfName = (name: string, { withNames }: Host): string =>
     .replace(/[()]/g, '')
     .replace(/[^/. ]+/g, (part) => (WORD_WITH_DIGIT.test(part) ? part : shapeOfKey(part)));
 
-export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void> {
+export async function passOnEdge(context: Host, message: EdgeMessage): Promise<void> {
   const { caller, callee, sort, label, isGone, open } = message;
-  const { polls, path } = host;
+  const { polls, path } = context;
   const place = placeOf(message);
   if (polls.isLearningRoutine && sort === 'read') polls.learnRoutine(place);
   else if (polls.isLearningRoutine) polls.noticeIdleWrite(place);
-  const form = formOf(message);
+  const form = contentDigestOf(message);
   if (polls.isLearningRoutine) polls.noticeIdleForm(place, form);
 
-  const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
-  if (!isRecorded || host.signal.aborted) {
+  /** Messages are recorded while faults are being tried, during background work or `recover` (a `phase`), and when a driver asks for it. */
+  const isRecorded = context.isTrying || context.phase !== undefined || context.isRecordingStatements;
+  if (!isRecorded || context.signal.aborted) {
     const transport = open(path.eventOf(message));
     await transport.carryOut('now', 'prompt');
     await transport.answer('true');
@@ -74,10 +80,11 @@ export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void
   }
 
   const isRoutine = polls.isRoutineInForm(place, form);
-  if (isRoutine && sort === 'call') host.unseen.push(unseen('routine-call', { call: place }));
+  if (isRoutine && sort === 'call') context.unseen.push(unseen('routine-call', { call: place }));
   if (!isRoutine) polls.noticeCall(place);
   const isPossible = (fault: MessageFault) =>
     fault === 'restart' ? message.mayRestartCallee : caller.service.hasFaults;
+  /** Such a message may be paused for a rival. `hasFaults` is false for a service that the file exempts from faults. */
   const mayBeHeld = !isRoutine && sort !== 'ack' && caller.service.hasFaults;
   await path.pass({
     caller,
@@ -99,8 +106,8 @@ export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void
   });
 }
 
-/** Equal for two heartbeats, which differ only in their numbers and ids. */
-const formOf = ({ content = '' }: EdgeMessage): string =>
+/** Returns a digest that is equal for two heartbeats, which differ only in their numbers and ids. */
+const contentDigestOf = ({ content = '' }: EdgeMessage): string =>
   hash(
     'sha1',
     content.replace(/[\w.:+-]+/g, (word) => (/\d/.test(word) ? '?' : word)),

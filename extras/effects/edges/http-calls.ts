@@ -1,4 +1,7 @@
-/** Carries an HTTP request from one service to another, and its response back. Each try has a connection of its own to the callee. */
+/**
+ * Relays an HTTP request from one of the user's services to another, and its response back. `passOnEdge` chooses the fault, and `HttpCall` carries
+ * out its steps. Each try has a connection of its own to the callee, so a fault that breaks one try affects no other.
+ */
 import { type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
@@ -15,7 +18,7 @@ import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
 import { passOnEdge, shapeOfName } from './edge-messages.ts';
 import type { Host } from './host.ts';
 
-/** They concern one connection. */
+/** These headers concern one connection, and are not passed on. */
 const HOP_BY_HOP = /^(connection|keep-alive|transfer-encoding|expect|upgrade|http2-settings)$/i;
 const READING_METHODS = ['GET', 'HEAD', 'OPTIONS'];
 
@@ -24,33 +27,33 @@ const endToEnd = (rawHeaders: readonly string[]): string[] =>
   rawHeaders.filter((_, index) => !HOP_BY_HOP.test(rawHeaders[index - (index % 2)] ?? ''));
 
 export async function passHttpCall(
-  host: Host,
+  context: Host,
   callee: OwnService,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
 ): Promise<void> {
   const { method = '', url = '', headers, socket } = incoming;
-  const caller = host.deployment.callerOf(socket);
+  const caller = context.deployment.callerOf(socket);
   const port = socket.localPort;
   const body = await buffer(incoming);
-  host.deployment.notice({ method, url, headers, body });
-  host.deployment.credentials.addRequest(url, headers);
+  context.deployment.notice({ method, url, headers, body });
+  context.deployment.credentials.addRequest(url, headers);
   const [path = '', query = ''] = url.split(/\?(.*)/s);
   const text = body.toString('latin1');
-  await passOnEdge(host, {
+  await passOnEdge(context, {
     caller,
     callee: callee.name,
     mayRestartCallee: callee.hasFaults,
     sort: READING_METHODS.includes(method) ? 'read' : 'call',
-    label: `${method} ${shapeOfName(path, host)}`,
+    label: `${method} ${shapeOfName(path, context)}`,
     content: `${query} ${text}`,
-    fields: () => [...path.split('/'), query, text].map(host.withNames).flatMap(fieldsIn),
+    fields: () => [...path.split('/'), query, text].map(context.withNames).flatMap(fieldsIn),
     isGone: () => !socket.readable,
-    open: (event) => new HttpCall(host, event, { incoming, outgoing, body, port }),
+    open: (event) => new HttpCall(context, event, { incoming, outgoing, body, port }),
   });
 }
 
-interface Exchange {
+interface HttpExchange {
   readonly port: number | undefined;
   readonly incoming: IncomingMessage;
   readonly body: Buffer;
@@ -59,34 +62,35 @@ interface Exchange {
 
 /** One call. `carryOut` sends it to the callee, and `answer` gives the caller whatever the fault leaves of the response. */
 class HttpCall implements Transport {
-  private readonly host: Host;
+  private readonly context: Host;
   private readonly event: CallEvent;
-  private readonly exchange: Exchange;
+  private readonly exchange: HttpExchange;
   private receiver: Instance | undefined;
   /** A whole response that the caller has not got yet. */
   private kept: { readonly head: IncomingMessage; readonly body: Buffer } | undefined;
 
-  constructor(host: Host, event: CallEvent, exchange: Exchange) {
-    this.host = host;
+  constructor(context: Host, event: CallEvent, exchange: HttpExchange) {
+    this.context = context;
     this.event = event;
     this.exchange = exchange;
   }
 
   async carryOut(how: string, reply: 'prompt' | 'held' | 'lost'): Promise<void> {
-    const { host, event } = this;
-    const { scheduler, spec } = host;
+    const { context, event } = this;
+    const { scheduler, spec } = context;
     if (how !== 'late') return this.forward(reply === 'prompt' && event.fault === null);
-    host.record({ type: 'late', call: event, changes: [] });
+    context.record({ type: 'late', call: event, changes: [] });
     /** No client waits for this call, so it must let the callee's sleeps pass by itself. */
     const handled = Promise.race([this.forward(false), scheduler.after(spec.limits.runMs)]);
     await scheduler.awaiting(handled, horizonOf(spec));
   }
 
   async answer(what: Parameters<Transport['answer']>[0]): Promise<void> {
-    const { host, event, receiver, kept } = this;
+    const { context, event, receiver, kept } = this;
     const { outgoing } = this.exchange;
-    if (event.fault === 'restart' && receiver !== undefined) await host.killCaller(receiver);
+    if (event.fault === 'restart' && receiver !== undefined) await context.killCaller(receiver);
     event.endedAt ??= preciseTime();
+    /** `what` is an error status, `'true'` for the real response, or else a reason to break the connection. */
     if (typeof what === 'number') outgoing.writeHead(what).end();
     else if (what === 'true' && kept !== undefined) this.writeHead(kept.head).end(kept.body);
     else if (!outgoing.writableEnded) outgoing.destroy();
@@ -94,12 +98,13 @@ class HttpCall implements Transport {
 
   /** With `isPrompt`, the response goes to the caller as it comes. */
   private async forward(isPrompt: boolean): Promise<void> {
-    const { host, event } = this;
+    const { context, event } = this;
     const { outgoing } = this.exchange;
-    const receiver = await host.supervisor.reach(event.to);
+    const receiver = await context.supervisor.reach(event.to);
     this.receiver = receiver;
     event.receiver = receiver.name;
-    const socket = await host.scheduler.holding(() => receiver.connect(this.exchange.port));
+    /** `holding` keeps the virtual clock still while the harness connects. */
+    const socket = await context.scheduler.holding(() => receiver.connect(this.exchange.port));
     /** A callee sees it when its caller hangs up, and may then stop its work. */
     if (isPrompt) outgoing.once('close', () => socket?.destroy());
     try {
@@ -135,12 +140,12 @@ class HttpCall implements Transport {
 
   private noteResponse({ statusCode = 502 }: IncomingMessage): void {
     const { event } = this;
-    const isHeard = event.fault === null || event.fault === 'restart';
+    const reachesCaller = event.fault === null || event.fault === 'restart';
     event.status = statusCode;
     event.doneAt = preciseTime();
     if (event.fault === null) event.endedAt = event.doneAt;
-    event.reply = isHeard ? `answered ${statusCode}` : `${event.receiver} had answered ${statusCode}`;
-    if (isHeard) event.outcome = outcomeOfStatus(statusCode);
+    event.reply = reachesCaller ? `answered ${statusCode}` : `${event.receiver} had answered ${statusCode}`;
+    if (reachesCaller) event.outcome = outcomeOfStatus(statusCode);
   }
 
   private noteBreak(): void {

@@ -1,6 +1,8 @@
 /**
- * The entrance of one of the user's services, which all calls of the other services pass. The first bytes tell its protocol. HTTP/1 is
- * cut into requests. Of any other protocol, only the order's id and the sizes of the messages are known, as at a port under `allow`.
+ * Accepts the connections that the other services make to one of the user's services, and relays them. The first bytes tell the protocol. HTTP/1 is
+ * split into requests (`http-calls.ts`). Any other protocol is relayed by a `Connection`, which knows only the sizes of the messages and whether
+ * they have the order's id. `near` is the socket to the caller, and `far` the socket to the service. `scheduler.holding` keeps the virtual clock
+ * still while the harness itself waits.
  */
 import { createServer, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
@@ -26,7 +28,7 @@ const readable = (socket: Socket): Promise<true> =>
     socket.on('readable', done).on('close', done);
   });
 
-/** It lives as long as its deployment, and serves one run after another. */
+/** An edge lives as long as its deployment (one installation of the program), and serves one run after another. */
 export class ServiceEdge {
   private readonly service: OwnService;
   private readonly http = createServer({
@@ -37,30 +39,30 @@ export class ServiceEdge {
     maxHeaderSize: MAX_HEADER_BYTES,
   });
   private readonly sockets = new Set<Socket>();
-  private host: Host;
+  private context: Host;
   private readonly httpPorts = new Set<number | undefined>();
 
-  constructor(service: OwnService, host: Host) {
+  constructor(service: OwnService, context: Host) {
     this.service = service;
-    this.host = host;
+    this.context = context;
     this.http.on('request', (incoming, outgoing) => {
-      passHttpCall(this.host, service, incoming, outgoing).catch(() => outgoing.destroy());
+      passHttpCall(this.context, service, incoming, outgoing).catch(() => outgoing.destroy());
     });
     this.http.on('upgrade', (incoming: IncomingMessage, near: Socket, rest: Buffer) => {
       this.upgrade(incoming, near, rest).catch(() => near.destroy());
     });
-    host.site.topology.accept(service.name, (near) => {
+    context.site.topology.accept(service.name, (near) => {
       this.enter(this.tracked(near)).catch(() => near.destroy());
     });
   }
 
   /** From now on, the calls belong to this run. */
-  serve(host: Host): void {
-    this.host = host;
+  serve(context: Host): void {
+    this.context = context;
   }
 
   close(): void {
-    this.host.site.topology.accept(this.service.name, undefined);
+    this.context.site.topology.accept(this.service.name, undefined);
     for (const socket of this.sockets) socket.destroy();
     this.http.close();
   }
@@ -68,7 +70,7 @@ export class ServiceEdge {
   private async enter(near: Socket): Promise<void> {
     const hasBytes = readable(near);
     const isSilent =
-      !this.httpPorts.has(near.localPort) && !(await this.host.scheduler.holding(() => within(hasBytes, SILENCE_MS)));
+      !this.httpPorts.has(near.localPort) && !(await this.context.scheduler.holding(() => within(hasBytes, SILENCE_MS)));
     if (isSilent) {
       const far = await this.connect(near);
       const hasGreeted = await Promise.race([hasBytes.then(() => false), readable(far)]);
@@ -85,9 +87,10 @@ export class ServiceEdge {
   }
 
   private passUnknown(near: Socket, far: Socket): void {
-    const { site } = this.host;
+    const { site } = this.context;
     const { name } = this.service;
-    this.host.unseen.push(unseen('unknown-protocol', { service: name }));
+    /** This adds a line under "Not seen" to the report. */
+    this.context.unseen.push(unseen('unknown-protocol', { service: name }));
     const server = { port: near.localPort ?? site.topology.entranceOf(name).port, service: name };
     new Connection(near, far, server, () => site.visitor?.exchanges);
   }
@@ -105,7 +108,7 @@ export class ServiceEdge {
   }
 
   private async connect({ localPort }: Socket): Promise<Socket> {
-    const { supervisor, scheduler } = this.host;
+    const { supervisor, scheduler } = this.context;
     const receiver = await supervisor.reach(this.service.name);
     const far = await scheduler.holding(() => receiver.connect(localPort));
     if (far === undefined) throw new Error('nothing listens');

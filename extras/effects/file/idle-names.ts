@@ -1,4 +1,11 @@
-/** What a valid file names although no run could use it: unknown placeholders, and members in a place where they do nothing. */
+/**
+ * Finds mistakes in an effects file that its schema lets through: unknown placeholders, such as `{ordr}`, and fields in a place where they do
+ * nothing.
+ *
+ * Findings go to `lookups`, under their path in the file. `hint` notes a warning. `miss` notes a name that was not found, and if its last argument
+ * is true, the test cannot pass. In the `Spec`, `ownServices` are the user's code, `installed` are the stores and brokers, and `services` are the
+ * mocked providers. An effect with `at` is made at that provider, and one without it by the program itself.
+ */
 
 import { MEANING_NAMES } from '../../../conformance/harness/effects-file/answer-schema.ts';
 import { isPartOf, type Lookups, nearestOf, type Path } from '../../../conformance/harness/effects-file/lookups.ts';
@@ -24,6 +31,7 @@ const placeholdersOf = (service: string, parts: readonly string[]) => parts.map(
 
 export function reportIdleNames(spec: Spec, lookups: Lookups): void {
   const variables = [...Object.keys(spec.env ?? {}), ...(spec.passEnv ?? [])];
+  /** These placeholders are known everywhere in the file. */
   const usual = [
     'order',
     'dir',
@@ -44,6 +52,7 @@ export function reportIdleNames(spec: Spec, lookups: Lookups): void {
   for (const { name, run, env, cwd } of spec.ownServices)
     for (const [field, value] of Object.entries({ run, env, cwd })) check(['services', name, field], value);
   for (const { place, setup } of spec.installed) check([...place, 'setup'], setup);
+  /** Actions, their set-up steps, books and invariants may also use the key, and the values that a step saves by `keep`. */
   const inFlows = [...usual, 'key', 'order.uuid', ...keptNamesOf(spec)];
   check(['services', spec.ownServices[0].name, 'headers'], spec.server?.headers, inFlows);
   for (const { place = [], routes } of flowPartsOf(spec))
@@ -54,9 +63,10 @@ export function reportIdleNames(spec: Spec, lookups: Lookups): void {
         { call, run, sql, body, form, headers, with: input, where, count, done },
         inFlows,
       );
-  const ofThings = ['id', 'status', 'order', 'request.FIELD'];
+  /** A mock's responses and webhooks may use these values of the payment or other resource that they describe. */
+  const ofResources = ['id', 'status', 'order', 'request.FIELD'];
   for (const { name, webhook } of spec.services)
-    check(['services', name, 'webhook', 'body'], webhook?.body, [...ofThings, 'event', 'type']);
+    check(['services', name, 'webhook', 'body'], webhook?.body, [...ofResources, 'event', 'type']);
   for (const effect of spec.effects) {
     const here = ['effects', effect.name];
     const requests = spec.server === undefined ? [] : ['id', 'key'];
@@ -68,16 +78,16 @@ export function reportIdleNames(spec: Spec, lookups: Lookups): void {
         ...requests,
       ]);
     }
-    for (const member of ['answer', 'refusal'] as const) check([...here, member], effect[member], ofThings);
-    for (const { verb, reply, repeat } of effect.routes) check([...here, verb], { reply, repeat }, ofThings);
-    checkMembers(effect, spec, lookups);
+    for (const member of ['answer', 'refusal'] as const) check([...here, member], effect[member], ofResources);
+    for (const { verb, reply, repeat } of effect.routes) check([...here, verb], { reply, repeat }, ofResources);
+    checkFields(effect, spec, lookups);
   }
-  for (const [outcome, signs] of Object.entries(spec.outcome ?? {}))
-    for (const [index, sign] of (signs ?? []).entries())
-      if (isQuotedCode(sign))
+  for (const [outcome, matchers] of Object.entries(spec.outcome ?? {}))
+    for (const [index, matcher] of (matchers ?? []).entries())
+      if (isQuotedCode(matcher))
         lookups.hint(
           ['outcome', outcome, index],
-          `"${sign}" is in quotes, so it is first looked for on stdout; write ${sign} for the exit code`,
+          `"${matcher}" is in quotes, so it is first looked for on stdout; write ${matcher} for the exit code`,
         );
 }
 
@@ -89,6 +99,7 @@ function checkPlaceholders(lookups: Lookups, path: Path, template: unknown, know
   /** `%{…}` belongs to curl, and `#{…}` to Ruby. */
   for (const name of placeholdersIn(template.replace(/[%#]\{/g, ''))) {
     if (known.includes(name.replace(/^request\..*/, 'request.FIELD')) || !/^[A-Za-z_]/.test(name)) continue;
+    /** The author likely meant a placeholder, and not literal braces. */
     const isMeant =
       name.endsWith('.url') ||
       known.some((each) => each.startsWith(name.replace(/\..*/, '.')) && name.includes('.')) ||
@@ -99,27 +110,27 @@ function checkPlaceholders(lookups: Lookups, path: Path, template: unknown, know
   }
 }
 
-function checkMembers(effect: Effect, spec: Spec, lookups: Lookups): void {
+function checkFields(effect: Effect, spec: Spec, lookups: Lookups): void {
   const here = ['effects', effect.name];
   const isOwn = effect.at === undefined;
-  const idle = (path: Path, where: string) =>
+  const reportUnused = (path: Path, where: string) =>
     lookups.hint([...here, ...path], `"${path.at(-1)}" does nothing ${where}`);
   const where = isOwn ? 'without "at"' : 'beside "at"';
-  for (const member of isOwn ? OF_PROVIDERS : OF_SERVERS) if (effect[member] !== undefined) idle([member], where);
+  for (const member of isOwn ? OF_PROVIDERS : OF_SERVERS) if (effect[member] !== undefined) reportUnused([member], where);
   for (const route of effect.routes) {
-    for (const member of idleIn(route, isOwn)) if (route[member] !== undefined) idle([route.verb, member], where);
-    if (route.unchecked !== undefined && route.verb !== 'undo') idle([route.verb, 'unchecked'], 'outside an undo');
-    if (isOwn && route.id !== undefined && !isCreating(route.verb)) idle([route.verb, 'id'], 'after the first request');
+    for (const member of unusedFieldsOf(route, isOwn)) if (route[member] !== undefined) reportUnused([route.verb, member], where);
+    if (route.unchecked !== undefined && route.verb !== 'undo') reportUnused([route.verb, 'unchecked'], 'outside an undo');
+    if (isOwn && route.id !== undefined && !isCreating(route.verb)) reportUnused([route.verb, 'id'], 'after the first request');
   }
-  const isJudged = spec.effects.some((own) => own.at === undefined && providersOf(own, spec).includes(effect));
-  if (!isOwn && spec.server !== undefined && spec.actions.length === 0 && !isJudged)
+  const isCounted = spec.effects.some((own) => own.at === undefined && providersOf(own, spec).includes(effect));
+  if (!isOwn && spec.server !== undefined && spec.actions.length === 0 && !isCounted)
     lookups.miss([...here, 'at'], `no effect has "${effect.name}" under "through", so it is not counted`, true);
 }
 
 const OF_PROVIDERS = ['same', 'answer', 'unique', ...Object.keys(PROVIDER_EFFECT)] as (keyof Effect)[];
 const OF_SERVERS = ['idempotent', 'through'] as const;
 
-function idleIn({ tool }: Route, isOwn: boolean): readonly (keyof Route)[] {
+function unusedFieldsOf({ tool }: Route, isOwn: boolean): readonly (keyof Route)[] {
   if (isOwn) return ['when', 'status', 'lags', ...(Object.keys(PROVIDER_ROUTE) as (keyof Route)[])];
   return [
     ...MEANING_NAMES,

@@ -1,4 +1,7 @@
-/** How long the faults `down` and `deaf` last. */
+/**
+ * Says how long an outage lasts. An outage is a fault that also hits the retries of a call: under `down` they never take effect, and under `deaf`
+ * their responses are lost. If the program's retries outlast the usual outage, the search tries a long one, so that the program gives up.
+ */
 
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
@@ -6,21 +9,24 @@ import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 
-/** An outage ends at the first of the two. */
+/** An outage ends after this many tries or this many ms, whichever comes first. */
 export interface OutageLimits {
   readonly tries: number;
   readonly ms: number;
 }
 
 const LONG_TRIES = 100;
-/** Real time is dear, so only a worker gets more of it than usual. */
+/** Without a virtual clock a long outage slows the search, so only a program with a background worker gets one of this length. */
 const LONG_MS_OF_WORKER = 30_000;
-/** The rest of the horizon is left for a program that never gives up. */
+/**
+ * The *horizon* is the time that passes at the end of a run. An outage takes only this share of it, so that a program that never gives up can still
+ * succeed.
+ */
 const SHARE_OF_HORIZON = 0.75;
 
 export const usualOutageOf = ({ limits }: Spec): OutageLimits => ({ tries: limits.outageTries, ms: limits.outageMs });
 
-/** For a program whose retries have outlasted the usual outage. A limit that the file sets stays. */
+/** Returns the limits of the long outage. A limit that the file sets stays. `isVirtual` says whether the program runs on the virtual clock. */
 export function longOutageOf(spec: Spec, fault: FaultName, isVirtual: boolean): OutageLimits {
   const { outageTries = LONG_TRIES, outageMs = longMsOf(spec, fault, isVirtual) } = spec.written.limits ?? {};
   return { tries: outageTries, ms: outageMs };

@@ -1,15 +1,21 @@
-/** What `test effects` needs to know of an effects file, beyond the fields of its `Spec`. */
+/**
+ * Derives from an effects file what `test effects` needs to know beyond the fields of its `Spec` (the file with its defaults filled in). `written`
+ * is the file as the user wrote it, `ownServices` are the user's code, and `installed` are the stores and brokers that the harness starts.
+ */
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { MINUTE, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import type { Effect, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 
 /** Whether a matcher under `outcome` is a text such as "1", which was likely meant as an exit code. "402" is likely a printed HTTP status. */
-export const isQuotedCode = (sign: string | number): boolean => typeof sign === 'string' && /^\d\d?$/.test(sign);
+export const isQuotedCode = (matcher: string | number): boolean => typeof matcher === 'string' && /^\d\d?$/.test(matcher);
 
 export const hasRedis = ({ installed }: Spec): boolean => installed.some(({ kind }) => kind === 'redis');
 
-/** A saga may accept a request that it must refuse, and compensate later. Its `pending` response then promises that nothing will stay. */
+/**
+ * Whether the action must never succeed (`atMost` is 0). A saga may accept such a request, and compensate later. Its `pending` response then
+ * promises that nothing will stay.
+ */
 export const isRefusedLater = ({ name }: Effect, { actions }: Spec): boolean =>
   actions.some((action) => action.name === name && action.atMost === 0);
 
@@ -19,14 +25,15 @@ export const hasReplicas = ({ ownServices }: Spec): boolean => ownServices.some(
 export const faultedPortsOf = ({ allow = [], exemptPorts }: Spec, isContained: boolean): readonly number[] =>
   allow.filter((each) => typeof each === 'number').filter((port) => isContained && !exemptPorts.includes(port));
 
-/** For so long an invariant may be false under the clock, unless the file sets `limits.repairMs`. */
+/** On the virtual clock, an invariant may be false for this long, unless the file sets `limits.repairMs`. */
 const DEFAULT_REPAIR_MS = 30 * SECOND;
 
 export const repairTimeOf = ({ written }: Spec): number => written.limits?.repairMs ?? DEFAULT_REPAIR_MS;
 
 /**
- * Under the clock, so much time passes before each late retry, and each restart of a script. A lock, a lease or a circuit breaker may
- * have to expire first. The delays stay far below the lifetime of a key, so that the retry is still safe.
+ * Returns the time that passes on the virtual clock before each late retry, and each restart of a script. A lock, a lease or a circuit breaker may
+ * have to expire first. The delays stay far below the lifetime of an idempotency key (`retryWindowOf`), so that the retry is still safe, and within
+ * the time that passes at the end of a run (`horizonOf`).
  */
 export const retryDelaysOf = (spec: Spec): readonly number[] =>
   [61 * SECOND, 6 * MINUTE, 31 * MINUTE].map((ms) => Math.min(ms, horizonOf(spec), retryWindowOf(spec) / 32));

@@ -1,4 +1,8 @@
-/** What became of the branches of distributed transactions: those of XA, and PostgreSQL's prepared transactions. */
+/**
+ * Works out from the recorded statements how each branch of a distributed transaction ended, so that the checker can find a split. A *branch* is one
+ * database's part of the transaction: a branch of XA (the standard for two-phase commit across databases), or a prepared transaction of PostgreSQL.
+ * Its id is its *xid*. A statement's `access.branch.step` says whether it starts, prepares, commits or rolls back a branch.
+ */
 import { type CallEvent, callsIn, type Event, isCrash } from '../../../conformance/harness/events/events.ts';
 import { decidesBranch, hasFailed, mayHaveWritten } from './statements.ts';
 
@@ -6,11 +10,11 @@ import { decidesBranch, hasFailed, mayHaveWritten } from './statements.ts';
 export interface Fate {
   /** `XA START`, or in PostgreSQL `PREPARE TRANSACTION`. */
   readonly start: CallEvent;
-  /** The statements between that and its prepare that may have changed rows. They are known only in XA. */
+  /** The statements between the start and the prepare that may have changed rows. They are known only in XA. */
   readonly writes: readonly CallEvent[];
   /** The last try to prepare it. */
   readonly prepare: CallEvent | undefined;
-  /** The last try to decide it, or the first that has taken effect. */
+  /** The first commit or rollback that has taken effect. If none has, it is the last that was tried. */
   readonly decision: CallEvent | undefined;
   /** A branch that was never prepared is rolled back with its connection. */
   readonly outcome: 'committed' | 'rolled back' | 'in doubt';
@@ -30,7 +34,7 @@ function isStart(call: CallEvent): boolean {
 }
 
 /** `later` has the calls after the start. A program may use an xid again, which begins another branch. */
-function fateOf(start: CallEvent, later: readonly CallEvent[]): Fate {
+function attemptOf(start: CallEvent, later: readonly CallEvent[]): Fate {
   const isOwn = ({ access }: CallEvent) => access?.branch?.id === start.access?.branch?.id;
   const until = (calls: readonly CallEvent[], isEnd: (call: CallEvent) => boolean) =>
     calls.some(isEnd) ? calls.slice(0, calls.findIndex(isEnd)) : calls;
@@ -53,33 +57,34 @@ function fateOf(start: CallEvent, later: readonly CallEvent[]): Fate {
 
 export function fatesIn(events: readonly Event[]): readonly Fate[] {
   const calls = callsIn(events);
-  return calls.flatMap((call, index) => (isStart(call) ? fateOf(call, calls.slice(index + 1)) : []));
+  return calls.flatMap((call, index) => (isStart(call) ? attemptOf(call, calls.slice(index + 1)) : []));
 }
 
 /** Each pair of a committed branch and one that was rolled back, if each had begun before the other ended. */
 export function differingPairsIn(events: readonly Event[]): readonly Split[] {
-  const fates = fatesIn(events);
+  const attempts = fatesIn(events);
   const startOf = ({ start }: Fate) => events.indexOf(start);
   /** Without a decision, a branch ends at the latest when the program does. */
-  const endOf = (fate: Fate) => {
-    const crash = events.slice(startOf(fate)).find(isCrash);
-    const end = fate.decision ?? (stepOf(fate.start) === 'prepare' ? fate.start : crash);
+  const endOf = (attempt: Fate) => {
+    const crash = events.slice(startOf(attempt)).find(isCrash);
+    const end = attempt.decision ?? (stepOf(attempt.start) === 'prepare' ? attempt.start : crash);
     return end === undefined ? Infinity : events.indexOf(end);
   };
-  const troubleOf = (fate: Fate) => {
-    const isOnItsConnection = ({ access }: CallEvent) => access?.connection === fate.start.access?.connection;
-    const ownCalls = callsIn(events.slice(startOf(fate))).filter(isOnItsConnection);
-    const trouble = ownCalls.find((call) => call.fault !== null || hasFailed(call) || call === fate.decision);
+  /** Returns the index of the first call on the branch's connection that got a fault, failed or decided the branch. */
+  const firstTroubleIndexOf = (attempt: Fate) => {
+    const isOnItsConnection = ({ access }: CallEvent) => access?.connection === attempt.start.access?.connection;
+    const ownCalls = callsIn(events.slice(startOf(attempt))).filter(isOnItsConnection);
+    const trouble = ownCalls.find((call) => call.fault !== null || hasFailed(call) || call === attempt.decision);
     return trouble === undefined ? Infinity : events.indexOf(trouble);
   };
   /** The program may give a branch up, and do its work again in another one before it commits. */
   const isRedone = ({ committed, rolledBack }: Split) =>
-    fates.some((other) => {
-      const isInTime = troubleOf(rolledBack) < startOf(other) && startOf(other) < endOf(committed);
+    attempts.some((other) => {
+      const isInTime = firstTroubleIndexOf(rolledBack) < startOf(other) && startOf(other) < endOf(committed);
       const hasSameWork = other.writes.length > 0 && other.writes[0]?.label === rolledBack.writes[0]?.label;
       return other.outcome === 'committed' && isInTime && hasSameWork;
     });
-  const having = (wanted: Fate['outcome']) => fates.filter(({ outcome }) => outcome === wanted);
+  const having = (wanted: Fate['outcome']) => attempts.filter(({ outcome }) => outcome === wanted);
   return having('committed')
     .flatMap((committed) => having('rolled back').map((rolledBack) => ({ committed, rolledBack })))
     .filter(({ committed: one, rolledBack: other }) => startOf(one) < endOf(other) && startOf(other) < endOf(one))
@@ -87,8 +92,8 @@ export function differingPairsIn(events: readonly Event[]): readonly Split[] {
 }
 
 /**
- * Two such branches that have both changed rows, and whose xids say that they are one transaction. Only XA says so: the names of
- * PostgreSQL's prepared transactions have no common part.
+ * Returns a committed and a rolled-back branch that have both changed rows, and whose xids say that they are one transaction. Only XA says so: the
+ * names of PostgreSQL's prepared transactions have no common part.
  */
 export function splitOfXaIn(events: readonly Event[]): Split | undefined {
   const transactionOf = ({ start }: Fate) => start.access?.branch?.transaction;

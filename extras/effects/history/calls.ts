@@ -1,4 +1,7 @@
-/** Small questions about recorded calls: who has made them, where they went, and how they ended. */
+/**
+ * Answers small questions about recorded calls: who made them, where they went, and how they ended. A call's `from` and `to` name parties, of which
+ * `PROGRAM` is the user's code and `CLIENT` is the harness's client. Its `subject` names the order that it is for.
+ */
 import {
   type CallEvent,
   CLIENT,
@@ -8,15 +11,15 @@ import {
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 
-/** The user's code has made it, and not the client or a provider. */
+/** Whether the user's code made the call, and not the client or a provider. */
 export const isOwnCall = ({ to }: CallEvent): boolean => to !== PROGRAM;
 
 export const isWebhook = ({ from, to }: CallEvent): boolean => to === PROGRAM && from !== CLIENT;
 
-/** It is an exchange at a port under `allow`. */
+/** Whether the call is a burst of bytes in an unknown protocol, as at a port that the effects file lists under `allow`. */
 export const isPortCall = ({ exchange }: CallEvent): boolean => exchange !== undefined;
 
-/** It goes to a store, a broker or another service of the program's own, and not to a provider. */
+/** Whether the call goes to a store, a broker or another of the user's services, and not to a provider. Only messages to the last two have a `sort`. */
 export const isInternal = (call: CallEvent): boolean =>
   call.isStatement === true || isPortCall(call) || call.sort !== undefined;
 
@@ -24,7 +27,7 @@ export const isToRedis = ({ access }: CallEvent): boolean => access?.isRedis ===
 
 export const isRestart = (event: Event): boolean => event.type === 'note' && event.kind === 'restart';
 
-/** For how many orders the client has sent requests. */
+/** Counts the orders for which the client has sent requests. */
 export const orderCountIn = (events: readonly Event[]): number =>
   new Set(
     callsIn(events)
@@ -36,12 +39,16 @@ export const orderCountIn = (events: readonly Event[]): number =>
 export const hasStoredError = (events: readonly Event[]): boolean =>
   callsIn(events).some(({ failure }) => failure === 'internal');
 
-/** The last call that the program made for a request, if that call found a lock taken which never expires. */
+/**
+ * Returns the last call that the program made for a request, if that call found a lock taken that never expires (`lasts`). Calls with a `phase` are
+ * background work or part of `recover`, and so belong to no request.
+ */
 export function lockedOutAt(events: readonly Event[]): CallEvent | undefined {
   const last = callsIn(events).findLast((call) => isOwnCall(call) && call.phase === undefined);
   return last?.lock === 'lasts' ? last : undefined;
 }
 
+/** These HTTP statuses mean "not now": timeout, conflict, locked, too early, and too many requests. */
 const TRY_AGAIN = [408, 409, 423, 425, 429];
 
 export function outcomeOfStatus(status: number): Outcome {

@@ -1,11 +1,14 @@
-/** What a message of a system says beyond its label: which values a trace may show, and whether two messages say the same. */
+/**
+ * Reads the content of a message between services, for two purposes. `shownValues` picks the values that a report may print without leaking a
+ * secret, such as `amount=10`. `meaningOf` makes a fingerprint, by which a retry can be told from a different message on the same route.
+ */
 
 import type { Field } from '../../../conformance/harness/events/events.ts';
 import { isObject, isTooDeep, jsonIn, leavesOf } from '../../../conformance/io/values.ts';
 
 const MAX_PARSED_BYTES = 65_536;
 const MAX_SHOWN_FIELDS = 6;
-/** An amount, a count or a state. An id, a time, a card's number and a token are all longer, or mix letters and digits. */
+/** Matches an amount, a count or a state. An id, a time, a card's number and a token are all longer, or mix letters and digits. */
 const PLAIN_VALUE = /^(?:-?\d{1,7}(?:\.\d{1,4})?|[a-z][a-z_.-]{0,19}|[A-Z][A-Z_]{0,19}|(?:[A-Z][a-z]{2,11}){1,3})$/;
 /** A word may be a password, so it is shown only under one of these names. */
 const NAME_OF_STATE = /(?:state|status|type|kind|action|op|operation|event|command|step|result|outcome|currency)$/i;
@@ -18,7 +21,7 @@ const withoutIdsAndTimes = (text: string): string =>
   text.replace(/[\w.:+-]{8,}/g, (word) => (/\d/.test(word) ? '?' : word));
 const COUNTER_OF_TRIES = /attempt|retr(?:y|ies)|tries/i;
 
-/** The fields of a query or a body. One that is neither JSON nor a form is a single field. */
+/** Returns the fields of a query string or a body as pairs of name and value. A text that is neither JSON nor a form is one field without a name. */
 export function fieldsIn(text: string): readonly Field[] {
   if (text === '') return [];
   const start = text.slice(0, MAX_PARSED_BYTES);
@@ -27,23 +30,26 @@ export function fieldsIn(text: string): readonly Field[] {
   return /^[\w.%[\]-]+=\S*$/.test(start) ? [...new URLSearchParams(start)] : [['', start]];
 }
 
-/** Such as `amount=10, status=paid`. A value with a vague name, or none, is private if the label or any value before it names a secret. */
+/**
+ * Returns a text such as `amount=10, status=paid`. `label` is the message's name, such as `POST /debit`. A value with a vague name, or none, is
+ * private if the label or any value before it names a secret.
+ */
 export function shownValues(label: string, fields: readonly Field[]): string {
   const shown: string[] = [];
   let isAfterPrivateWord = PRIVATE_NAME.test(label);
   for (const [name, value] of fields) {
     const isPrivate = PRIVATE_NAME.test(name) || (VAGUE_NAME.test(name) && isAfterPrivateWord);
-    const isTelling = /^(?:-?\d|true$|false$)/.test(value) || NAME_OF_STATE.test(name);
+    const isNumberOrState = /^(?:-?\d|true$|false$)/.test(value) || NAME_OF_STATE.test(name);
     const hasPlainName = /^(?:(?:[A-Za-z_]{1,24}|\d{1,2})(?:\.|$))*$/.test(name);
-    if (!isPrivate && isTelling && hasPlainName && PLAIN_VALUE.test(value))
+    if (!isPrivate && isNumberOrState && hasPlainName && PLAIN_VALUE.test(value))
       shown.push(name === '' ? value : `${name}=${value}`);
     isAfterPrivateWord ||= PRIVATE_NAME.test(value);
   }
   return [...shown.slice(0, MAX_SHOWN_FIELDS), ...(shown.length > MAX_SHOWN_FIELDS ? ['…'] : [])].join(', ');
 }
 
-/** Equal for two tries of one message. */
+/** Returns a fingerprint that is equal for two tries of one message. */
 export function meaningOf(fields: readonly Field[] = []): string {
-  const lasting = fields.filter(([name]) => !COUNTER_OF_TRIES.test(name));
-  return JSON.stringify(lasting.map(([name, value]) => `${name}=${withoutIdsAndTimes(value)}`).sort());
+  const stableFields = fields.filter(([name]) => !COUNTER_OF_TRIES.test(name));
+  return JSON.stringify(stableFields.map(([name, value]) => `${name}=${withoutIdsAndTimes(value)}`).sort());
 }

@@ -1,4 +1,8 @@
-/** What a history shows of the edges of a system: which service made a call, and what it did while it handled a message. */
+/**
+ * Answers questions about the recorded messages between the user's services, stores and brokers: which service made a call, and what it wrote while
+ * it handled a message. An *edge* is a pair of caller and callee, written `orders>wallet`. A call's `sort` says what kind of message it is: `read`
+ * or `call` between services, and `publish`, `deliver` or `ack` at a broker.
+ */
 import * as z from 'zod';
 import { isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
@@ -9,44 +13,48 @@ import { edgeAt } from './points.ts';
 import { hasFoundNothing, hasWritten, quotedWithStates, shareTable } from './statements.ts';
 import { sentAt, timeOf } from './time.ts';
 
-/** Its work passes from one instance to another. A trace then has a lane for each instance, and not for each request. */
+/**
+ * Whether the program's work passes from one instance (a replica of a service) to another. A trace then groups the calls by instance, and not by
+ * request.
+ */
 export const hasSeveralServices = ({ ownServices, installed }: Spec): boolean =>
   installed.some(isBroker) ||
   ownServices.filter(({ kind }) => kind !== 'worker').length > 1 ||
   ownServices[0].replicas > 1;
 
+/** Gives each call the instance that made it as its origin. A request from outside gets the instance that received it. */
 export function lanesByInstance(events: readonly Event[]): ReadonlyMap<CallEvent, Lane> {
   const byName = new Map<string, Lane>();
-  const lanes = new Map<CallEvent, Lane>();
+  const origins = new Map<CallEvent, Lane>();
   for (const call of callsIn(events)) {
     const name = isOwnCall(call) ? call.from : (call.receiver ?? PROGRAM);
-    const lane = byName.get(name) ?? { name, calls: [] };
-    byName.set(name, lane);
-    if (isOwnCall(call)) lane.calls.push(call);
-    lanes.set(call, lane);
+    const origin = byName.get(name) ?? { name, calls: [] };
+    byName.set(name, origin);
+    if (isOwnCall(call)) origin.calls.push(call);
+    origins.set(call, origin);
   }
-  return lanes;
+  return origins;
 }
 
-/** The service whose instance has sent it, or has asked for the delivery. */
+/** Returns the service that sent the call. For a delivery from a broker, it returns the consumer. */
 export function senderOf({ place = '', from, sort }: CallEvent): string {
   const [caller = from, callee = from] = edgeAt(place)?.split('>') ?? [];
   return sort === 'deliver' ? callee : caller;
 }
 
-/** A statement that has changed something, as far as its response tells, or a publication that has reached its broker. */
+/** Whether the call is a statement that changed something, as far as its response tells, or a publication that reached its broker and is no heartbeat. */
 export function isLastingWrite(call: CallEvent, events: readonly Event[]): boolean {
   if (call.sort === 'publish') return call.fault !== 'request-lost' && call.isRoutine !== true;
   return hasWritten(call, events) && !hasFoundNothing(call);
 }
 
-/** Two tries of one message. A step and its compensation may take the same route, and are none. */
+/** Whether two calls are tries of one message. The route is not enough to tell, since a step and its compensation may share one. */
 export const saySame = (one: CallEvent, other: CallEvent): boolean =>
   one.place === other.place && meaningOf(one.fields) === meaningOf(other.fields);
 
 /**
- * The writes that a query to this service or store can show: its own, and those to a table that it uses. A gateway has none, and may
- * show any.
+ * Returns the writes that a query to the service or store `place` can show: its own, and those to a table that it uses. A gateway has no such
+ * writes, and may show any.
  */
 export function writesShownAt(
   place: string,
@@ -60,11 +68,11 @@ export function writesShownAt(
 
 const possessiveOf = (name: string): string => (name.endsWith('s') ? `${name}'` : `${name}'s`);
 
-/** The same in every run: `wallet's "SET ?" at wallet-db`. */
+/** Returns a name that is the same in every run, such as `wallet's "SET ?" at wallet-db`. */
 export const nameOfWrite = (call: CallEvent): string =>
   `${possessiveOf(senderOf(call))} ${quotedWithStates(call)} at ${call.to}`;
 
-/** What the search keeps of such a write. */
+/** The search keeps these facts of each write for which `isLastingWrite` holds. */
 export const lastingWriteSchema = z.object({ name: z.string(), sender: z.string(), isPublication: z.boolean() });
 export type LastingWrite = z.infer<typeof lastingWriteSchema>;
 
@@ -75,8 +83,8 @@ export const lastingWriteOf = (call: CallEvent): LastingWrite => ({
 });
 
 /**
- * The lasting writes of the instance that has got this call or delivery. They are those up to its response, or else up to the next
- * message of its kind.
+ * Returns the lasting writes that the receiver of this call or delivery made while it handled it. They are those up to its response, or else up to
+ * the next message at the same place.
  */
 export function writesFor(message: CallEvent, events: readonly Event[]): readonly CallEvent[] {
   const calls = callsIn(events);

@@ -1,20 +1,22 @@
 /**
- * A client waits until the effects that it was promised are there. The *gap* is how much longer it waits before its next step. It is
- * counted in turns of the program (`clock/turns.ts`), and not in seconds, so that it means the same at every speed.
+ * A client waits until the effects that it was promised are there. The *gap* is how much longer it waits before its next step, and the search varies
+ * it. A gap is counted in *turns*, and not in seconds, so that it means the same at every speed. A turn ends when the program becomes idle after it
+ * has changed something (`clock/turns.ts`). Saved failures store gaps, so their values must not change.
  */
 import * as z from 'zod';
 
 /**
- * A number of turns, or `last` for the whole horizon. A cancel may have to come sooner: while the job that it cancels is `pending`, or
- * while that action is `running`, so that it can only be a rival.
+ * A gap is a number of turns, or `last` for the whole horizon (the time that passes at the end of a run). A cancel may have to come sooner: while
+ * the job that it cancels is `pending`, or while that action is `running`, in which case the cancel can only be sent as a rival.
  */
 const gapSchema = z.union([z.int().min(0), z.enum(['last', 'pending', 'running'])]);
 export type Gap = z.infer<typeof gapSchema>;
 
-/** By the name of the action or the resource before whose requests they lie. Every other gap is 0. */
+/** Maps the name of an action or a resource to the gap before its requests. Every other gap is 0. */
 export const gapsSchema = z.record(z.string(), gapSchema);
 export type Gaps = Readonly<z.infer<typeof gapsSchema>>;
 
+/** Whether the next step is sent before the work of the previous one has ended. */
 export const isBeforeEnd = (gap: Gap) => gap === 'pending' || gap === 'running';
 
 export const gapBefore = (name: string, gaps: Gaps): Gap => (Object.hasOwn(gaps, name) ? (gaps[name] ?? 0) : 0);

@@ -1,13 +1,16 @@
-/** How long the worker takes for a job when nothing disturbs it. A race gives it that long. All times are on the program's clock. */
+/**
+ * Measures how long the worker takes for a background job in a run without faults, so that a race can give the worker as long. All times are on the
+ * program's clock.
+ */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { firstJobCallIn } from './jobs.ts';
 import { countedEffectsOf, writersOf } from './writers.ts';
 
 export interface JobTimes {
-  /** From a request, or from the end of a script, to the first call of its job. */
+  /** The time from a request, or from the end of a script, to the first call of the job that it queued. */
   readonly pickupMs: number;
-  /** From that call until the job has made its effects. */
+  /** The time from the job's first call until the job has made its effects. */
   readonly workMs: number;
 }
 
@@ -16,19 +19,20 @@ const mayQueueJob = (event: Event): boolean =>
 
 const msBetween = (first: Event, second: Event): number => Math.max(0, (second.clockMs ?? 0) - (first.clockMs ?? 0));
 
-/** The longest times of all jobs in these events. */
+/** Returns the longest times of all jobs in these events. `isPoll` says whether the program repeats a call even while it is idle. */
 export function jobTimesIn(events: readonly Event[], spec: Spec, isPoll: (call: CallEvent) => boolean): JobTimes {
+  /** For each effect that the checker counts, these are the calls and statements that made it. */
   const writersByEffect = countedEffectsOf(spec).map((effect) => writersOf(effect, events, isPoll));
-  const origins = events.filter(mayQueueJob);
+  const triggers = events.filter(mayQueueJob);
   let [pickupMs, workMs] = [0, 0];
-  for (const [index, origin] of origins.entries()) {
-    const next = origins[index + 1];
+  for (const [index, trigger] of triggers.entries()) {
+    const next = triggers[index + 1];
     const untilNext = events.slice(0, next && events.indexOf(next));
-    const firstCall = firstJobCallIn(untilNext, events.indexOf(origin));
+    const firstCall = firstJobCallIn(untilNext, events.indexOf(trigger));
     if (firstCall === undefined) continue;
     const job = untilNext.slice(events.indexOf(firstCall));
     const firstWriters = writersByEffect.flatMap((writers) => writers.find((each) => job.includes(each)) ?? []);
-    pickupMs = Math.max(pickupMs, msBetween(origin, firstCall));
+    pickupMs = Math.max(pickupMs, msBetween(trigger, firstCall));
     workMs = Math.max(workMs, ...firstWriters.map((writer) => msBetween(firstCall, writer)));
   }
   return { pickupMs, workMs };

@@ -1,4 +1,10 @@
-/** What a history shows of the worker's jobs: where each was taken and acknowledged. It knows no queue library, only statements. */
+/**
+ * Infers from the recorded calls where a worker (a process for background work) took each job from its queue, and where it acknowledged the job. It
+ * knows no queue library, only statements. For example, `BRPOPLPUSH jobs active` takes a job, and a later `LREM active` acknowledges it.
+ *
+ * A call with `isRoutine` is one that the idle program also sends, such as a poll. `isBookkeeping` holds for statements such as `BEGIN`. A *start*
+ * is one incarnation of a worker, from its launch to its next restart.
+ */
 import { type CallEvent, callsIn, type Event, isCrash } from '../../../conformance/harness/events/events.ts';
 import { isOwnCall, isRestart, isToRedis } from './calls.ts';
 import { hasFoundNothing, hasWritten, isBookkeeping, shareTable } from './statements.ts';
@@ -13,11 +19,14 @@ const SQL_REMOVAL = /\bdelete from\b/i;
 export const removesItem = ({ label }: Pick<CallEvent, 'label'>): boolean =>
   REDIS_REMOVAL.test(label) || SQL_REMOVAL.test(label);
 
-/** A call that the worker makes only when it has a job. */
+/** Whether the worker makes this call only when it has a job. */
 export const isJobCall = (call: CallEvent): boolean =>
   call.isOfWorker === true && call.isRoutine !== true && !isBookkeeping(call);
 
-/** A call that makes or reads no effect, and that has gone well, may be a ping or a poll. */
+/**
+ * Whether a call that is no statement shows real work: it makes or reads an effect (`verb`), got a fault, has the order's id in its bytes
+ * (`exchange`), or goes to another service or a broker (`sort`). Any other may be a ping or a poll.
+ */
 export const isTellingProviderCall = ({ isStatement, verb, fault, exchange, sort }: CallEvent): boolean =>
   isStatement !== true && (verb !== null || fault !== null || exchange === 'order' || sort !== undefined);
 
@@ -71,7 +80,7 @@ function firstJobCallOf(calls: readonly CallEvent[], { isSignOfJob }: Queue): Ca
   return firstSignOfJob < 0 ? undefined : calls.slice(firstSignOfJob).find(isJobCall);
 }
 
-/** With which call the worker has begun a job, from the event with this index on. A heartbeat before that does not count. */
+/** Returns the call with which the worker began a job, from the event with this index on. A heartbeat before the job does not count. */
 export function firstJobCallIn(events: readonly Event[], firstEvent = 0): CallEvent | undefined {
   const callsOfWorker = callsIn(events.slice(firstEvent)).filter(({ isOfWorker }) => isOfWorker);
   return firstJobCallOf(callsOfWorker, queueIn(events));
@@ -84,7 +93,10 @@ export function hasPolledInVain(events: readonly Event[], firstEvent: number): b
   return callsIn(events.slice(firstEvent)).some(isEmptyPoll);
 }
 
-/** A statement that a worker sent just before its end may be read after it. So a start lasts until the next one begins. */
+/**
+ * Returns the deliveries to all workers. A statement that a worker sent just before its end may be read after it, so a start lasts until the next
+ * one begins.
+ */
 export function deliveriesIn(events: readonly Event[]): readonly Delivery[] {
   const calls = callsIn(events);
   const queue = queueIn(events);
@@ -121,6 +133,10 @@ function deliveriesOfStart(calls: readonly CallEvent[], queue: Queue, events: re
   });
 }
 
+/**
+ * Returns the last statement that removed something from the queue. If there is none, it returns the take itself if that removed the job and kept no
+ * copy, or else the last write to the queue after the job's first effect.
+ */
 function acknowledgementOf(
   taken: CallEvent,
   work: readonly CallEvent[],

@@ -1,9 +1,10 @@
 /**
- * Works out which part of the program made each call: the handler of a request or a webhook, the `recover` command, or a job in
- * the background. Each such part is a *lane*, as in a sequence diagram.
+ * Works out which part of the program made each call: the handler of a request or a webhook, the `recover` command, a step of `given` (the set-up of
+ * a test), or a job in the background. That part is the call's *origin*. Reports and the diagnosis of races need it.
  *
- * A call does not say where it comes from, so the times must tell. If `pay` is the only open request when a call is sent, the call
- * goes into the lane `pay`. If something else may have made it too, it stays in the lane `program`, which means "not known".
+ * A call does not say where it comes from, so the times must tell. If `pay` is the only open request when a call is sent, the call gets the origin
+ * `pay`. If something else may have made it too, it gets the origin `program`, which means "not known". `sentAt` is when the program sent a call,
+ * `timeOf` when the harness let it through, and `endOf` when its response came.
  */
 import {
   type CallEvent,
@@ -26,14 +27,14 @@ export const RECOVER = 'recover';
 
 export interface Lane {
   readonly name: string;
-  /** The request or webhook that it handles. */
+  /** The request or webhook that this origin handles. */
   readonly request?: CallEvent;
   readonly calls: CallEvent[];
-  /** It is a consumer in the file's worker. */
+  /** True for a consumer of jobs in a worker process. */
   readonly isWorker?: true;
 }
 
-/** The lane of one request or webhook, which can make calls until `closesAt`. */
+/** The origin of one request or webhook, which can make calls until `closesAt`. */
 type Handler = Lane & { readonly request: CallEvent; readonly closesAt: number };
 
 export const isOutsideRequests = ({ name, isWorker }: Lane): boolean => isWorker === true || name === BACKGROUND;
@@ -46,7 +47,7 @@ export const isDuring = (kind: Aside['kind'], asides: readonly Aside[], call: Ca
 export const kindOfCall = ({ effect, verb, label }: CallEvent): string =>
   effect === null ? label : `${effect}.${verb}`;
 
-/** When the handler of a request was over. One that has not responded may go on until its process ends. */
+/** Returns when the handler of a request was over. One that has not responded may go on until its process ends. */
 export function closeOf(request: CallEvent, events: readonly Event[]): number {
   if (request.reply !== NO_REPLY) return endOf(request);
   return events.find((event) => isCrash(event) && timeOf(event) > timeOf(request))?.at ?? Number.MAX_VALUE;
@@ -56,8 +57,8 @@ export const openRequests = (events: readonly Event[], at: number): readonly Cal
   callsIn(events).filter((call) => call.to === PROGRAM && timeOf(call) < at && at < closeOf(call, events));
 
 /**
- * The lane of each request and each call. `backgroundKinds` has the calls, by `kindOfCall`, that the run without faults has
- * made while no request was open.
+ * Returns the origin of each request and each call. `backgroundKinds` has the calls, by `kindOfCall`, that the run without faults made while no
+ * request was open. `asides` are the spans in which the harness ran steps or commands of its own.
  */
 export function lanesOf(
   events: readonly Event[],
@@ -67,10 +68,10 @@ export function lanesOf(
   return new Attribution(events, backgroundKinds, asides).assignAll();
 }
 
-/** The lane `program` has the calls of unknown origin. So the later work of a server with that name goes to the lane `background`. */
+/** The origin `program` has the calls of unknown origin. So the later work of a server with that name goes to the origin `background`. */
 const isOfConsumer = ({ isOfWorker, from }: CallEvent): boolean => isOfWorker === true && from !== PROGRAM;
 
-const newLane = (name: string): Lane => ({ name, calls: [] });
+const newOrigin = (name: string): Lane => ({ name, calls: [] });
 
 function titleOf(request: CallEvent): string {
   if (isWebhook(request)) return 'webhook';
@@ -87,31 +88,31 @@ function handlersIn(events: readonly Event[]): readonly Handler[] {
     const withSameTitle = requests.filter((other) => titleOf(other) === title);
     const needsNumber = withSameTitle.length > 1 || takenNames.has(title);
     const name = needsNumber ? `${title}#${withSameTitle.indexOf(request) + 1}` : title;
-    return { ...newLane(name), request, closesAt: closeOf(request, events) };
+    return { ...newOrigin(name), request, closesAt: closeOf(request, events) };
   });
 }
 
-/** The lane's last call, if it was still waiting for its response when the other call was sent. */
-function callAwaitedBy(lane: Lane, call: CallEvent): CallEvent | undefined {
-  const last = lane.calls.at(-1);
+/** The origin's last call, if it was still waiting for its response when the other call was sent. */
+function callAwaitedBy(origin: Lane, call: CallEvent): CallEvent | undefined {
+  const last = origin.calls.at(-1);
   return last !== undefined && endOf(last) > sentAt(call) && last.reply !== HUNG_UP ? last : undefined;
 }
 
-/** The lane's last call was the same as this one, and had ended without a clear outcome before this one was sent. */
-function mayBeRetryOf(lane: Lane, call: CallEvent): boolean {
-  const last = lane.calls.at(-1);
+/** The origin's last call was the same as this one, and had ended without a clear outcome before this one was sent. */
+function mayBeRetryOf(origin: Lane, call: CallEvent): boolean {
+  const last = origin.calls.at(-1);
   if (last === undefined || !isUnclear(last) || endOf(last) >= sentAt(call)) return false;
   return (['to', 'label', 'subject', 'incarnation'] as const).every((field) => last[field] === call[field]);
 }
 
-/** Assigns the calls in the order in which they were sent, since what a lane can have sent depends on its earlier calls. */
+/** Assigns the calls in the order in which they were sent, since what an origin can have sent depends on its earlier calls. */
 class Attribution {
-  private readonly program = newLane(PROGRAM);
-  private readonly background = newLane(BACKGROUND);
-  private readonly recover = newLane(RECOVER);
-  private readonly given = newLane(GIVEN);
+  private readonly program = newOrigin(PROGRAM);
+  private readonly background = newOrigin(BACKGROUND);
+  private readonly recover = newOrigin(RECOVER);
+  private readonly given = newOrigin(GIVEN);
   private readonly handlers: readonly Handler[];
-  /** The lanes of the worker, by their names. */
+  /** The origins of the worker, by their names. */
   private readonly consumers = new Map<string, Lane>();
   /** The jobs that the harness runs while time passes, by their names. */
   private readonly scheduledJobs: ReadonlyMap<string, Lane>;
@@ -127,7 +128,7 @@ class Attribution {
     this.handlers = handlersIn(events);
     this.notes = events.filter((event) => event.type === 'note' && event.party !== CLIENT);
     const jobNames = this.notes.flatMap((note) => jobIn(note) ?? []);
-    this.scheduledJobs = new Map(jobNames.map((name) => [name, newLane(`job ${name}`)]));
+    this.scheduledJobs = new Map(jobNames.map((name) => [name, newOrigin(`job ${name}`)]));
     this.calls = callsIn(events)
       .filter(isOwnCall)
       .toSorted((a, b) => sentAt(a) - sentAt(b));
@@ -137,23 +138,23 @@ class Attribution {
   }
 
   assignAll(): ReadonlyMap<CallEvent, Lane> {
-    const lanes = new Map<CallEvent, Lane>(this.handlers.map((handler) => [handler.request, handler]));
-    /** A transaction belongs to one lane from its first statement to its last. */
+    const origins = new Map<CallEvent, Lane>(this.handlers.map((handler) => [handler.request, handler]));
+    /** A transaction belongs to one origin from its first statement to its last. */
     const ownerByConnection = new Map<number | undefined, Lane | undefined>();
     for (const call of this.calls) {
       const { connection, isInTransaction, kind } = call.access ?? {};
       const owner = isInTransaction ? ownerByConnection.get(connection) : undefined;
-      const lane = owner ?? this.consumerOf(call) ?? this.unlessRetryOfJob(call, this.laneByTime(call));
-      const keepsTransaction = isInTransaction && kind !== 'commit' && kind !== 'upkeep' && lane !== this.program;
-      ownerByConnection.set(connection, keepsTransaction ? lane : undefined);
-      lane.calls.push(call);
-      lanes.set(call, lane);
+      const origin = owner ?? this.consumerOf(call) ?? this.unlessRetryOfJob(call, this.originByTime(call));
+      const keepsTransaction = isInTransaction && kind !== 'commit' && kind !== 'upkeep' && origin !== this.program;
+      ownerByConnection.set(connection, keepsTransaction ? origin : undefined);
+      origin.calls.push(call);
+      origins.set(call, origin);
     }
-    return lanes;
+    return origins;
   }
 
   /**
-   * The lane of a call of the worker. A worker may run several consumers. If the harness has paused a call of the first one, and
+   * The origin of a call of the worker. A worker may run several consumers. If the harness has paused a call of the first one, and
    * this call is over before that one goes on, it must come from another consumer.
    */
   private consumerOf(call: CallEvent): Lane | undefined {
@@ -161,21 +162,21 @@ class Attribution {
     const isStillPaused = (earlier: CallEvent) => earlier.isRoutine !== true && timeOf(earlier) > endOf(call);
     const isFirstConsumerPaused = this.consumers.get(call.from)?.calls.some(isStillPaused) === true;
     const name = isFirstConsumerPaused ? `${call.from}'s other consumer` : call.from;
-    const lane = this.consumers.get(name) ?? { ...newLane(name), isWorker: true };
-    this.consumers.set(name, lane);
-    return lane;
+    const origin = this.consumers.get(name) ?? { ...newOrigin(name), isWorker: true };
+    this.consumers.set(name, origin);
+    return origin;
   }
 
-  /** The lanes whose request or step was open when the call was sent. */
+  /** The origins whose request or step was open when the call was sent. */
   private openAt(call: CallEvent): readonly Lane[] {
     const sent = sentAt(call);
     const open = this.handlers.filter(({ request, closesAt }) => timeOf(request) < sent && sent < closesAt);
     return isDuring(GIVEN, this.asides, call) ? [...open, this.given] : open;
   }
 
-  /** The one lane that can have sent the call at its time, or the lane `program` if there are several. */
-  private laneByTime(call: CallEvent): Lane {
-    const isNotWaiting = (lane: Lane) => callAwaitedBy(lane, call) === undefined;
+  /** The one origin that can have sent the call at its time, or the origin `program` if there are several. */
+  private originByTime(call: CallEvent): Lane {
+    const isNotWaiting = (origin: Lane) => callAwaitedBy(origin, call) === undefined;
     const mayBeBackground = this.backgroundKinds.has(kindOfCall(call)) && isNotWaiting(this.background);
     const isOfScript = this.handlers.length === 0 && call.phase === undefined;
     const open = isOfScript ? [this.program] : this.openAt(call);
@@ -183,7 +184,7 @@ class Attribution {
 
     const lastNote = this.notes.findLast((note) => timeOf(note) < sentAt(call));
     const jobJustBegun = this.scheduledJobs.get(jobIn(lastNote) ?? '');
-    const canRequestAct = open.some((lane) => !this.isPausedWhileTimePasses(lane, call));
+    const canRequestAct = open.some((origin) => !this.isPausedWhileTimePasses(origin, call));
     if (!canRequestAct) return jobJustBegun ?? this.background;
 
     const [candidate, ...otherCandidates] = open.length === 1 ? open : open.filter(isNotWaiting);
@@ -193,23 +194,23 @@ class Attribution {
     return mayBeOfJob ? this.program : candidate;
   }
 
-  /** The lane is waiting for one of its calls, and the clock has moved since. What is sent then comes from a timer or a job. */
-  private isPausedWhileTimePasses(lane: Lane, call: CallEvent): boolean {
-    const awaited = callAwaitedBy(lane, call);
+  /** The origin is waiting for one of its calls, and the clock has moved since. What is sent then comes from a timer or a job. */
+  private isPausedWhileTimePasses(origin: Lane, call: CallEvent): boolean {
+    const awaited = callAwaitedBy(origin, call);
     if (awaited === undefined) return false;
     return this.notes.some(
       (note) => isClockStep(note) && sentAt(awaited) < timeOf(note) && timeOf(note) < sentAt(call),
     );
   }
 
-  /** A job may sleep before it retries a call, while other work begins. If the call may be such a retry, its lane is not known. */
-  private unlessRetryOfJob(call: CallEvent, lane: Lane): Lane {
-    const mayBeRetry = [...this.scheduledJobs.values()].some((job) => job !== lane && mayBeRetryOf(job, call));
-    return mayBeRetry && lane !== this.recover ? this.program : lane;
+  /** A job may sleep before it retries a call, while other work begins. If the call may be such a retry, its origin is not known. */
+  private unlessRetryOfJob(call: CallEvent, origin: Lane): Lane {
+    const mayBeRetry = [...this.scheduledJobs.values()].some((job) => job !== origin && mayBeRetryOf(job, call));
+    return mayBeRetry && origin !== this.recover ? this.program : origin;
   }
 }
 
-/** The lane's request came before that time, and none of its calls has got a response since. */
+/** The origin's request came before that time, and none of its calls has got a response since. */
 const hasBeenInactiveSince = (time: number, { request, calls }: Lane): boolean =>
   request !== undefined &&
   timeOf(request) < time &&

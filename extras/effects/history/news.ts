@@ -1,4 +1,11 @@
-/** Tells what is *news* while time passes, and what is only an idle program's polls and heartbeats. */
+/**
+ * While the harness lets time pass, it must know whether the program still makes progress. An event that shows progress is *news*, unlike the polls
+ * and heartbeats of an idle program (`isRoutine`). The scheduler takes small steps after news, and reports hide what is none.
+ *
+ * A call is one of four kinds: a statement (`isStatement`), a message to a service or a broker (it has a `sort`), bytes of an unknown protocol (it
+ * has an `exchange`, which is `order` if they contain the order's id, and `push` if the server sent them unasked), or else an HTTP call, such as one
+ * to a provider.
+ */
 import {
   type CallEvent,
   callsIn,
@@ -30,7 +37,7 @@ function isNewsOnce(call: CallEvent): boolean {
   return isChange(call) || (isJobCall(call) && !hasFoundNothing(call));
 }
 
-/** `knownCalls` has the calls that have been news before, and gets those that are now. */
+/** Returns the events that are news. `knownCalls` has the calls that have been news before, and this function adds the new ones to it. */
 export function newsIn(events: readonly Event[], knownCalls: Set<string>): readonly Event[] {
   return events.filter((event) => {
     if (event.type !== 'call') return event.type === 'late' || event.kind !== 'other';

@@ -1,7 +1,12 @@
-/** Releases up to 0.6 did not know the UUID of an order, so their saved failures name a message that has it by its size. */
+/**
+ * Keeps old saved failures replayable. At a port with an unknown protocol, a fault point names a message by its content, as in `port(5672, order)`,
+ * or else by its size, as in `port(5672, 21 bytes)`. Releases up to 0.6 did not recognize the UUID of an order, and so named a message that has it
+ * by its size.
+ */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { exchangeAt, parsePoint } from './points.ts';
 
+/** Whether the schedule names a message at this port by its size. */
 export function namesBySize(schedule: FaultSchedule, port: number): boolean {
   const exchanges = schedule.map(({ at }) => exchangeAt(parsePoint(at).place));
   return exchanges.some((each) => each?.port === port && each.kind === 'size');

@@ -10,7 +10,7 @@ export interface FaultPoint {
   readonly scope: string;
   /** The call, statement or request at which the fault is injected: `charge.do`, `sql(COMMIT)`, `request`. */
   readonly place: string;
-  /** What happens there, if the fault's name does not say it: which concurrent request is sent, or what waits while time passes. */
+  /** What happens at the place, if the fault's name does not say it: which concurrent request is sent, or what waits while time passes. */
   readonly companion: string | undefined;
 }
 
@@ -18,10 +18,10 @@ export interface FaultPoint {
 const SCOPE = /^([^/ (]*)\//;
 /** A companion follows the last bracket of a statement, whose text may have an "and" of its own. */
 const COMPANION = / and ([^()]*)$/;
-/** A place may begin with its edge: `orders>wallet POST /debit`. */
+/** A place may begin with its *edge*, which names the caller and the callee: `orders>wallet POST /debit`. */
 const EDGE = /^([\w-]+)>([\w-]+) /;
 const STATEMENT = /^(?:[\w-]+>[\w-]+ )?(sql|redis)\((.*)\)$/s;
-/** On an edge, a command of Redis stands bare. It is in capitals like a method of HTTP, which a path follows. */
+/** On an edge, a command of Redis has no `redis(…)` around it. It is in capitals like a method of HTTP, but no path follows it. */
 const COMMAND_ON_EDGE = /^[\w-]+>[\w-]+ (?![A-Z]+ [/*])([A-Z].*)$/s;
 const EXCHANGE = /^(?:[\w-]+>[\w-]+ )?port\((\d+), (?:(order|shared|push|sequel)|\d+ bytes)\)$/;
 
@@ -30,7 +30,7 @@ export const callOfPoint = (id: string): string => id.replace(/#\d+$/, '');
 
 export const numberOfPoint = (id: string): number => Number(id.slice(callOfPoint(id).length + 1));
 
-/** Takes an id, with or without its number. */
+/** Parses an id, with or without its number. */
 export function parsePoint(id: string): FaultPoint {
   const call = callOfPoint(id);
   const [scopePrefix = '', scope = ''] = SCOPE.exec(call) ?? [];
@@ -52,7 +52,7 @@ export const onEdge = (from: string, to: string, place: string): string => `${fr
 /** The two services between which a place lies, as `orders>wallet`. Undefined at a provider, and at the client. */
 export const edgeAt = (place: string): string | undefined => EDGE.exec(place)?.[0].trimEnd();
 
-/** Undefined if the place is no statement. */
+/** Returns the statement that the place names, or undefined if it names none. */
 export function statementAt(place: string): { readonly isSql: boolean; readonly label: string } | undefined {
   const [, store, label = COMMAND_ON_EDGE.exec(place)?.[1]] = STATEMENT.exec(place) ?? [];
   return label === undefined ? undefined : { isSql: store === 'sql', label };
@@ -70,11 +70,14 @@ export function isAtStatement(id: string, place: string): boolean {
   return ownPlace === place || ownPlace === withoutEdge(place);
 }
 
-/** Such as `port(5672, order)`, or `port(5672, 21 bytes)`. */
+/**
+ * Names an *exchange*: one burst of bytes in an unknown protocol, as at a port that the effects file lists under `allow`. The name tells its kind,
+ * as in `port(5672, order)` for one with the order's id, or else its size, as in `port(5672, 21 bytes)`.
+ */
 export const placeOfExchange = (port: number, kind: ExchangeKind, size: number): string =>
   `port(${port}, ${kind === 'size' ? `${size} bytes` : kind})`;
 
-/** Undefined if the place is no exchange at a port under `allow`. */
+/** Returns the port and the kind of the exchange that the place names, or undefined if it names none. */
 export function exchangeAt(place: string): { readonly port: number; readonly kind: ExchangeKind } | undefined {
   const [, port, kind = 'size'] = EXCHANGE.exec(place) ?? [];
   return port === undefined ? undefined : { port: Number(port), kind: kind as ExchangeKind };
@@ -84,7 +87,7 @@ export function exchangeAt(place: string): { readonly port: number; readonly kin
 export const placeOfTransaction = (end: 'write' | 'unlock', database: string, isOfWorker: boolean): string =>
   `sqlite(${end === 'write' ? 'write to' : 'unlock of'} ${database}${isOfWorker ? ' by the worker' : ''})`;
 
-/** Takes an id or a place. */
+/** Whether this id or place is at a transaction of SQLite. */
 export const isAtTransaction = (id: string): boolean => parsePoint(id).place.startsWith('sqlite(');
 
 /** Whether the place is at a database, at Redis, or at a port under `allow`. */

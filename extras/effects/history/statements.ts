@@ -1,6 +1,7 @@
 /**
- * What a statement to a database or to Redis has done: whether it found a row, failed, or was rolled back. The `label` of a call is
- * the text of the statement, and its `response` is what the proxy has read from the server.
+ * Says what a recorded statement to a database or to Redis has done: whether it found a row, failed, or was rolled back. The `label` of a call is
+ * the statement without its values, and `states` has those literals that name a state, such as `'paid'`. `access` says what the statement touches,
+ * `response` is what the relay has read from the server, and `reply` is that response in words.
  */
 import {
   type Access,
@@ -26,7 +27,7 @@ function rowsText(count: number): string {
   return count === 1 ? '1 row' : `${count} rows`;
 }
 
-/** The server's response, with a number of rows in words. It is empty if it only echoes the statement. */
+/** Returns the server's response, with a number of rows in words. The text is empty if the response only echoes the statement. */
 export function responseText({ reply, response, access }: CallEvent): string {
   if (access === undefined || response === undefined) return reply;
   const isPlainOk = response.kind === 'ok' && response.rowCount === 0;
@@ -38,16 +39,16 @@ export function responseText({ reply, response, access }: CallEvent): string {
 
 const hasNoRows = ({ response }: CallEvent): boolean => response?.rowCount === 0;
 
-/** It has found or changed no row, or no key. */
+/** Whether the statement found or changed no row, or no key. */
 export const hasFoundNothing = (call: CallEvent): boolean => hasNoRows(call) || call.response?.kind === 'nothing';
 
-/** This tells a write of SQL that has done work from the same one as a poll. One without a table may only have taken a lock. */
+/** Whether a write has done work, unlike the same write as an empty poll. A write of SQL without a table may only have taken a lock. */
 export function hasChangedRows({ access, response }: CallEvent): boolean {
   if (access?.kind !== 'write' || response === undefined) return false;
   return reportsChangedRows(response) || (!access.isRedis && access.tables.length > 0 && hasReturnedRows(response));
 }
 
-/** Two statements name one table of one database. */
+/** Whether two statements name the same table of the same database. */
 export function shareTable(a: CallEvent, b: CallEvent): boolean {
   const tablesOf = ({ to, access }: CallEvent) =>
     (access?.databases ?? ['']).flatMap(
@@ -56,18 +57,18 @@ export function shareTable(a: CallEvent, b: CallEvent): boolean {
   return tablesOf(a).some((table) => tablesOf(b).includes(table));
 }
 
-/** A statement that tells a reader nothing, such as `BEGIN` or `SET`. */
+/** Whether the statement only manages the connection or the transaction (the kind `upkeep`), as `BEGIN` and `SET` do. A rollback does not count. */
 export const isBookkeeping = ({ access, label }: CallEvent): boolean =>
   access?.kind === 'upkeep' && !/^rollback/i.test(label);
 
-/** It commits or rolls back a branch of a distributed transaction. */
+/** Whether the statement commits or rolls back a branch (one database's part) of a distributed transaction. */
 export const decidesBranch = ({ access }: { readonly access?: Access | undefined }): boolean =>
   access?.branch?.step === 'commit' || access?.branch?.step === 'rollback';
 
 export const isWrite = ({ access, label }: CallEvent): boolean =>
   (access?.kind === 'write' && !CREATE_IF_MISSING.test(label)) || decidesBranch({ access });
 
-/** It never reached the server, or it got an error. */
+/** Whether the statement never reached the server, or got an error. */
 export const hasFailed = ({ response, fault }: CallEvent): boolean =>
   fault === 'serialization-failure' ||
   fault === 'kill-before' ||
@@ -76,7 +77,7 @@ export const hasFailed = ({ response, fault }: CallEvent): boolean =>
   response?.kind === 'error' ||
   response?.wasError === true;
 
-/** Of the statements to which the server has responded with an error of its own, the first with each text and error. */
+/** Returns the statements that got a real error from the server, not an injected one. Of those with the same text and error, it keeps the first. */
 export function firstErrorsIn(events: readonly Event[]): readonly CallEvent[] {
   const errors = callsIn(events).filter(({ response, fault }) => fault === null && response?.kind === 'error');
   const latestFirst = errors.toReversed().map((call) => [`${call.label} ${call.reply}`, call] as const);
@@ -101,7 +102,7 @@ export function endOfTransaction(call: CallEvent, events: readonly Event[]): Cal
   );
 }
 
-/** A write whose transaction ended with a rollback or a failed commit, or was still open when the program was killed. */
+/** Whether the call is a write whose transaction ended with a rollback or a failed commit, or was still open when the program was killed. */
 export function isRolledBack(call: CallEvent, events: readonly Event[]): boolean {
   if (call.access?.isInTransaction !== true || call.access.kind !== 'write') return false;
   const end = endOfTransaction(call, events);

@@ -1,4 +1,7 @@
-/** The arithmetic of a `sum`. Its values are decimal numbers as text, since an amount may be too large for a double. */
+/**
+ * Does the arithmetic of a `sum`: an invariant that adds up the results of several queries (its *terms*), and must end as it began, such as the
+ * balances of all accounts. Values are decimal numbers as text, since an amount may be too large for a double.
+ */
 import type { InvariantReading, TermReading } from './history.ts';
 
 const INTEGER = /^-?\d+$/;
@@ -28,7 +31,7 @@ export function isBalanced(first: InvariantReading, last: InvariantReading): boo
   return Math.abs(Number(first.value) - Number(last.value)) <= ROUNDING * largest;
 }
 
-/** Each term with its first and its last value. The two readings have the same terms in the same order. */
+/** Returns each term with its first and its last value. The two readings have the same terms in the same order. */
 export const movesOf = (first: InvariantReading, last: InvariantReading) =>
   (last.terms ?? []).map(({ text, at, value: to = '0' }, index) => ({
     text,

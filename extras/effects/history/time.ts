@@ -20,18 +20,20 @@ export const passedIn = (event: Event | undefined): number => (event?.type === '
 /** The fault `time-passes` delays something here. The time that passes at the end of every run is no such delay. */
 export const isDelay = (event: Event): boolean => event.type === 'note' && event.delayMs !== undefined;
 
+/** Whether the call came while the fault `time-passes` was delaying something. The note of a delay has an `endedAt`. */
 export const isDuringDelay = (call: CallEvent, events: readonly Event[]): boolean =>
   events.some((each) => each.type === 'note' && timeOf(each) < timeOf(call) && timeOf(call) < (each.endedAt ?? 0));
 
 /** The name of the job that begins with this event. */
 export const jobIn = (event: Event | undefined): string | undefined => (event?.type === 'note' ? event.job : undefined);
 
-/** "1 minute passes", "2 minutes pass". */
+/** Returns a text such as "1 minute passes" or "2 minutes pass". */
 export function passingText(ms: number): string {
   const length = lengthText(ms);
   return `${length} ${Number.parseFloat(length) === 1 ? 'passes' : 'pass'}`;
 }
 
+/** Makes the note for one step of the clock. `retold` is its text in the past tense, for explanations. */
 export const clockStep = (passedMs: number): NoteEvent => ({
   type: 'note',
   kind: 'other',

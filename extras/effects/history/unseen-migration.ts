@@ -1,4 +1,8 @@
-/** The lines of "Not seen" that only stored runs have, since they concern effects files of versions 1 and 2. */
+/**
+ * Has the lines of "Not seen" (what a pass does not cover) that only stored results contain, since they concern effects files of versions 1 and 2.
+ * `unseen.ts` adds them to the current lines, so that an old result can still be printed. The keys are stored codes, and `{name}` stands for a
+ * stored fact.
+ */
 export const OF_STORED_RUNS = {
   'inner-port':
     'faults at calls between the processes of the program: one listens on {port}, which the file does not name. Version 3 of the file describes each as a service',

@@ -5,8 +5,8 @@
 import * as z from 'zod';
 import { OF_STORED_RUNS } from './unseen-migration.ts';
 
-/** What a search has met in this program or its file, and has not tested. */
-const MET = {
+/** These lines name something that a search found in this program or its effects file, and has not tested. */
+const SPECIFIC = {
   unanswered:
     'a late retry of {request}, which got no clear response after a fault: in real time the client gives up after a second, so a lock or a circuit breaker may hide a double',
   budget: 'the schedules that did not run: {why}',
@@ -76,7 +76,7 @@ const GENERAL = {
   'beyond-sqlite':
     'a race that needs a commit between a transaction of SQLite and the next read, or two threads on one connection; errors of SQLite; races and kills between writes to other files',
   'script-races': 'races between two statements: rivals need "actions"',
-  timeouts: MET.timers,
+  timeouts: SPECIFIC.timers,
   'blocking-pop':
     "a kill between the worker's blocking pop and its next write to Redis, or the loss of that write: many queues lose the job there",
   'inside-statements': 'races and kills inside {what} or a query of several statements',
@@ -98,7 +98,7 @@ const GENERAL = {
   other: '{text}',
 } as const;
 
-export const TEXTS = { ...MET, ...OF_STORED_RUNS, ...GENERAL };
+export const TEXTS = { ...SPECIFIC, ...OF_STORED_RUNS, ...GENERAL };
 export type UnseenCode = keyof typeof TEXTS;
 export const CODES = Object.keys(TEXTS) as UnseenCode[];
 
@@ -115,7 +115,7 @@ export const isGeneral = ({ code }: Unseen): boolean => Object.hasOwn(GENERAL, c
 export const unseenText = ({ code, facts }: Unseen): string =>
   TEXTS[code].replace(/\{(\w+)\}/g, (whole, name: string) => facts[name] ?? whole);
 
-/** Each line once. */
+/** Sorts the lines as a report has them, and drops duplicates. */
 export const inOrderOfReport = (lines: readonly Unseen[]): readonly Unseen[] =>
   [...new Map(lines.map((line) => [unseenText(line), line])).values()].toSorted(
     (a, b) => CODES.indexOf(a.code) - CODES.indexOf(b.code),

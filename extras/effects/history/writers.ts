@@ -21,7 +21,10 @@ export const countedEffectsOf = ({ effects, books }: Spec): readonly Effect[] =>
 const writesAndCommits = (call: CallEvent): boolean =>
   call.access?.kind === 'commit' && call.access.tables.length > 0 && !hasFailed(call);
 
-/** `isPoll` says whether a statement is one that the program repeats even while it is idle. */
+/**
+ * Returns the writers of an effect. An effect with `at` is made at that provider. Any other is kept in the program's own records, which the route
+ * `list` reads. `isPoll` says whether the program repeats a statement even while it is idle.
+ */
 export function writersOf(
   effect: Effect,
   events: readonly Event[],
@@ -35,13 +38,13 @@ export function writersOf(
   const mayTouchRecord = (write: CallEvent) => touchesOneOf(tables, write) || write.access?.tables.length === 0;
   /** Without an SQL query, nothing says in which table the effect is kept. Then every write counts, except for polls. */
   const writesOfEffect = sql === undefined ? writes.filter((write) => !isPoll(write)) : writes.filter(mayTouchRecord);
-  /** Such an effect may also be kept behind a port under `allow`, or in the files of another service. */
+  /** An effect without an SQL query may also be kept by another service, or behind a port under `allow`, to which bytes with the order's id went. */
   const mayBeKeptBehind = (call: CallEvent) => call.exchange === 'order' || (call.sort === 'call' && !isPoll(call));
   const messages = sql === undefined ? callsIn(events).filter(mayBeKeptBehind) : [];
   return [...writesOfEffect.flatMap((write) => [write, ...commitsOf(write, events)]), ...messages];
 }
 
-/** The end of the write's transaction. If that has prepared a branch, the statement that decides it follows. */
+/** Returns the end of the write's transaction. If that end prepares a distributed transaction, the statements that decide it follow. */
 function commitsOf(write: CallEvent, events: readonly Event[]): readonly CallEvent[] {
   const end = write.access?.isInTransaction ? endOfTransaction(write, events) : undefined;
   if (end === undefined) return [];

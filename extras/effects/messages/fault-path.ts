@@ -1,4 +1,12 @@
-/** Every message of a run passes here, and may get a fault. This file knows no protocol. */
+/**
+ * Injects the faults of a schedule into the messages that the program sends, whatever their protocol. Each relay hands its messages to `pass`, which
+ * 1. may pause the message for a rival, or while time passes,
+ * 2. asks the protocol which faults are possible (`admit`),
+ * 3. offers those to the schedule, which makes the message a fault point, and records the event,
+ * 4. carries the fault out, by the steps of the protocol's `Transport`.
+ *
+ * A *place* is a kind of message, such as `charge.do`. An *outage* is a fault that also hits the retries at one place for one order.
+ */
 
 import { allowed, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { BLANK_CALL, type CallEvent, type Phase } from '../../../conformance/harness/events/events.ts';
@@ -16,27 +24,29 @@ import type { OutageLimits } from '../file/outages.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { Arrival, Message, Transport } from './message.ts';
 
-/** What the path needs of the run. */
-interface Host {
+/** `FaultPath` needs these parts of the current run. `time` injects the fault `time-passes`, and is undefined without a virtual clock. */
+interface FaultPathContext {
   readonly spec: Spec;
   readonly signal: AbortSignal;
   readonly scheduler: Scheduler;
   readonly time: Time | undefined;
   readonly phase: Phase | undefined;
   readonly faults: {
+    /** True while the harness reads the program's records. */
     readonly isQuerying: boolean;
     noticeCaller(arrival: Arrival): void;
+    /** Notes that these faults are possible here, and returns the one that the schedule has at this point. */
     offer(place: string, faults: readonly MessageFault[]): MessageFault | undefined;
     latestId(place: string): string | undefined;
   };
-  /** A race may hold the message there. */
+  /** Pauses the message while a rival runs, if the schedule has one here. */
   meet(arrival: Arrival): Promise<void>;
   record(event: CallEvent): void;
-  /** A fault is at work for so long from now. */
+  /** Tells the run that a fault lasts for this long from now, so that the wait is not taken for a hang. */
   disturbed(ms: number): void;
   killCaller(caller: Instance): Promise<void>;
   outageLimitsOf(fault: MessageFault): OutageLimits;
-  /** On the program's clock, in ms since 1970. */
+  /** Returns the time on the program's clock, in ms since 1970. */
   now(): number;
 }
 
@@ -44,12 +54,12 @@ interface Outage {
   readonly fault: MessageFault;
   readonly until: number;
   readonly mostTries: number;
-  /** No response of the server ends it, since the worker's retries have nothing to do with a request. */
+  /** True for an outage of background work. A response of the server does not end it, since the worker's retries have nothing to do with a request. */
   readonly isOfWorker: boolean;
   tries: number;
 }
 
-/** Long enough for what a program writes in the background, such as a checkpoint. */
+/** A delayed kill waits this long, which is enough for what a program writes in the background, such as a checkpoint. */
 const KILL_LATER_MS = 400;
 
 const isSlow = ({ delay, kills }: CallFault): boolean => delay !== undefined && kills !== true;
@@ -57,12 +67,12 @@ const isSlow = ({ delay, kills }: CallFault): boolean => delay !== undefined && 
 export class FaultPath {
   /** The places at which the program retried until their outage had reached one of its limits. */
   readonly outlasted = new Set<string>();
-  private readonly run: Host;
+  private readonly run: FaultPathContext;
   private readonly outages = new Map<string, Outage>();
   /** For each message that is still on its way, the function that lets it arrive. */
   private readonly late = new Set<() => Promise<void>>();
 
-  constructor(run: Host) {
+  constructor(run: FaultPathContext) {
     this.run = run;
   }
 
@@ -84,7 +94,7 @@ export class FaultPath {
     };
   }
 
-  /** Resolves with its event once the caller has what it gets; undefined if the message was dropped. */
+  /** Resolves with the message's event once the caller has its response or its error, or with undefined if the message was dropped. */
   async pass(message: Message): Promise<CallEvent | undefined> {
     const { run } = this;
     const { place, label, waits, effect, isGone } = message;
@@ -128,7 +138,7 @@ export class FaultPath {
     await Promise.all([...this.late].map((arrive) => arrive()));
   }
 
-  /** The fault of this try: that of the schedule, or one that still lasts for this place and order. */
+  /** Returns the fault of this try: that of an outage which still lasts for this place and order, or else that of the schedule. */
   private faultFor(
     message: Message,
     { subject: order, isOfWorker }: CallEvent,
@@ -148,35 +158,36 @@ export class FaultPath {
   }
 
   private inject(
-    row: CallFault,
+    faultSteps: CallFault,
     wait: Wait | undefined,
     { caller, label, isGone }: Message,
     event: CallEvent,
     transport: Transport,
   ): Promise<void> {
     const { run } = this;
-    const isLost = row.reply !== 'true' || wait === 'downtime';
+    /** The value `'true'` means that the caller gets the real reply. */
+    const isLost = faultSteps.reply !== 'true' || wait === 'downtime';
     const arrivingReply = wait === 'a slow reply' ? 'held' : 'prompt';
     const carryOut = async () => {
-      await transport.carryOut(row.effect, isLost ? 'lost' : arrivingReply);
+      await transport.carryOut(faultSteps.effect, isLost ? 'lost' : arrivingReply);
       if (wait === 'a slow reply') await run.time?.hold(`the reply to ${label}`, isGone);
       if (wait === 'downtime') await run.time?.crash(() => transport.answer('none'), caller);
     };
-    return execute(row, {
+    return execute(faultSteps, {
       wait: () =>
         run.scheduler.hold(
-          isSlow(row) ? { mostMs: run.spec.limits.slowMs, until: transport.closed?.() } : { mostMs: KILL_LATER_MS },
+          isSlow(faultSteps) ? { mostMs: run.spec.limits.slowMs, until: transport.closed?.() } : { mostMs: KILL_LATER_MS },
         ),
-      carryOut: () => (row.effect === 'late' ? this.postpone(carryOut) : carryOut()),
+      carryOut: () => (faultSteps.effect === 'late' ? this.postpone(carryOut) : carryOut()),
       /** A kill hits only the start that has sent the message. */
       kill: () => caller.incarnation === event.incarnation && run.killCaller(caller),
-      answer: () => transport.answer(row.reply),
+      answer: () => transport.answer(faultSteps.reply),
     });
   }
 
   private postpone(carryOut: () => Promise<void>): void {
     const { spec, scheduler, signal } = this.run;
-    /** Nobody waits for it, so its transport must report an error by itself. */
+    /** Nobody awaits a late message, so its transport must report an error by itself. */
     const arrive = async () => {
       if (this.late.delete(arrive) && !signal.aborted) await carryOut().catch(() => {});
     };

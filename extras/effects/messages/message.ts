@@ -1,4 +1,8 @@
-/** A *message* is whatever an instance sends through the harness: a call, a statement, a publication, some bytes at a port, or a write to SQLite. */
+/**
+ * A *message* is whatever an instance (a replica of one of the user's services) sends through the harness: a call, a statement, a publication, some
+ * bytes at a port, or a write to SQLite. Each protocol describes its messages by these interfaces and hands them to `FaultPath.pass` in
+ * `fault-path.ts`, which injects the faults.
+ */
 
 import type { Effect } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
@@ -9,41 +13,47 @@ import type { Instance } from '../sandbox/instance.ts';
 /** What a race needs to know of a message that has not been let through yet. */
 export interface Arrival {
   readonly caller: Instance;
-  /** As the ids of fault points have it. */
+  /** The message's name in the ids of fault points, such as `charge.do` or `sql(COMMIT)`. */
   readonly place: string;
-  /** As a report has it. */
+  /** The message's name in a report, such as `POST /charges`. */
   readonly label: string;
   readonly isWrite: boolean;
-  /** A broker hands it to its caller, which begins a job. */
+  /** True if a broker hands this message to `caller`, which then begins a job. */
   readonly isDelivery?: boolean;
   /** Whether its caller has closed the connection. */
   isGone(): boolean;
-  /** Its thread waits inside a write lock, which any query or other request may need. So it is held only for a prompt rival. */
+  /**
+   * True if the sending thread waits inside a write lock, which any query or other request may need. The message is then paused only for a rival
+   * that is sent at once.
+   */
   readonly holdsLock?: true;
 }
 
 export interface Message extends Arrival {
   readonly callee: string;
-  /** It is a request to a provider or to another service. */
+  /** True for a request to a provider or to another service. */
   readonly isCall?: boolean;
-  /** A rival may meet it. */
+  /** True if the message may be paused for a rival. */
   readonly mayBeHeld: boolean;
-  /** The ways in which time may pass at it. */
+  /** The ways in which the fault `time-passes` may delay this message, such as `a slow reply`. */
   readonly waits?: readonly Wait[];
-  /** The effect that it is for, which may leave faults out. */
+  /** The effect that the message is for. The effects file may exclude some faults for that effect. */
   readonly effect?: Effect | undefined;
-  /** Asked once it is no longer held, since a rival may have changed what it means. Undefined drops it. */
+  /**
+   * Says which faults the message can get. It is called after any pause, since a rival may have changed what the message means. Undefined drops the
+   * message.
+   */
   admit(wait: Wait | undefined): Admitted | undefined;
 }
 
 export interface Admitted {
-  /** Those that can happen to it. The user may have excluded some. */
+  /** The faults that the protocol can inject here. The user may have excluded some. */
   readonly faults: readonly MessageFault[];
-  /** No schedule could name it, so it is no fault point. */
+  /** True if the message is no fault point, because no schedule could name it reliably, as with a poll. */
   readonly isSpared?: boolean;
-  /** What the protocol adds to its event. Without facts it is not recorded. */
+  /** The fields that the protocol adds to the message's event. Without them the event is not recorded. */
   readonly facts?: Partial<CallEvent>;
-  /** The event has the fault by now, and the transport completes it. */
+  /** Returns the transport for this message. The event already has its fault, and the transport fills in the response. */
   open(event: CallEvent): Transport | Promise<Transport>;
 }
 
@@ -51,7 +61,7 @@ export interface Admitted {
 export interface Transport {
   /** Lets the message take effect, or declines it. A reply that is `prompt` may go to the caller as it comes. */
   carryOut(how: CallFault['effect'], reply: 'prompt' | 'held' | 'lost'): unknown;
-  /** With `none`, it closes the connection. */
+  /** Gives the caller the real reply (`'true'`), a truncated one (`cut`) or an error status. With `none`, it closes the connection. */
   answer(what: CallFault['reply']): unknown;
   /** Resolves when the caller hangs up. */
   closed?(): Promise<void>;

@@ -1,4 +1,11 @@
-/** Looks up, in the program's requests, the fields and headers that the file names. */
+/**
+ * Checks that the fields and headers which an effects file names really occur in the program's calls to a mocked provider (a `Service`), so that a
+ * misspelt name cannot make a test pass. `provider.ts` calls it for each request.
+ *
+ * `lookups.find(path)` notes that the name at this path of the file was found. `lookups.miss(path, text, isDecisive)` notes that it was not: the
+ * text is reported if no run finds the name, and with `isDecisive` the test then cannot pass. `nearestOf` returns a phrase that suggests a similar
+ * name.
+ */
 
 import { isPartOf, type Lookups, meantName, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
 import { isCreating, routeText, type Service } from '../../../conformance/harness/effects-file/spec.ts';
@@ -9,7 +16,7 @@ import { misspeltName } from '../../../model/nearest-name.ts';
 
 const namesIn = (fields: unknown): readonly string[] => leavesOf(fields).map(([name]) => name);
 
-/** The header or field that is likely the key, if the request has none where the service takes it. */
+/** Returns the header or field that is likely the idempotency key, if the request has none where the provider expects it. */
 export function otherKeyIn({ key: place }: Service, request: Request): string | undefined {
   if (place === undefined || keyOf(place, request) !== null) return undefined;
   const name = place.slice(place.indexOf(':') + 1);
@@ -17,7 +24,10 @@ export function otherKeyIn({ key: place }: Service, request: Request): string | 
   return misspeltName(name, names) ?? names.find((each) => isPartOf(name, each) || isPartOf('idempotency', each));
 }
 
-/** Why the call cannot be judged: its body was not understood, and a field that decides what is counted may be in it. */
+/**
+ * Returns why the call cannot be checked: its body was not understood, and a field that decides what is counted may be in it. A route's `by` is the
+ * field with the resource's id.
+ */
 export function whyUnread({ key }: Service, { request, effect, route, fields }: Call): string | undefined {
   const names = [key?.startsWith('body:') === true ? key.slice('body:'.length) : undefined, route.by, effect.amount];
   const lacking = names.find((name) => name !== undefined && fieldOf(fields, name) === undefined);
@@ -25,7 +35,7 @@ export function whyUnread({ key }: Service, { request, effect, route, fields }: 
   return `the body of ${routeText(route)} ${request.unread}, so the harness cannot find "${lacking}" in it`;
 }
 
-/** `isBatch`: the run without faults makes the effect more than once, so only `same` can tell the orders apart. */
+/** `isBatch` says that the run without faults makes the effect more than once, so that only the field named by `same` can tell the orders apart. */
 export function lookUpFields(service: Service, call: Call, isBatch: boolean, lookups: Lookups): void {
   const { effect, route, request, fields } = call;
   const here = ['effects', effect.name];
@@ -36,6 +46,7 @@ export function lookUpFields(service: Service, call: Call, isBatch: boolean, loo
     else lookups.miss([...here, 'undo'], text, false);
   }
   const lacks = (name: string) => `no request for ${effect.name} had "${name}"`;
+  /** Each pair has a path below the effect in the file, and the name of the request's field that the file gives there. */
   const needed = [
     [[route.verb, 'by'], route.by],
     [['balance', 'expected'], isCreating(route.verb) ? effect.balance?.expected : undefined],
@@ -68,7 +79,7 @@ export function lookUpFields(service: Service, call: Call, isBatch: boolean, loo
   }
 }
 
-/** A request that does not meet a `when` counts for another route, so a slip there changes what is counted. */
+/** Checks the fields of each route's `when`. A request that does not meet a `when` counts for another route, so a typo there changes what is counted. */
 export function lookUpConditions({ effects, preset }: Service, request: Request, lookups: Lookups): void {
   if (preset === 'a2a') return;
   for (const effect of effects)

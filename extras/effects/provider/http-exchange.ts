@@ -1,4 +1,8 @@
-/** A call over HTTP, as the path of faults needs it. It completes the call's event with what the caller gets. */
+/**
+ * Implements `Transport` for an HTTP call to a mocked provider. `FaultPath` calls `carryOut` to let the request take effect, and `answer` to give
+ * the caller what the fault leaves: the real reply (`'true'`), a truncated one (`cut`), an error status, or a closed connection (`none`). Both steps
+ * fill in the call's event.
+ */
 import type { ServerResponse } from 'node:http';
 import { type CallEvent, HUNG_UP } from '../../../conformance/harness/events/events.ts';
 import type { Backend } from '../../../conformance/harness/mocks/backend.ts';
@@ -15,6 +19,7 @@ export const errorOf = (status: number, message: string): Reply => ({
 });
 
 export interface Wire {
+  /** The mock of the provider. */
   readonly backend: Backend;
   readonly raw: RawRequest;
   readonly response: ServerResponse;
@@ -26,12 +31,12 @@ export function httpExchange(
   event: CallEvent,
   carryOut: (how: CallFault['effect']) => Promise<Reply>,
 ): Transport {
-  /** A request that has not been carried out has no true answer but this. */
-  let truth = errorOf(503, 'unavailable');
+  /** Until the request is carried out, its reply is this error. */
+  let realReply = errorOf(503, 'unavailable');
   return {
     async carryOut(how) {
       if (how !== 'late') event.doneAt = preciseTime();
-      truth = await carryOut(how);
+      realReply = await carryOut(how);
     },
     answer(what) {
       event.endedAt = preciseTime();
@@ -40,17 +45,18 @@ export function httpExchange(
         event.reply = HUNG_UP;
         return;
       }
-      const reply = typeof what === 'number' ? errorOf(what, what === 429 ? 'too many requests' : 'try again') : truth;
+      const reply = typeof what === 'number' ? errorOf(what, what === 429 ? 'too many requests' : 'try again') : realReply;
       const { status } = reply;
       if (what === 'cut') return cut(response, backend.encoded(raw, reply));
-      const isResult = backend.service.mcp === true && status < 500;
+      const isToolResult = backend.service.mcp === true && status < 500;
+      /** A 409 is definite unless it says that another request with the key is still running. `gist` is a reply's summary for reports. */
       const isRefusal =
         status === 409
           ? event.failure !== 'key_in_use'
           : event.failure === 'declined' || (reply.gist !== undefined && event.failure !== undefined);
       event.outcome = what === 'true' && isRefusal ? 'refused' : outcomeOfStatus(status);
       if (what === 'true')
-        event.reply = `answered ${isResult ? (status < 300 ? 'ok' : 'with an error') : (reply.gist ?? status)}`;
+        event.reply = `answered ${isToolResult ? (status < 300 ? 'ok' : 'with an error') : (reply.gist ?? status)}`;
       const encoded = backend.encoded(raw, reply);
       if (what === 'true') event.text = encoded.body.toString();
       send(response, encoded);

@@ -1,4 +1,7 @@
-/** Which process is at the other end of a connection to the harness. Only Linux tells, by /proc. */
+/**
+ * Reads /proc to find out which process is at the other end of a connection to the harness, and at which ports a process listens. The harness needs
+ * that to tell a worker's calls from a server's when both share one address. It works only on Linux.
+ */
 
 import { hash } from 'node:crypto';
 import { readdirSync, readlinkSync } from 'node:fs';
@@ -15,7 +18,7 @@ const QUEUES = 4;
 const INODE = 9;
 const LISTENING = '0A';
 
-/** An address has its port there, and the column of the queues the length of the one for receiving. */
+/** Reads the hex number after a column's colon: the port of an address, or the length of the receive queue. */
 const afterColon = (column = ''): number => Number.parseInt(column.slice(column.indexOf(':') + 1), 16);
 
 /** Which of the processes has the other end of a connection that the harness has accepted. All must be in one network. */

@@ -1,4 +1,8 @@
-/** The environment of a program: nothing of the user's but what the file passes, and the ways to the harness. */
+/**
+ * Builds the environment variables of the program under test. The program inherits only harmless variables and those that the file lists under
+ * `passEnv`. The rest leads its calls to the harness: proxy settings, the mocks' URLs, the harness's certificate authority, and the preloads of
+ * `scripts.ts`. In the result, later entries override earlier ones, so their order matters.
+ */
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
@@ -11,20 +15,23 @@ import type { Site } from './site.ts';
 
 export type Environment = Readonly<Record<string, string>>;
 
-const TRUST = ['NODE_EXTRA_CA_CERTS', 'SSL_CERT_FILE', 'REQUESTS_CA_BUNDLE', 'CURL_CA_BUNDLE', 'AWS_CA_BUNDLE'];
+const CA_VARIABLES = ['NODE_EXTRA_CA_CERTS', 'SSL_CERT_FILE', 'REQUESTS_CA_BUNDLE', 'CURL_CA_BUNDLE', 'AWS_CA_BUNDLE'];
 
 export const urlOf = (site: Site, service: string): string => `http://127.0.0.1:${site.ports.get(service)}`;
 
-const all = (names: readonly string[], value: string): Environment =>
+const allSetTo = (names: readonly string[], value: string): Environment =>
   Object.fromEntries(names.map((name) => [name, value]));
 
-function written(site: Site, name: string, text: string): string {
+function writeOnce(site: Site, name: string, text: string): string {
   const path = join(site.folder, name);
   if (!existsSync(path)) writeFileSync(path, text, { mode: 0o755 });
   return path;
 }
 
-/** `own`: what the file sets, with its placeholders filled. `here`: the folder of the file. `clock`: its variables. */
+/**
+ * `own` has the variables that the effects file sets, with their placeholders filled. `here` is the folder of that file, and `dir` the program's
+ * data folder. `clock` has the variables that put a process on the virtual clock. `spec.services` are the mocked providers.
+ */
 export function environmentOf(
   spec: Spec,
   site: Site,
@@ -42,25 +49,28 @@ export function environmentOf(
     ...(hostNames.length > 0 ? [`-Dhttp.nonProxyHosts=${['localhost', '127.*', ...hostNames].join('|')}`] : []),
   ];
   const store = `"-Djavax.net.ssl.trustStore=${join(site.folder, 'ca.jks')}" -Djavax.net.ssl.trustStorePassword=${TRUST_STORE_PASSWORD}`;
-  const leads = spec.services.flatMap(({ name, env, command }) => {
-    /** A client of MCP starts it with a cleared environment. */
+  const mockVariables = spec.services.flatMap(({ name, env, command }) => {
+    /**
+     * Returns the command that serves a mock's MCP tools over stdio. It sets the clock's variables itself, since a client of MCP starts it with a
+     * cleared environment.
+     */
     const bridge = () =>
       [
         'env',
         ...Object.entries(clock).map((pair) => pair.join('=')),
         process.execPath,
-        written(site, 'bridge.cjs', BRIDGE),
+        writeOnce(site, 'bridge.cjs', BRIDGE),
         urlOf(site, name),
       ]
         .map(shellWord)
         .join(' ');
     return [
       ...(env === undefined ? [] : [[env, urlOf(site, name)]]),
-      ...(command === undefined ? [] : [[command, written(site, `tools-${name}`, `#!/bin/sh\nexec ${bridge()}\n`)]]),
+      ...(command === undefined ? [] : [[command, writeOnce(site, `tools-${name}`, `#!/bin/sh\nexec ${bridge()}\n`)]]),
     ];
   });
-  const preload = `--require ${JSON.stringify(written(site, 'preload.cjs', PRELOAD))}`;
-  const pythonPath = () => [dirname(written(site, 'sitecustomize.py', PYTHON_PRELOAD)), given.PYTHONPATH ?? []].flat();
+  const preload = `--require ${JSON.stringify(writeOnce(site, 'preload.cjs', PRELOAD))}`;
+  const pythonPath = () => [dirname(writeOnce(site, 'sitecustomize.py', PYTHON_PRELOAD)), given.PYTHONPATH ?? []].flat();
   return {
     PATH: `${join(here, 'node_modules', '.bin')}${delimiter}${process.env.PATH ?? ''}`,
     HOME: dir,
@@ -70,9 +80,9 @@ export function environmentOf(
     /** The port of the database has no TLS, on which some drivers insist by default. */
     ...(spec.installed.some(({ kind }) => kind === 'postgres') ? { PGSSLMODE: 'disable' } : {}),
     ...given,
-    ...all(['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'], `http://127.0.0.1:${site.frontPort}`),
-    ...all(['NO_PROXY', 'no_proxy'], ['localhost', '127.0.0.1', '::1', ...hostNames].join()),
-    ...(hasHosts ? all(TRUST, join(site.folder, 'ca.pem')) : {}),
+    ...allSetTo(['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'], `http://127.0.0.1:${site.frontPort}`),
+    ...allSetTo(['NO_PROXY', 'no_proxy'], ['localhost', '127.0.0.1', '::1', ...hostNames].join()),
+    ...(hasHosts ? allSetTo(CA_VARIABLES, join(site.folder, 'ca.pem')) : {}),
     ...(hasHosts || clock.LD_PRELOAD ? { PYTHONPATH: pythonPath().join(delimiter) } : {}),
     NODE_OPTIONS: `${preload} ${given.NODE_OPTIONS ?? ''}`.trim(),
     JAVA_TOOL_OPTIONS: [...java, hasHosts ? store : '', given.JAVA_TOOL_OPTIONS ?? ''].join(' ').trim(),
@@ -80,6 +90,6 @@ export function environmentOf(
     ...(clock.LD_PRELOAD && given.LD_PRELOAD && { LD_PRELOAD: `${clock.LD_PRELOAD} ${given.LD_PRELOAD}` }),
     ...(hostNames.length > 0 && { FINALITY_DIRECT_HOSTS: hostNames.join() }),
     FINALITY_PROXY_PORT: String(site.frontPort),
-    ...Object.fromEntries(leads),
+    ...Object.fromEntries(mockVariables),
   };
 }

@@ -1,6 +1,7 @@
 /**
- * Passes a connection through to a port under `allow`, or to a service, without knowing its protocol. An *exchange* is what the program sends on
- * it until it is quiet for a moment. Wherever its boundaries fall, a cut there is one that a real network could make.
+ * Relays a connection without knowing its protocol: to a port that the effects file lists under `allow`, or to one of the user's services. An
+ * *exchange* is what the program sends until it is quiet for a moment, and each exchange can get a fault. Wherever its boundaries fall, a cut there
+ * is one that a real network could make. `near` is the socket to the program, and `far` the socket to the server.
  */
 import type { Socket } from 'node:net';
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
@@ -12,9 +13,9 @@ const [MAX_GATHER_MS, MAX_BYTES] = [200, 2 ** 20];
 /** Many messages get no response. If one comes, it is complete after this much silence. */
 const [RESPONSE_MS, RESPONSE_QUIET_MS] = [300, 60];
 
-/** The run that uses the site at the moment. */
+/** The current run implements this interface, to see the exchanges and to inject their faults. */
 export interface ExchangeWatcher {
-  /** Whether it wants to see what passes on this connection now. */
+  /** Whether the run wants to see what passes on this connection at the moment. */
   isWatching(connection: Connection): boolean;
   /** Bytes are being gathered until the promise resolves. No time must pass for the program meanwhile. */
   gathering(done: Promise<void>): void;
@@ -44,9 +45,10 @@ export class Connection {
   private queue: Promise<unknown> = Promise.resolve();
   private inbound: Promise<unknown> = Promise.resolve();
   private backlog = 0;
+  /** True once nothing more is passed on to the program. */
   private isMuted = false;
   private isCut = false;
-  private heardAt: number | undefined;
+  private receivedAt: number | undefined;
 
   constructor(near: Socket, far: Socket, { port, service }: Server, watcher: () => ExchangeWatcher | undefined) {
     this.near = near;
@@ -55,11 +57,11 @@ export class Connection {
     this.service = service;
     this.watcher = watcher;
     near.allowHalfOpen = true;
-    near.on('data', (part: Buffer) => this.gather(part)).on('drain', this.adjust);
+    near.on('data', (part: Buffer) => this.gather(part)).on('drain', this.applyBackpressure);
     /** What a program has written just before it ended must still arrive. */
     near.on('end', () => this.afterAll(() => far.end())).on('close', () => this.afterAll(() => far.destroySoon()));
-    far.on('data', (part: Buffer) => this.inTurnToProgram(() => this.receive(part))).on('drain', this.adjust);
-    far.on('end', () => this.inTurnToProgram(() => this.isMuted || near.end())).on('error', () => near.destroy());
+    far.on('data', (part: Buffer) => this.enqueueToProgram(() => this.receive(part))).on('drain', this.applyBackpressure);
+    far.on('end', () => this.enqueueToProgram(() => this.isMuted || near.end())).on('error', () => near.destroy());
   }
 
   send(bytes: Buffer): void {
@@ -72,10 +74,10 @@ export class Connection {
    */
   async sendUnheard(bytes: Buffer, { usualMs = 0, mostMs = RESPONSE_MS } = {}): Promise<void> {
     const sentAt = preciseTime();
-    [this.isMuted, this.heardAt] = [true, undefined];
+    [this.isMuted, this.receivedAt] = [true, undefined];
     this.send(bytes);
     /** Its first bytes may only be a receipt, as in HTTP/2. */
-    const respondedAt = () => Math.max(this.heardAt ?? Infinity, sentAt + 1.5 * usualMs) + RESPONSE_QUIET_MS;
+    const respondedAt = () => Math.max(this.receivedAt ?? Infinity, sentAt + 1.5 * usualMs) + RESPONSE_QUIET_MS;
     while (this.far.readable && preciseTime() < Math.min(sentAt + mostMs, respondedAt())) await sleep(QUIET_MS);
   }
 
@@ -84,7 +86,7 @@ export class Connection {
     [this.isCut, this.isMuted] = [true, true];
     if (!this.near.destroyed) this.near.resetAndDestroy();
     this.far.end();
-    this.adjust();
+    this.applyBackpressure();
   }
 
   private watching(): ExchangeWatcher | undefined {
@@ -106,7 +108,7 @@ export class Connection {
     const isFull = preciseTime() - this.gatheredSince >= MAX_GATHER_MS || this.backlog >= MAX_BYTES;
     if (isFull || this.watching() === undefined) this.flush();
     else this.timer = setTimeout(() => this.flush(), QUIET_MS);
-    this.adjust();
+    this.applyBackpressure();
   }
 
   private flush(): void {
@@ -115,35 +117,35 @@ export class Connection {
     const bytes = Buffer.concat(this.parts);
     this.parts = [];
     this.endGathering?.();
-    this.inTurn(async () => {
+    this.enqueueToServer(async () => {
       if (!this.isCut) await (this.watching()?.sent(bytes, this) ?? this.send(bytes));
       this.backlog -= bytes.length;
-      this.adjust();
+      this.applyBackpressure();
     });
   }
 
   private afterAll(work: () => unknown): void {
     this.flush();
-    this.inTurn(work);
+    this.enqueueToServer(work);
   }
 
-  private inTurn(work: () => unknown): void {
+  private enqueueToServer(work: () => unknown): void {
     this.queue = this.queue.then(work).catch(() => this.cut());
   }
 
-  private inTurnToProgram(work: () => unknown): void {
+  private enqueueToProgram(work: () => unknown): void {
     this.inbound = this.inbound.then(work).catch(() => this.cut());
   }
 
   private async receive(part: Buffer): Promise<void> {
-    this.heardAt = preciseTime();
+    this.receivedAt = preciseTime();
     if (!this.isMuted) await this.watching()?.pushed(part, this);
     if (!this.isMuted && this.near.writable) this.near.write(part);
-    this.adjust();
+    this.applyBackpressure();
   }
 
   /** Neither side is read faster than the other takes. */
-  private readonly adjust = (): void => {
+  private readonly applyBackpressure = (): void => {
     const { near, far } = this;
     near[this.backlog >= MAX_BYTES || far.writableNeedDrain ? 'pause' : 'resume']();
     far[near.writableNeedDrain && !this.isMuted ? 'pause' : 'resume']();

@@ -27,7 +27,7 @@ export interface HostsSetting {
   readonly callees: readonly (readonly string[])[];
   /** The host names of mocks, which resolve to each host's own loopback. */
   readonly mockHosts: readonly string[];
-  /** Told of each name that an instance asks the name server for. */
+  /** Is called with each name that an instance asks the name server for. */
   lookedUp(name: string, instance: string): void;
 }
 
@@ -58,10 +58,10 @@ const hubSideOf = (index: number): string => `
 ip addr add ${subnetOf(index)}.1/24 dev link${index} scope global
 ip link set link${index} up`;
 
-/** By the names of the instances. It rejects with what the system's tools have said, if this machine cannot do it. */
+/** Opens the hosts, and returns them by the names of their instances. It rejects with the output of the system's tools if this machine cannot make them. */
 export async function openHosts(setting: HostsSetting): Promise<ReadonlyMap<string, OwnHost>> {
   const { hub, folder, tenants, callees, mockHosts } = setting;
-  const opening = tenants.map((tenant, index) => openHost(tenant, index, setting));
+  const opening = tenants.map((hosted, index) => openHost(hosted, index, setting));
   try {
     const hosts = new Map(await Promise.all(opening));
     const script = [narrowLoopback(16), ...tenants.map((_, index) => hubSideOf(index))].join('');
@@ -78,9 +78,9 @@ export async function openHosts(setting: HostsSetting): Promise<ReadonlyMap<stri
 const linesOfCallees = (callees: HostsSetting['callees'], except?: string): readonly string[] =>
   callees.flatMap((names, index) => (names[0] === except ? [] : `${addressOfCallee(index)} ${names.join(' ')}`));
 
-async function openHost(tenant: Tenant, index: number, setting: HostsSetting): Promise<readonly [string, OwnHost]> {
+async function openHost(hosted: Tenant, index: number, setting: HostsSetting): Promise<readonly [string, OwnHost]> {
   const { hub, callees, mockHosts } = setting;
-  const { instance, hostname, aliases } = tenant;
+  const { instance, hostname, aliases } = hosted;
   const address = `${subnetOf(index)}.2`;
   const folder = join(setting.folder, `host-${hostname}`);
   mkdirSync(folder);
@@ -89,6 +89,6 @@ async function openHost(tenant: Tenant, index: number, setting: HostsSetting): P
     ...linesOfCallees(callees, aliases[0]),
   ]);
   const lookedUp = (name: string) => name === hostname || setting.lookedUp(name, instance);
-  const network = await networkBeside(hub, { folder, address, lookedUp, setup: hostSideOf(tenant, index, hub.pid) });
+  const network = await networkBeside(hub, { folder, address, lookedUp, setup: hostSideOf(hosted, index, hub.pid) });
   return [instance, { network, address }];
 }

@@ -17,10 +17,10 @@ export class Instance {
   /** How a sentence names it: "the program", "the worker", "wallet-2". */
   readonly title: string;
   readonly host: Host;
-  /** Its `{dir}`. */
+  /** The instance's data folder, which the placeholder `{dir}` names. */
   readonly dir: string;
   readonly isWorker: boolean;
-  /** Its latest start. */
+  /** The process of the instance's latest start. */
   program: Program | undefined;
   /** Its latest start that was seen to take requests. */
   readyProgram: Program | undefined;
@@ -56,7 +56,7 @@ export class Instance {
     return [this.program, ...this.commands].flatMap((each) => (each?.isRunning ? each.process.tree() : []));
   }
 
-  /** To one of its further `ports`, or else to its first. Undefined if nothing listens there. */
+  /** Connects to `calledPort` if that is among the service's further `ports`, and else to its main port. Returns undefined if nothing listens there. */
   async connect(calledPort?: number): Promise<Socket | undefined> {
     const furtherPort = this.service.ports?.find((port) => port === calledPort);
     const socket = await this.host.network.connect(furtherPort ?? this.host.port).catch(() => undefined);

@@ -1,4 +1,8 @@
-/** Where a program runs: on this machine's network, or in a namespace that has only a loopback of its own. */
+/**
+ * Provides the network in which a program runs: this machine's, or a Linux namespace that has only a loopback of its own, so that the program cannot
+ * reach a real provider. The harness stays outside the namespace. A small process inside, the *keeper* (`KEEPER` in `scripts.ts`), holds the
+ * namespace open, and opens sockets there that it hands to the harness over IPC.
+ */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, readlinkSync, realpathSync, writeFileSync } from 'node:fs';
@@ -10,18 +14,18 @@ import { attempt } from '../../../conformance/io/launch/tree.ts';
 import { KEEPER } from './scripts.ts';
 
 export interface Network {
-  /** Words before a command that make it run there. */
+  /** The words that, put before a command, make the command run in this network. */
   readonly prefix: readonly string[];
   /** Whether a process runs in its namespace, if it has one. */
   has(pid: number): boolean;
-  /** By default on 127.0.0.1. Port 0 is any free one. */
+  /** Listens in this network, by default on 127.0.0.1. Port 0 is any free one. */
   listen(port: number, address?: string): Promise<Server>;
   connect(port: number): Promise<Socket>;
   close(): Promise<void>;
 }
 
 export interface ContainedNetwork extends Network {
-  /** Of the process that holds its namespaces open. */
+  /** The id of the keeper. */
   readonly pid: number;
 }
 
@@ -67,23 +71,26 @@ export function whyNotContained(): string | null {
   const check = 'ip link set lo up; mount --bind /dev/null /etc/hosts; nsenter --version';
   const { status, stderr, error } = spawnSync('unshare', [...UNSHARE, check], { env: toolsEnvironment() });
   if (status === 0) return null;
-  const said = error === undefined ? String(stderr).trim() : 'unshare was not found';
-  const need = `it needs user namespaces, unshare and nsenter of util-linux, and ip of iproute2 (${said})`;
-  return /not permitted|permission denied|superuser/i.test(said) ? `${need}. ${HOW_TO_ALLOW}` : need;
+  const stderrText = error === undefined ? String(stderr).trim() : 'unshare was not found';
+  const need = `it needs user namespaces, unshare and nsenter of util-linux, and ip of iproute2 (${stderrText})`;
+  return /not permitted|permission denied|superuser/i.test(stderrText) ? `${need}. ${HOW_TO_ALLOW}` : need;
 }
 
 export interface Containment {
-  /** For the files of the namespace. */
+  /** The folder for the namespace's `hosts`, `resolv.conf` and keeper script. */
   readonly folder: string;
-  /** They resolve to its loopback. */
+  /** The host names that resolve to the namespace's loopback. */
   readonly hosts: readonly string[];
   /** Unix sockets that stay reachable. */
   readonly sockets: readonly string[];
-  /** Told of every other name that a program tries to resolve. */
+  /** Is called with every other name that a program tries to resolve. */
   lookedUp(name: string): void;
 }
 
-/** Arguments: the folder, Node, the namespace outside, then the sockets to hide. */
+/**
+ * This shell script runs in the new namespace. Its arguments are the folder, the path of Node, the id of the harness's namespace, and then the
+ * sockets to hide.
+ */
 const SETUP = `folder=$1 node=$2 outside=$3; shift 3
 ip link set lo up
 mount --bind "$folder/hosts" /etc/hosts
@@ -109,11 +116,14 @@ export function containedNetwork({ folder, hosts, sockets, lookedUp }: Containme
 export interface Neighbour extends Pick<Containment, 'folder' | 'lookedUp'> {
   /** A script that links the namespace to the other one. */
   readonly setup: string;
-  /** What that script gives it. A server may listen only there. */
+  /** The address that `setup` gives the namespace. A server may listen only there. */
   readonly address: string;
 }
 
-/** A further namespace of the same user, with a host name of its own. It hides the same sockets. Its `folder` has its `hosts`. */
+/**
+ * Opens a further network beside `other`, in the same user namespace and with a host name of its own. It hides the same sockets. Its `folder` must
+ * have a file `hosts`.
+ */
 export function networkBeside(
   other: Network,
   { folder, setup, address, lookedUp }: Neighbour,
@@ -165,14 +175,14 @@ async function requestsTo(
 ): Promise<(request: object) => Promise<unknown>> {
   const waiting = new Map<number, { resolve(handle: unknown): void; reject(error: Error): void }>();
   const answer = (id: number) => new Promise((resolve, reject) => waiting.set(id, { resolve, reject }));
-  let said = '';
+  let stderrText = '';
   let ids = 0;
-  const gone = () => new CouldNotRun('harness', `the network namespace is gone: ${said.trim()}`);
+  const gone = () => new CouldNotRun('harness', `the network namespace is gone: ${stderrText.trim()}`);
   const failAll = () => {
     for (const { reject } of waiting.values()) reject(gone());
   };
   keeper.stderr?.on('data', (text: Buffer) => {
-    said += text;
+    stderrText += text;
   });
   keeper.on('error', failAll).on('close', failAll);
   keeper.on('message', (message: { id: number; error?: string; lookedUp?: string }, handle) => {
@@ -181,6 +191,7 @@ async function requestsTo(
     else waiting.get(message.id)?.reject(new Error(message.error));
     waiting.delete(message.id);
   });
+  /** The keeper sends the id 0 when it is ready. */
   await answer(0);
   return (request) => {
     if (!keeper.connected) return Promise.reject(gone());

@@ -1,15 +1,18 @@
-/** The program of an effects file, or one of its other commands. When it ends, what it has started ends too. */
+/**
+ * `Program` wraps one process that an effects file starts: the program under test, or another command such as `recover`. When the process ends, the
+ * processes that it has started are ended too, so that nothing acts in a later run.
+ */
 
 import { type Exit, type Launch, MAX_OUTPUT, Process } from '../../../conformance/io/launch/process.ts';
 import { killFound, procFile } from '../../../conformance/io/launch/tree.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 
 export interface Handlers {
-  /** Told once if it prints more than the harness will read. */
+  /** Is called once if the process prints more than the harness will read. */
   flooded(): void;
-  /** Awaited if it exits by itself and leaves processes running, before those are ended. */
+  /** Is awaited if the process exits by itself and leaves others running, before those are ended. */
   readonly linger?: (() => Promise<void>) | undefined;
-  /** Awaited once it is dead, if the harness has killed it. */
+  /** Is awaited once the process is dead, if the harness has killed it. */
   readonly killed?: (() => Promise<void>) | undefined;
 }
 
@@ -24,12 +27,12 @@ function keepsOurEnvironment(pid: number): boolean {
 
 export class Program {
   readonly process: Process;
-  /** Resolves when nothing of it is left. */
+  /** Resolves when the process and all that it has started have ended. */
   readonly exited: Promise<Exit>;
   /** Resolves when the wait for what it has left running begins, if there is one. */
   readonly lingering: Promise<void>;
   exit: Exit | undefined;
-  /** The harness has killed it. */
+  /** True if the harness has killed the process. */
   isKilled = false;
 
   private endLinger: (() => void) | undefined;
@@ -54,7 +57,7 @@ export class Program {
       killFound(() => this.leftProcesses());
       await closed;
       if (this.isKilled) await killed?.();
-      /** Stored failures of this role have the shorter wording. */
+      /** Saved failures of `test effects` say "exited with 1", so the text drops the word "code". */
       this.exit = { code, text: text.replace('with code', 'with') };
       return this.exit;
     });
@@ -64,7 +67,7 @@ export class Program {
     return !this.isKilled && this.process.exit === undefined;
   }
 
-  /** Asked once it has exited. */
+  /** Whether the process, which has exited, has left others running. */
   get hasLeftProcesses(): boolean {
     return this.leftProcesses().length > 0;
   }
@@ -88,7 +91,7 @@ export class Program {
     return errorIn(linesOf(this.process.output.stderr));
   }
 
-  /** Its last words, for a report. */
+  /** The last error that the process printed, or else its last three lines, for a report. */
   get said(): string {
     const { stdout, stderr } = this.process.output;
     const all = linesOf(stderr).length > 0 ? linesOf(stderr) : linesOf(stdout);
@@ -108,7 +111,7 @@ function errorIn(lines: readonly string[]): string | undefined {
   return line === undefined ? undefined : excerpt(line);
 }
 
-/** For the end of a message about a program that did nothing. Node's `fetch` reserves some 10 GiB of addresses. */
+/** Returns a hint about `ulimit -v`, to be appended to a message about a program that did nothing. Node's `fetch` reserves some 10 GiB of addresses. */
 export function memoryHint(): string {
   const bytes = /^Max address space +(\d+)/m.exec(procFile('self/limits'))?.[1];
   if (bytes === undefined) return '';

@@ -1,6 +1,7 @@
 /**
- * The listeners of one job, which its runs use one after the other: a port for each service, and a front door for calls
- * by host name. The front door is an HTTP proxy and also takes plain HTTP and TLS directly.
+ * A `Site` has the listeners through which the program reaches its mocked providers (`spec.services`): a port for each, and a *front door* for calls
+ * by host name. The front door is an HTTP proxy, and also takes plain HTTP and TLS directly. Each parallel job of the search has one site, which its
+ * runs use one after the other.
  */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -18,14 +19,17 @@ import { Connection, type ExchangeWatcher } from './exchanges.ts';
 import { containedNetwork, type Network, openNetwork } from './network.ts';
 import { Topology } from './topology.ts';
 
-/** The run that uses the site at the moment. */
+/** The current run implements this interface, and sets itself as the site's `visitor`. */
 export interface Visitor {
   request(service: string, raw: RawRequest, response: ServerResponse): void;
   /** The program tried to reach a host that the file does not name. Only a host of its own tells which `instance` did. */
   unknownHost(name: string, instance?: string): void;
-  /** It did something else that keeps the run from being judged. */
+  /**
+   * The program did something else that keeps the run from getting a verdict. `fault` says who is to blame: the program (`target`) or its effects
+   * file (`adapter`).
+   */
   refused(why: string, fault?: 'target' | 'adapter'): void;
-  /** It sees what passes at the ports under `allow`. */
+  /** Sees the bytes at the ports that the effects file lists under `allow`. */
   readonly exchanges?: ExchangeWatcher;
 }
 
@@ -45,7 +49,7 @@ export class Site {
   topology: Topology;
   isContained = false;
   frontPort = 0;
-  /** Those of the mocks, by their names. */
+  /** The ports of the mocks, by their names. */
   readonly ports = new Map<string, number>();
   private readonly spec: Spec;
   private readonly http = createServer({
@@ -54,11 +58,11 @@ export class Site {
     maxHeaderSize: MAX_HEADER_BYTES,
   });
   private readonly sockets = new Set<Duplex>();
-  private readonly passages = new Set<Duplex>();
+  private readonly allowedSockets = new Set<Duplex>();
   private readonly services = new WeakMap<Duplex, string>();
   /** The services at which a client has begun TLS in this run, and those that have got a request. */
-  private readonly greeted = new Set<string>();
-  private readonly asked = new Set<string>();
+  private readonly servicesWithHandshake = new Set<string>();
+  private readonly servicesWithRequest = new Set<string>();
   private context: SecureContext | undefined;
 
   constructor(spec: Spec, parent: string) {
@@ -97,7 +101,7 @@ export class Site {
       this.topology = new Topology(this.spec, hub);
       await this.topology.open({ hub, folder, mockHosts: hosts, lookedUp });
       const ports = new Set(allow.filter((each) => typeof each === 'number'));
-      for (const port of ports) await this.listen(port, (socket) => this.letThrough(socket, port), this.passages);
+      for (const port of ports) await this.listen(port, (socket) => this.letThrough(socket, port), this.allowedSockets);
       for (const port of hosts.length === 0 ? [] : [80, 443])
         if (!ports.has(port) && !services.some((each) => each.port === port))
           await this.listen(port, (socket) => this.enter(socket));
@@ -119,7 +123,7 @@ export class Site {
 
   /** The host of a service that the program has left at every handshake, as a client does that distrusts a certificate. */
   get distrusted(): string | undefined {
-    return this.spec.services.find(({ name }) => this.greeted.has(name) && !this.asked.has(name))?.host;
+    return this.spec.services.find(({ name }) => this.servicesWithHandshake.has(name) && !this.servicesWithRequest.has(name))?.host;
   }
 
   /** Waits until what a program sent before it ended has been read. */
@@ -132,9 +136,9 @@ export class Site {
   /** Ends a run. */
   clear(): void {
     this.visitor = undefined;
-    this.greeted.clear();
-    this.asked.clear();
-    for (const socket of [...this.sockets, ...this.passages]) socket.destroy();
+    this.servicesWithHandshake.clear();
+    this.servicesWithRequest.clear();
+    for (const socket of [...this.sockets, ...this.allowedSockets]) socket.destroy();
   }
 
   async close(): Promise<void> {
@@ -185,7 +189,7 @@ export class Site {
       },
       SNICallback: (name, done) => {
         const service = this.serviceAt(name, socket);
-        if (service !== undefined) this.greeted.add(service);
+        if (service !== undefined) this.servicesWithHandshake.add(service);
         done(service === undefined ? new Error('unknown') : null, this.context);
       },
     });
@@ -199,7 +203,7 @@ export class Site {
     this.enter(socket);
   }
 
-  /** Reports a host that the file does not name. */
+  /** Returns the mock that has this host name. It reports a host that the file does not name. */
   private serviceAt(authority: string, socket: Socket): string | undefined {
     const service = this.spec.services.find(({ host }) => host === nameIn(authority));
     if (service === undefined) this.visitor?.unknownHost(nameIn(authority), this.topology.originOf(socket));
@@ -217,7 +221,7 @@ export class Site {
     )?.[0];
     const service = this.services.get(request.socket) ?? local ?? this.serviceAt(authority, request.socket);
     if (service === undefined || visitor === undefined) return void response.writeHead(403).end();
-    this.asked.add(service);
+    this.servicesWithRequest.add(service);
     const parts: Buffer[] = [];
     let size = 0;
     request.on('data', (part: Buffer) => {

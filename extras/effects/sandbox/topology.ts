@@ -1,6 +1,6 @@
 /**
- * Where the instances of one site run, and where they reach each other. The harness stands before every store and broker, and
- * before every service with a port. The address at which it does so is that service's *entrance*.
+ * Where the instances of one site run, and where they reach each other. The harness has a relay before every store and broker, and
+ * before every service with a port. The address of that relay is that service's *entrance*.
  *
  * The instances have hosts of their own (`hosts.ts`). They share one if the file says `oneHost`, or if the
  * machine cannot make hosts. They must then find each other by placeholders.
@@ -47,7 +47,7 @@ function calleesOf({ ownServices, installed }: Spec): readonly Callee[] {
 const namesOf = ({ name, aliases = [] }: Callee): readonly string[] => [name, ...aliases];
 const portsOf = ({ port = PORT_ON_OWN_HOST, ports = [] }: Callee): readonly number[] => [...new Set([port, ...ports])];
 
-/** Its variables name another service as a host, and never its own loopback. */
+/** Whether the service's variables name another service as a host, and never its own loopback. */
 function callsByName({ name, env, run }: OwnService, spec: Spec): boolean {
   const values = Object.entries({ ...spec.env, ...env }).map(([variable, value]) => `${variable}=${value}`);
   const isHostIn = (callee: string) =>
@@ -58,7 +58,7 @@ function callsByName({ name, env, run }: OwnService, spec: Spec): boolean {
   return others.some(isHostIn) && !/localhost|127\.0\.0\.1/.test([...values, run].join(' '));
 }
 
-function tenantsOf(service: OwnService): readonly Tenant[] {
+function hostedInstancesOf(service: OwnService): readonly Tenant[] {
   const aliases = service.replicas === 1 ? namesOf(service) : [];
   return instanceNamesOf(service).map((instance, index) => ({
     instance,
@@ -107,7 +107,7 @@ export class Topology {
     await this.handOutPorts();
   }
 
-  /** A sandbox has the name of its provider. */
+  /** Returns where an instance runs. A provider's `sandbox` (a real test server in the place of its mock) goes by the provider's name. */
   hostOf(instance: string): Host {
     const host = this.hosts.get(instance);
     if (host === undefined) throw new RangeError(`${instance} has no host`);
@@ -132,7 +132,7 @@ export class Topology {
     return this.origins.get(socket) ?? byAddress;
   }
 
-  /** For a socket that wraps another one, as one of TLS does. */
+  /** Gives a socket that wraps another one, as one of TLS does, the same calling instance. */
   inheritOrigin(outer: Socket, inner: Socket): void {
     const origin = this.originOf(inner);
     if (origin !== undefined) this.origins.set(outer, origin);
@@ -162,18 +162,18 @@ export class Topology {
     await this.hub.close();
   }
 
-  /** Returns why that is not possible; undefined if it is done. */
+  /** Gives each instance a host of its own. Returns why that is not possible, or undefined if it is done. */
   private async openOwnHosts(containment: Parameters<Topology['open']>[0]): Promise<string | undefined> {
     if (containment === undefined) return 'they are not contained';
     const { ownServices } = this.spec;
     try {
-      const tenants = ownServices.flatMap(tenantsOf);
+      const tenants = ownServices.flatMap(hostedInstancesOf);
       this.ownHosts = await openHosts({ ...containment, tenants, callees: calleesOf(this.spec).map(namesOf) });
     } catch (error) {
       return `this machine cannot link network namespaces by veth (${Object(error).stderr?.trim() || Object(error).message})`;
     }
     for (const service of ownServices)
-      for (const { instance, hostname } of tenantsOf(service)) {
+      for (const { instance, hostname } of hostedInstancesOf(service)) {
         const network = this.ownHosts.get(instance)?.network ?? this.hub;
         this.hosts.set(instance, { network, hostname, port: service.port ?? PORT_ON_OWN_HOST });
       }
@@ -240,7 +240,7 @@ export class Topology {
   }
 }
 
-/** What in the file works only if each instance has a host; undefined if nothing does. Calls to a fixed port would not pass the harness. */
+/** Returns what in the file works only if each instance has a host, or undefined if nothing does. Calls to a fixed port would not pass the harness. */
 export function needForOwnHosts(spec: Spec): string | undefined {
   if (spec.oneHost === true) return undefined;
   const [front, ...others] = spec.ownServices;
