@@ -16,7 +16,7 @@ export class Snapshot {
 
   async take(): Promise<void> {
     const { engine, link } = this;
-    /** These settings turn off the checks, such as those of foreign keys, that would get in the way of a restore. */
+    /** These settings switch off foreign keys and long waits for locks, which would get in the way of a restore. */
     for (const setting of engine.unguarded) await link.rows(setting);
     this.checksums = await engine.checksums(link);
     for (const table of this.checksums.keys())

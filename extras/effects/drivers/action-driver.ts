@@ -2,9 +2,13 @@
  * Drives one action of an application, the *tested action*. A run has four parts:
  * 1. A customer takes the steps of `given` and the actions that must come first, without faults.
  * 2. The customer sends the tested action. Its request and the program's calls get the faults of the schedule. One such fault is a
- *    concurrent request, which `meeting.ts` sends; it is called a *rival* if it is sent while a call is held.
+ *    concurrent request, which `action-race.ts` sends; it is called a *rival* if it is sent while a call is held.
  * 3. The program gets time for its background work, which may get faults too. Then the run's sequel is sent, and the horizon passes.
  * 4. Late calls arrive, `recover` runs, and the books are read.
+ *
+ * A *sequel* is the customer's next action after the fault, such as a refund after `pay`. An *early* sequel is sent before the program's background
+ * work is done. `faults.within(null, …)` runs work without faults. The search runs many schedules, and the order of the steps here decides the ids
+ * of their fault points, which saved failures store.
  */
 
 import { actionsBefore, sequelsOf, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -41,7 +45,7 @@ export class ActionDriver implements Driver {
   private readonly records: RecordReader;
   private readonly clients: ClientPool;
   private readonly tested: Attempt;
-  private readonly meeting: Meeting;
+  private readonly race: Meeting;
   /** The readings of the books, except for the one at the start, which `records` keeps. */
   private readonly snapshots: Snapshot[] = [];
   private clientFault: ServiceFault | null = null;
@@ -58,7 +62,7 @@ export class ActionDriver implements Driver {
     this.records = new RecordReader(this.session);
     this.clients = new ClientPool(this.session, this.records);
     this.tested = this.clients.newAttempt(this.clients.first, action);
-    this.meeting = new Meeting(this.session, this.clients, this.tested);
+    this.race = new Meeting(this.session, this.clients, this.tested);
   }
 
   subjectOf(call: Call, caller?: Instance): string {
@@ -70,19 +74,21 @@ export class ActionDriver implements Driver {
     return this.context.phase === 'background';
   }
 
+  /** Reads one record for the tracer, while a failure is replayed. */
   sight(record: Effect): Promise<Sighting['values']> {
     return this.records.sight(record, this.clients.customers);
   }
 
+  /** Is called before each call of the program, and pauses it if a rival is due there. */
   meet(arrival: Arrival): Promise<void> | undefined {
-    return this.clientFault === null ? this.meeting.holdForRivalIfDue(arrival) : undefined;
+    return this.clientFault === null ? this.race.holdForRivalIfDue(arrival) : undefined;
   }
 
   async run(): Promise<Recording> {
-    const { context, clients, tested, meeting } = this;
+    const { context, clients, tested, race } = this;
     await context.supervisor.ensureRunning();
-    const scope = (await meeting.prepare()) ? { name: tested.effect.name } : null;
-    /** The scope has no gap, since a delivery that was held for the response goes on just then. */
+    const scope = (await race.prepare()) ? { name: tested.effect.name } : null;
+    /** One scope covers all of this work, since a delivery that was paused until the response goes on just after it, and must still get its faults. */
     await context.faults.within(scope, async () => {
       if (scope !== null) await this.sendTestedAction();
       if (!context.isOvertaking) context.races.resumeWorker();
@@ -100,23 +106,23 @@ export class ActionDriver implements Driver {
     const mayBeOvertaken = this.earlySequels.length > 0 && this.session.mayBeOvertaken(tested, context.events);
     return {
       ...this.recorded(),
-      ending: JSON.stringify([context.supervisor.restarts, meeting.points.met?.name, outcomes]),
-      warnings: [...meeting.warnings, ...this.unkeptPromises(), ...this.refusedSequel()],
+      ending: JSON.stringify([context.supervisor.restarts, race.points.met?.name, outcomes]),
+      warnings: [...race.warnings, ...this.unkeptPromises(), ...this.refusedSequel()],
       sequels: this.sequels.map(({ name }) => name),
       earlySequels: mayBeOvertaken ? this.earlySequels.map(({ name }) => name) : [],
     };
   }
 
   private async sendTestedAction(): Promise<void> {
-    const { context, session, clients, tested, meeting } = this;
+    const { context, session, clients, tested, race } = this;
     const { spec, time, provider } = context;
     const hasEarlierRequests = tested.effect.after.length + spec.given.length > 0;
     /** `at` makes this place a point for the fault `time-passes`, and says whether the schedule has that fault here. */
     const isPauseDue = hasEarlierRequests && time?.at('request', ['a pause'], tested.effect);
-    if (isPauseDue) await meeting.letCustomerWait();
+    if (isPauseDue) await race.letCustomerWait();
     const isCommit = effectsCommittedBy(tested.effect, spec).length > 0;
     if (isCommit && (await disturbReservationIfDue(session, tested.effect))) await clients.logInAgain(tested.effect);
-    await meeting.sendBeforeIfDue();
+    await race.sendBeforeIfDue();
     if (!clients.begin(tested)) return;
 
     const step: Step = {
@@ -134,19 +140,19 @@ export class ActionDriver implements Driver {
      * alone.
      */
     if (this.clientFault !== null) await injectClientFault(this.clientFault, step);
-    else if (!(await meeting.sendTogetherIfDue()) && !(await meeting.sendWhilePendingIfDue()))
+    else if (!(await race.sendTogetherIfDue()) && !(await race.sendWhilePendingIfDue()))
       await session.sendOnce(tested, 'do');
-    await meeting.rivalEnded;
+    await race.rivalEnded;
     /** The client now retries until the outcome is clear, and the webhooks are delivered. */
     await clients.carryOut(tested);
     /** A rival may also have met the handler of a webhook. */
-    await meeting.rivalEnded;
+    await race.rivalEnded;
 
     if (provider.pages.isSlow) {
-      await meeting.letCustomerWait();
+      await race.letCustomerWait();
       provider.pages.payLate();
     }
-    await meeting.finishOrFollow();
+    await race.finishOrFollow();
     session.deliveries.repeatEarlier();
   }
 
@@ -169,16 +175,19 @@ export class ActionDriver implements Driver {
       if (context.isHurried) await context.supervisor.awaitIdle();
       await session.background.passHorizon();
       /** A rival may have met a late job. */
-      await faults.within(null, () => this.finishMeeting());
+      await faults.within(null, () => this.finishRace());
     }
   }
 
-  /** The order goes on if the tested action was accepted, and no other request has met it. Its customer has paid by then. */
+  /**
+   * The actions that could be the sequel. The order goes on only if the tested action was accepted, and no other action has raced with it. Its
+   * customer has paid by then.
+   */
   private get nextActions(): readonly Action[] {
-    const { context, tested, meeting } = this;
+    const { context, tested, race } = this;
     const { spec, faults, schedule } = context;
     const isAccepted = tested.outcomes.do === 'ok' || tested.isPending === true;
-    const { met } = meeting.points;
+    const { met } = race.points;
     const isAlone = met === undefined || met.kind === 'copy' || met.kind === 'webhook';
     const hasLeft = schedule.some(({ fault }) => fault === 'never-returns' || fault === 'needs-action');
     if (faults.injectedCount === 0 || !isAccepted || !isAlone || hasLeft) return [];
@@ -187,14 +196,14 @@ export class ActionDriver implements Driver {
 
   private readonly isTaken = (action: Action): boolean => this.clients.attempts.some(({ effect }) => effect === action);
 
-  /** Those that can follow the background work. */
+  /** The next actions that can follow the background work. */
   private get sequels(): readonly Action[] {
     const { spec, gaps } = this.context;
     const isTooLateFor = ({ unpaid, name }: Action) => unpaid === true || isBeforeEnd(gapBefore(name, gaps));
     return this.nextActions.filter((action) => ![action, ...actionsBefore(action, spec)].some(isTooLateFor));
   }
 
-  /** Those that need no further action before them. What is only pending may yet be declined, so nothing but an undo follows it. */
+  /** The next actions that need no further action before them. An action that is only pending may yet be declined, so nothing but an undo follows it. */
   private get earlySequels(): readonly Action[] {
     const { context, tested } = this;
     return this.nextActions
@@ -242,7 +251,7 @@ export class ActionDriver implements Driver {
     );
   }
 
-  /** A refusal is truthful, so it breaks no rule. But the order may be stuck. */
+  /** Warns if the sequel was refused. A refusal is truthful, so it breaks no rule, but the order may be stuck. */
   private refusedSequel(): readonly Remark[] {
     const { context, clients, tested } = this;
     const { effect: sequel, outcomes } = clients.attempts.find(({ effect }) => effect.name === context.sequel) ?? {};
@@ -254,18 +263,14 @@ export class ActionDriver implements Driver {
   }
 
   /**
-   * Whether the program has gone on with the order after that time: it has changed something at a provider, decided a branch, or
-   * exchanged the order's id at a port, or all writes to some book came then.
-   */
-  /**
    * Waits for webhooks, the worker and the server. A rival may be sent during this wait; it is then finished, and the wait
    * repeated.
    */
   private async awaitBackgroundWork(): Promise<void> {
-    const { context, session, clients, meeting } = this;
+    const { context, session, clients, race } = this;
     do {
-      if (meeting.unfinished !== undefined) {
-        await clients.carryOut(meeting.unfinished);
+      if (race.unfinished !== undefined) {
+        await clients.carryOut(race.unfinished);
         /** The rival may have been the checkout of another buyer. */
         await clients.letBuyersReturn();
       }
@@ -274,14 +279,14 @@ export class ActionDriver implements Driver {
       await session.awaitWorker();
       const hasSettled = context.isHurried || hasWorker(context.spec);
       await (hasSettled ? context.supervisor.ensureRunning() : context.supervisor.awaitIdle());
-      await meeting.rivalEnded;
-    } while (meeting.unfinished !== undefined);
+      await race.rivalEnded;
+    } while (race.unfinished !== undefined);
   }
 
-  private async finishMeeting(): Promise<void> {
-    const { meeting, session } = this;
-    await meeting.rivalEnded;
-    if (meeting.unfinished === undefined) return;
+  private async finishRace(): Promise<void> {
+    const { race, session } = this;
+    await race.rivalEnded;
+    if (race.unfinished === undefined) return;
     await this.awaitBackgroundWork();
     await session.background.passNearHorizon();
   }
@@ -315,7 +320,10 @@ export class ActionDriver implements Driver {
     return { orders, operations, snapshots, clientFault: this.clientFault };
   }
 
-  /** After a pause a program may accept a request and then decline it, so this is only a warning. */
+  /**
+   * Warns if the action stayed pending after a pause, and its provider was never called. A program may accept a request and then decline it, so this
+   * is no violation.
+   */
   private unkeptPromises(): readonly Remark[] {
     const { spec, time, events } = this.context;
     const { effect: action, isPending } = this.tested;

@@ -1,9 +1,12 @@
 /**
- * The long waits of a run, in which a worker, or the server itself, works without a request. The harness knows no queue library, so
- * it cannot ask whether jobs are left. It waits for three things:
- * - for the effects that the responses so far have promised (`awaitPromises`);
- * - for some turns of the program, before the client's next step (`awaitGap`);
- * - for the horizon, at the end (`passHorizon`).
+ * Implements the long waits of a run, in which a worker, or the server itself, works without a request. The harness knows no queue library, so it
+ * cannot ask whether jobs are left. The drivers wait for three things:
+ * - the effects that the responses so far have promised (`awaitPromises`), for which this class asks the checker what is still missing;
+ * - some turns of the program before the client's next step (`awaitGap`), where a *turn* ends when the program becomes idle after a change;
+ * - the horizon at the end (`passHorizon`). The *near* horizon is its first part, in which retries are expected.
+ *
+ * `observer.tend` restarts a server that has ended, and delivers the webhooks that are due. While `context.isOvertaking`, the client is to send its
+ * next action before the background work is done, so the waits for that work are skipped. `context.time` is set only if the file has `clock`.
  */
 
 import { horizonOf, nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
@@ -26,10 +29,13 @@ import type { RunContext } from './run-context.ts';
 import { deliverLateCalls } from './settling.ts';
 import { settle } from './short-waits.ts';
 
-/** In real time, unless a response has announced a job. */
-const PATIENCE_WITH_DRAFT_MS = 3_000;
+/**
+ * In real time, a file that `finality learn` has drafted may be wrong about an effect. So the wait is this short, unless a response has announced a
+ * job.
+ */
+const TIMEOUT_WITH_DRAFT_FILE_MS = 3_000;
 
-/** No wait can make a run pass that has one of these. */
+/** Whether no wait can repair this violation. */
 const isFinal = ({ rule }: Violation): boolean => rule === 'EFFECT-WORKS' || rule === 'SAGA-DOUBLE';
 
 export class BackgroundWork {
@@ -37,13 +43,14 @@ export class BackgroundWork {
   private readonly observer: Observer;
   /** How far the run had got at the end of the latest wait for promises. */
   private awaitedProgress = -1;
+  /** True if the latest wait has timed out with a violation left. */
   private hasWaitedInVain = false;
-  private readonly loss: EarlyLoss;
+  private readonly permanentFailure: EarlyLoss;
 
   constructor(context: RunContext, observer: Observer) {
     this.context = context;
     this.observer = observer;
-    this.loss = new EarlyLoss(context, observer);
+    this.permanentFailure = new EarlyLoss(context, observer);
   }
 
   /** Waits until the effects that were promised are there, and the program has settled. Its calls get faults meanwhile. */
@@ -54,7 +61,7 @@ export class BackgroundWork {
     context.provider.pages.letCustomersPay();
     const hasNothingHappened = this.progress + context.supervisor.restarts === this.awaitedProgress;
     if (hasNothingHappened) return;
-    await this.awaitEndOf(isUnfinished, () => this.patienceMs);
+    await this.awaitEndOf(isUnfinished, () => this.timeoutMs);
     this.awaitedProgress =
       this.observer.isKeepingBack() || context.isOvertaking ? -1 : this.progress + context.supervisor.restarts;
   }
@@ -66,8 +73,8 @@ export class BackgroundWork {
     if (gap === 0 || isBeforeEnd(gap) || context.isOvertaking) return;
     const turns = new Turns(context.deployment.dir);
     const isOver = () => gap !== 'last' && turns.count >= gap;
-    const atRest = async (stretch: Stretch) => {
-      turns.hasEnded(stretch);
+    const atRest = async (waitProgress: Stretch) => {
+      turns.hasEnded(waitProgress);
       await observer.tend();
     };
     /** A hold may expire in the gap, and this reading shows whether it was there. */
@@ -94,7 +101,7 @@ export class BackgroundWork {
     await this.advance({ calmMs, mostMs: nearHorizonOf(spec) });
   }
 
-  /** The client's long pause before a retry. */
+  /** Lets the client's long pause before a retry pass. */
   async letTimePass(ms: number): Promise<void> {
     const { context, observer } = this;
     const { time, scheduler, watchdog } = context;
@@ -107,7 +114,7 @@ export class BackgroundWork {
     watchdog.throwIfHalted();
   }
 
-  /** The end of a run. Its late calls arrive too. */
+  /** Lets the time at the end of a run pass, and lets the late calls arrive. */
   async passHorizon(): Promise<void> {
     const { context } = this;
     const { time, spec, events } = context;
@@ -147,17 +154,17 @@ export class BackgroundWork {
   private hooksOf(watch: RecordWatch): Pick<Wait, 'atRest' | 'nextStopMs'> {
     return {
       nextStopMs: () => watch.dueAtMs,
-      atRest: async (stretch) => {
+      atRest: async (waitProgress) => {
         await this.observer.tend();
-        await watch.atRest(stretch);
-        await this.loss.atRest();
+        await watch.atRest(waitProgress);
+        await this.permanentFailure.atRest();
       },
     };
   }
 
   /**
-   * Real time is dear, so the horizon passes only if something may come: a job that was announced, a fault of the schedule, the retry
-   * after a fault in the background, or the repair of a violation.
+   * Without a virtual clock each wait slows the search, so the horizon passes only if something may come: a job that was announced, a fault of the
+   * schedule, the retry after a fault in the background, or the repair of a violation.
    */
   private async awaitInRealTime(): Promise<void> {
     const { context, observer } = this;
@@ -189,27 +196,30 @@ export class BackgroundWork {
     }
     /** Any server may have a timer that has not fired yet. Only after a power cut is a missing write taken for lost at once. */
     const mayHaveTimer = spec.server !== undefined && context.deployment.machine === undefined;
-    if (mayHaveTimer) await this.awaitEndOf(isUnfinished, () => this.patienceMs);
+    if (mayHaveTimer) await this.awaitEndOf(isUnfinished, () => this.timeoutMs);
     if (!this.hasWaitedInVain) await this.awaitEndOf(isUnmended, () => repairMs);
   }
 
   /** Waits until the program has settled, and the checker finds no such violation. A job that has made an effect may still meet a fault. */
-  private async awaitEndOf(isAwaited: (violation: Violation) => boolean, patienceMs: () => number): Promise<void> {
+  private async awaitEndOf(isAwaited: (violation: Violation) => boolean, timeoutMs: () => number): Promise<void> {
     await settle(this.context);
     for (let progress = -1; progress < this.progress;) {
-      const waited = await this.advanceWhile(isAwaited, patienceMs);
+      const waited = await this.advanceWhile(isAwaited, timeoutMs);
       this.hasWaitedInVain = waited === 'in vain';
-      if (waited === 'in vain') this.noteWaitInVain(patienceMs());
+      if (waited === 'in vain') this.noteWaitInVain(timeoutMs());
       if (waited !== 'until it was mended') return;
       progress = this.progress;
       await settle(this.context);
     }
   }
 
-  /** The time begins anew after each fault, and after each effect that was missing. */
+  /**
+   * Lets time pass while the checker finds such a violation, and says how long it waited. The timeout begins anew after each fault, and after each
+   * effect that was missing.
+   */
   private async advanceWhile(
     isAwaited: (violation: Violation) => boolean,
-    patienceMs: () => number,
+    timeoutMs: () => number,
   ): Promise<'not at all' | 'until it was mended' | 'in vain'> {
     const { context, observer } = this;
     let isBehind = await context.inBackground(() => observer.tend().then(() => this.isBehind(isAwaited)));
@@ -219,20 +229,21 @@ export class BackgroundWork {
       const turns = new Turns(context.deployment.dir);
       /** A change in the program's memory makes no turn, so the records are also read whenever the time has doubled. */
       let readAtMs = context.spec.limits.settleMs;
-      const atRest = async (stretch: Stretch) => {
+      const atRest = async (waitProgress: Stretch) => {
         await observer.tend();
-        const hasChanged = turns.hasEnded(stretch) || this.progress > progress;
-        if (!hasChanged && stretch.passedMs < Math.min(readAtMs, stretch.wait.mostMs)) return;
-        readAtMs = 2 * stretch.passedMs + 1;
+        const hasChanged = turns.hasEnded(waitProgress) || this.progress > progress;
+        if (!hasChanged && waitProgress.passedMs < Math.min(readAtMs, waitProgress.wait.mostMs)) return;
+        readAtMs = 2 * waitProgress.passedMs + 1;
         isBehind = await this.isBehind(isAwaited);
         turns.ignoreFilesSoFar();
       };
       const isOver = () => !isBehind || this.progress > progress;
-      await this.advance({ mostMs: patienceMs(), atRest, isOver }, { awaitsJob: true });
+      await this.advance({ mostMs: timeoutMs(), atRest, isOver }, { awaitsJob: true });
     }
     return isBehind ? 'in vain' : 'until it was mended';
   }
 
+  /** Whether the checker finds an awaited violation at this moment, and waiting may still help. */
   private async isBehind(isAwaited: (violation: Violation) => boolean): Promise<boolean> {
     const { context, observer } = this;
     if (observer.isKeepingBack() || context.isOvertaking) return false;
@@ -247,13 +258,16 @@ export class BackgroundWork {
     return violations.some(isAwaited) && !violations.some(isFinal);
   }
 
-  /** A job may need many wakes of its process, and a race is timed by when it began. So its steps are not coarse. */
+  /**
+   * Returns the size of the clock's steps. A job may need many wakes of its process, and a race is timed by when the job began, so the steps for a
+   * job are not coarse.
+   */
   private grainFor(awaitsJob: boolean): Grain {
     const { grain, spec } = this.context;
     return grain === 'coarse' && (awaitsJob || hasWorker(spec)) ? 'medium' : grain;
   }
 
-  /** A long wait in the background. */
+  /** Runs one wait of the scheduler, during which the program's calls count as background work. */
   private async advance(wait: Wait, { awaitsJob = false } = {}): Promise<void> {
     const { context } = this;
     const grain = this.grainFor(awaitsJob);
@@ -264,11 +278,11 @@ export class BackgroundWork {
   }
 
   /** How long a promised effect is waited for. */
-  private get patienceMs(): number {
+  private get timeoutMs(): number {
     const { spec, time, faults, scheduler } = this.context;
     if (!scheduler.isVirtual) {
       const mayBeWrongGuess = spec.isDraft === true && !isQueued(this.context.history(this.observer.recorded()));
-      return mayBeWrongGuess ? PATIENCE_WITH_DRAFT_MS : Math.max(spec.limits.repairMs, spec.limits.runMs);
+      return mayBeWrongGuess ? TIMEOUT_WITH_DRAFT_FILE_MS : Math.max(spec.limits.repairMs, spec.limits.runMs);
     }
     if (time === undefined) return horizonOf(spec);
     /** The scheduled jobs run only in the horizon of `clock`. They must not miss their turn, and no key may expire before. */

@@ -1,13 +1,17 @@
-/** The faults between a successful prepare and its commit, which show whether the program keeps its promise. */
+/**
+ * Injects the faults between a successful prepare and its commit, which show whether the program keeps its reservation: the server is restarted, or
+ * the client waits for almost as long as the reservation must last. A fault is *due* if the schedule has it at this point, which `context.faultAt`
+ * and `time.at` ask. Each such question makes a fault point.
+ */
 import { allowed, type Effect } from '../../../conformance/harness/effects-file/spec.ts';
 import { reservationLifetimeOf } from '../file/reservations.ts';
 import { BEFORE_COMMIT } from '../history/points.ts';
 import type { Session } from './session.ts';
 
-/** Of `expires.hold`. The rest is for the requests themselves. */
+/** The client waits for this share of `expires.hold`, the promised lifetime of a reservation. The rest is left for the requests themselves. */
 const SHARE_OF_LIFETIME = 0.95;
 
-/** `effect`: the resource, or the action that commits. Returns whether a fault was injected, after which a login may have ended. */
+/** `effect` is the resource, or the action that commits. Returns whether a fault was injected, after which a login may have ended. */
 export async function disturbReservationIfDue(session: Session, effect: Effect): Promise<boolean> {
   const { context } = session;
   const { spec, time, faults } = context;
@@ -30,5 +34,6 @@ export async function disturbReservationIfDue(session: Session, effect: Effect):
 export async function waitWithinReservation({ context: { spec, time }, deliveries }: Session): Promise<void> {
   if (time === undefined) return;
   const ms = Math.min(time.length, Math.floor(SHARE_OF_LIFETIME * reservationLifetimeOf(spec)));
+  /** While time passes, `tend` restarts a server that has ended, and delivers the webhooks that are due. */
   await time.jumpBy(ms, 'lets the client wait', { atRest: deliveries.tend });
 }

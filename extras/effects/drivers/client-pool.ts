@@ -1,9 +1,10 @@
 /**
- * The simulated customers of one run with actions. The first customer sends the tested action, and a second one exists only to
- * send a concurrent request. Before an action, a customer takes the *steps* of `given`, such as a login, and the actions that
- * it comes `after`.
- *
+ * The simulated customers of one run with actions. The first customer sends the tested action, and a second one exists only to send a concurrent
+ * request. Before an action, a customer takes the *steps* of `given`, such as a login, and the actions that it comes `after`.
  * The pool keeps each action that a customer sends as an `Attempt`. It also tells whose order a call to a provider is for.
+ *
+ * `lookups.find` and `lookups.miss` note whether a part of the effects file could be used. A miss whose last argument is true keeps the test from
+ * passing, unless some run finds that part. A *return page* is the action that a buyer sends after paying on a provider's page.
  */
 
 import { actionsBefore, isReturnPage, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -33,7 +34,7 @@ export interface Attempt extends ClientOrder {
   hasLateWebhooks?: boolean;
   /** It has opened a payment page, on which the customer has not paid. */
   isUnpaid?: boolean;
-  /** `Operation` explains it. */
+  /** True for the tested action and its concurrent request, if two customers send different actions at once. */
   meetsOtherAction?: true;
   /** When it was first sent, and when the client was through with it. The checker orders a customer's actions by these times. */
   began?: number;
@@ -55,15 +56,15 @@ export class ClientPool {
   readonly first: Customer;
   readonly customers: Customer[] = [];
   readonly attempts: Attempt[] = [];
-  /** Those whose requests may be making calls at the moment. */
+  /** The customers whose requests may be making calls at the moment. */
   acting: readonly Customer[] = [];
   /** A call began an effect and named no customer while two were acting, so the effect may be counted for the wrong one. */
   private isAmbiguous = false;
   private readonly context: RunContext;
   private readonly session: Session;
   private readonly records: RecordReader;
-  /** It is no real customer, and only takes the steps of `given` that have `once`. */
-  private readonly staff: Customer;
+  /** This pseudo-customer only takes the steps of `given` that have `once`, such as creating a product. All customers share the values that it keeps. */
+  private readonly sharedCustomer: Customer;
   /** What `subjectOf` has said for each call, so that it says the same when it is asked again. */
   private readonly subjects = new WeakMap<Request, string>();
   /** The payments whose buyer has had the chance to come back to the return page. */
@@ -73,8 +74,8 @@ export class ClientPool {
     this.context = session.context;
     this.session = session;
     this.records = records;
-    this.staff = new Customer(this.context.order);
-    this.first = new Customer(`${this.context.order}a`, this.staff);
+    this.sharedCustomer = new Customer(this.context.order);
+    this.first = new Customer(`${this.context.order}a`, this.sharedCustomer);
   }
 
   get orders(): readonly Order[] {
@@ -108,8 +109,8 @@ export class ClientPool {
   }
 
   /**
-   * The order that a call to a provider is for. It is that of the customer whom the call names, or else of the one who is acting.
-   * A call of the worker may also be for any customer who has sent a request earlier.
+   * Returns the order that a call to a provider is for: that of the customer whom the call names, or else of the one who is acting. A call of the
+   * worker may also be for any customer who has sent a request earlier.
    */
   subjectOf({ request, route }: Call, isOfWorker: boolean): string {
     const known = this.subjects.get(request);
@@ -126,11 +127,11 @@ export class ClientPool {
 
   /** Creates the customers, takes their steps of `given`, and reads the books. Returns the second customer, if there is one. */
   async admit(isOtherWanted: boolean): Promise<Customer | undefined> {
-    await this.takeSteps(this.staff);
+    await this.takeSteps(this.sharedCustomer);
     this.customers.push(this.first);
     await this.takeSteps(this.first);
     if (isOtherWanted) {
-      const other = new Customer(`${this.context.order}b`, this.staff);
+      const other = new Customer(`${this.context.order}b`, this.sharedCustomer);
       this.customers.push(other);
       /** What the first customer has taken may be sold out for the second. */
       if (!(await isPossible(this.takeSteps(other)))) this.customers.pop();
@@ -142,8 +143,8 @@ export class ClientPool {
   }
 
   /**
-   * A login may not have outlasted a pause or a restart. `next` is the action for which it is needed, and `pattern` says which steps are
-   * logins. Returns whether some customer has logged in.
+   * Logs the customers in again, since a login may not have outlasted a pause or a restart. `next` is the action for which that is needed, and
+   * `pattern` says which steps are logins. Returns whether some customer has logged in.
    */
   async logInAgain(next: Action, pattern?: RegExp): Promise<boolean> {
     let hasLoggedIn = false;
@@ -173,7 +174,7 @@ export class ClientPool {
     return true;
   }
 
-  /** The same after one of those actions was refused. The customer takes that action again, under a new key. */
+  /** Does what `prepareFor` does, after one of the earlier actions was refused. The customer takes that action again, under a new key. */
   async prepareAgainFor(customer: Customer, action: Action): Promise<boolean> {
     const wasRefused = (earlier: Action) => this.attemptsOf(customer, earlier).at(-1)?.outcomes.do === 'refused';
     const refused = actionsBefore(action, this.context.spec).find(wasRefused);
@@ -329,7 +330,10 @@ export class ClientPool {
     return this.context.provider.pages.paid.filter((payment) => !this.paymentsWithReturnDecided.has(payment));
   }
 
-  /** Undefined if a webhook tells the program of the payment, or if its buyer has no return page to send. */
+  /**
+   * Returns the buyer of a payment and the return page to send. It is undefined if a webhook tells the program of the payment, or if there is no
+   * such page.
+   */
   private returnAfter({ effect, subject, state, call }: Resource): { buyer: Customer; page: Action } | undefined {
     const { services } = this.context.spec;
     const buyer = this.customers.find(({ name }) => name === subject);
@@ -364,9 +368,9 @@ export class ClientPool {
   /** Takes the steps of `given` for the start, or those that come just before an action. */
   private async takeSteps(customer: Customer, action?: Action): Promise<void> {
     this.acting = [customer];
-    const isStaff = customer === this.staff;
+    const isShared = customer === this.sharedCustomer;
     const steps = this.context.spec.given.filter(
-      ({ once = false, before }) => once === isStaff && before === action?.name,
+      ({ once = false, before }) => once === isShared && before === action?.name,
     );
     for (const step of steps) await take(this.session, { ...orderOf(customer, step), keyName: step.name });
   }

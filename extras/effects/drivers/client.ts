@@ -49,13 +49,13 @@ export interface Message {
   /** With the placeholders filled. */
   readonly payload: unknown;
   readonly key: string | null;
-  /** Those of the request and of its customer. */
+  /** The headers of the route and of the customer. */
   readonly headers?: Readonly<Record<string, string>>;
   /** By default the supervisor chooses a replica of the route's service. */
   readonly receiver?: Receiver;
 }
 
-/** An instance, or a mock. */
+/** The target of a request: an instance of the program, or a mock. */
 export interface Receiver {
   readonly host: { readonly port: number };
   /** Undefined if nothing listens. */
@@ -63,7 +63,7 @@ export interface Receiver {
 }
 
 export interface Client {
-  /** Its requests are calls of tools. Unlike a 4xx, the error of a tool does not prove that nothing happened. */
+  /** True if the requests are calls of MCP tools. Unlike a 4xx, the error of a tool does not prove that nothing happened. */
   readonly isMcp: boolean;
   /** Called after each start of the server. Resolves when the server is ready. */
   open(): Promise<void>;
@@ -87,10 +87,7 @@ function formPairsOf(value: unknown, name: string): [name: string, value: string
 /** Encodes a form as browsers send it. A nested field gets a name such as `metadata[order]`. */
 export const formOf = (fields: unknown): URLSearchParams => new URLSearchParams(formPairsOf(fields, ''));
 
-/**
- * The message's payload and headers, with its idempotency key added at `place`, such as `header:Idempotency-Key` or
- * `body:meta.key`.
- */
+/** Returns the message's payload and headers, with its idempotency key added at `place`, such as `header:Idempotency-Key` or `body:meta.key`. */
 export function keyed(
   place: string | undefined,
   { payload, key, headers = {} }: Message,
@@ -172,6 +169,7 @@ export class HttpPort {
     onData?: (soFar: string) => void,
   ): Promise<() => Sending<HttpReply>> {
     const { context, url } = this;
+    /** `holding` keeps the virtual clock still while the harness connects. */
     const socket = await context.scheduler.holding(() => this.socket());
     if (socket === undefined) return () => ({ answer: Promise.resolve(NO_HTTP_REPLY), hangUp: () => {} });
     const body = encodedBody(payload);

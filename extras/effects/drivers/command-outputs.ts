@@ -1,7 +1,7 @@
 /**
- * A command that reads a record may be slow, and the waits of a run ask for the records again and again. So in the middle of a run, such
- * a command is run only if something may have changed since its last output. The reading at the end is always made anew, since the
- * passing of time may change a record too.
+ * Caches the output of the commands that read the program's records, such as `psql -c "select …"`. Such a command may be slow, and the waits of a
+ * run ask for the records again and again. So in the middle of a run (`faults.isQuerying`), it is run only if something may have changed since its
+ * last output. The reading at the end is always made anew, since the passing of time may change a record too.
  */
 
 import { callsIn, type Event } from '../../../conformance/harness/events/events.ts';
@@ -9,6 +9,10 @@ import { fileStampsIn } from '../clock/turns.ts';
 import { hasFoundNothing } from '../history/statements.ts';
 import type { RunParts } from './run-parts.ts';
 
+/**
+ * A note counts if it is a crash, a restart or the start of a job. A call without `access` is no statement, and counts unless it is a read between
+ * services. A statement counts if it commits or writes, unless it is a poll that found nothing.
+ */
 function mayChangeRecords(event: Event): boolean {
   if (event.type !== 'call') return event.type === 'late' || event.kind !== 'other' || event.job !== undefined;
   const { access, sort, isRoutine } = event;
@@ -18,7 +22,7 @@ function mayChangeRecords(event: Event): boolean {
 }
 
 export class CommandOutputs {
-  /** How many statements have passed without an event. */
+  /** Counts the statements that have passed without an event, since any of them may have been a write. */
   unrecordedCount = 0;
   private readonly run: RunParts;
   private readonly latest = new Map<string, { readonly state: string; readonly output: string }>();
@@ -27,7 +31,7 @@ export class CommandOutputs {
     this.run = run;
   }
 
-  /** `key` tells the command from others, with its values. */
+  /** Returns the command's output, from the cache if possible. `key` identifies the command with the values of its placeholders. */
   async outputOf(key: string, runIt: () => Promise<string>): Promise<string> {
     const { faults, events, spec } = this.run;
     if (!faults.isQuerying) return runIt();
@@ -36,7 +40,7 @@ export class CommandOutputs {
     if (known?.state === stateBefore) return known.output;
     const firstEvent = events.length;
     const output = await runIt();
-    /** Any other command may ask a server for what it has in its memory. */
+    /** Only a command that read a store is cached, unless there is no server: any other may ask a server for what it has in its memory. */
     const readsStore = callsIn(events.slice(firstEvent)).some(
       (call) => call.access?.kind === 'read' && !call.isOfWorker && !call.isRoutine,
     );
@@ -45,12 +49,12 @@ export class CommandOutputs {
     return output;
   }
 
-  /** The next readings are made anew. */
+  /** Empties the cache. */
   forget(): void {
     this.latest.clear();
   }
 
-  /** Equal at two moments if no write, no request and no change of a file lies between them. */
+  /** A text that is equal at two moments if no write, no request and no change of a file lies between them. */
   private get state(): string {
     const { events, deployment } = this.run;
     return JSON.stringify([

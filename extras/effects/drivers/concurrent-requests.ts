@@ -1,8 +1,8 @@
 /**
- * Lists the concurrent requests with which an action is tested. If `pay` is the tested action, they may be a copy of its
- * request, `pay` under a new key, `cancel` of the same customer, any action of another customer, or a webhook. Each can *meet* the
- * tested action in up to three ways (`MEETINGS`), and each such meeting is a fault. `meeting-points.ts` says where, and
- * `meeting.ts` sends the request.
+ * Lists the concurrent requests with which an action is tested. If `pay` is the tested action, they may be a copy of its request, `pay` under a new
+ * key, `cancel` of the same customer, any action of another customer, or a webhook. Each can race with the tested action in up to three ways
+ * (`RACE_FAULTS`), and each way is a fault. `race-points.ts` says where, and `action-race.ts` sends the request. `allowed` drops the faults that the
+ * user has excluded.
  */
 
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';

@@ -91,7 +91,10 @@ export class Credentials {
     this.addRequest('', Object.fromEntries(namesAndValues));
   }
 
-  /** Returns a function that hides the secrets in a text. It hides those that are collected by the time of its first call. */
+  /**
+   * Returns a function that hides the secrets in a text. It hides those that are collected by the time of its first call. `nonce` is the random text
+   * in the names and ids of the run.
+   */
   hiding(nonce: string): (text: string) => string {
     let secrets: readonly string[] | undefined;
     return (text) => {

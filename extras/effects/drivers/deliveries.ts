@@ -28,11 +28,13 @@ import { holdForRival, pauseClient, settle } from './short-waits.ts';
 /** One event of a provider, until the program has acknowledged it. */
 interface Webhook extends WebhookEvent {
   readonly service: Service;
+  /** The name of the order that the event is about. */
   readonly subject: string;
+  /** The effect that the event reports, and whether it reports a hold. */
   readonly news: NonNullable<CallEvent['news']>;
-  /** It is cleared at the first delivery, so that no later one gets it. */
+  /** The webhook's fault. It is cleared at the first delivery, so that no later one gets it. */
   fault: DeliveryFaultName | undefined;
-  /** `flush` leaves it in the queue. */
+  /** If true, `flush` leaves the webhook in the queue. */
   isHeldBack: boolean;
   receiver?: Instance;
   lastDelivery?: CallEvent;
@@ -44,7 +46,7 @@ interface Webhook extends WebhookEvent {
 const REDELIVERY_MS = 3 * DAY;
 /** The pause before each round of deliveries at the end of the flow. */
 const RETRY_MS = [0, 20, 100, 300, 800];
-/** The key of all deliveries in `requestMs`. No action can have this name. */
+/** The name under which the duration of all deliveries is noted in `context.requestMs`. No action can have this name. */
 export const WEBHOOK = 'a webhook';
 /** If each delivery causes another event, the run would never end. So no more events than this are queued. */
 const MAX_DELIVERIES = 200;
@@ -74,7 +76,10 @@ export class Deliveries implements Outbox {
     this.ensureServerRunning = ensureServerRunning;
   }
 
-  /** `isInCall`: the call that has caused the change has no response yet. Only then can a webhook come early. */
+  /**
+   * Queues the webhooks for a change at a provider. `isInCall` says that the call which has caused the change has no response yet. Only then can a
+   * webhook come early.
+   */
   post(news: LedgerEvent, isInCall: boolean): void {
     const { context } = this;
     const { call, subject, effect } = news.resource;
@@ -83,13 +88,13 @@ export class Deliveries implements Outbox {
     const faults = allowed(DELIVERY_FAULT_NAMES, context.spec, call.effect).filter(
       (name) => isInCall || name !== 'webhook-early',
     );
-    const told = { effect, isOfHold: news.kind === 'held' };
+    const resourceFacts = { effect, isOfHold: news.kind === 'held' };
     for (const event of eventsOf(service, news, () => `evt_${context.nonce}_${++this.eventCount}`)) {
       const place = `${service.name} ${event.type}`;
       const wait = context.time?.at(place, ['a slow delivery', 'a late repeat'], call.effect);
       const fault = context.faultAt(place, faults);
       const isHeldBack = this.isWithholding || fault === 'webhook-late' || fault === 'webhook-with-request';
-      const webhook = { ...event, service, subject, news: told, fault, isHeldBack, wait };
+      const webhook = { ...event, service, subject, news: resourceFacts, fault, isHeldBack, wait };
       this.waiting.add(webhook);
       if (!context.isTrying && faults.includes('webhook-twice')) this.earlier.push(webhook);
       if (this.isWithholding) this.withheld.add(webhook);
@@ -146,7 +151,7 @@ export class Deliveries implements Outbox {
     }
   }
 
-  /** The events that the work causes wait for `deliverWithheld`, or for the end of the flow. */
+  /** Runs the work. The webhooks that it causes wait for `deliverWithheld`, or for the end of the flow. */
   async withhold(work: () => Promise<void>): Promise<void> {
     this.isWithholding = true;
     try {

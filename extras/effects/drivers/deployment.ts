@@ -36,14 +36,14 @@ export type OpenableServer = InstalledServer & { open(host: Host): Promise<void>
 export class Deployment {
   readonly site: Site;
   readonly dir: string;
-  /** With the brokers. */
+  /** The databases, Redis servers and message brokers. */
   readonly stores: readonly OpenableServer[];
   readonly databases: readonly Database[];
   /** The processes that follow its virtual clock; undefined in real time. */
   readonly followers: Followers | undefined;
   /** Keeps those processes inside the test while their clock is ahead. */
   readonly fence: Fence | undefined;
-  /** One for the whole search. Once the program was seen never to rest, its use of the processor says nothing. */
+  /** This object is shared by the whole search. Once the program was seen never to become idle, its use of the processor says nothing. */
   readonly processor: { isAlwaysBusy: boolean };
   /** Connects to a sandbox that the harness has started, by the name of its provider. */
   readonly upstreams = new Map<string, () => Promise<Socket>>();
@@ -52,14 +52,14 @@ export class Deployment {
   readonly programs: Program[] = [];
   /** The servers and workers among them, which should run until the harness ends them, each with its name in a warning. */
   readonly lasting = new Map<Program, string>();
-  /** Those that are not under test, such as a `list` or a sandbox. */
+  /** The commands that are not under test, such as a query or a provider's test server. */
   readonly bystanders: Program[] = [];
   readonly instances: readonly Instance[];
   /** The instance that the client drives. */
   readonly front: Instance;
   /** What has been looked up about each connection. */
   private readonly callers = new WeakMap<Socket, Instance>();
-  private readonly bystanderConnections = new WeakMap<Socket, boolean>();
+  private readonly untestedConnections = new WeakMap<Socket, boolean>();
   /** The statements and transactions that any service has sent before the first request. */
   readonly routine = new Set<string>();
 
@@ -113,7 +113,7 @@ export class Deployment {
     return this.instances.filter(({ isWorker }) => isWorker);
   }
 
-  /** Those of the service with this name, or else of the first one. */
+  /** Returns the instances of the service with this name, or else of the first service. */
   replicasOf(name: string = this.front.service.name): readonly Instance[] {
     return this.instances.filter(({ service }) => service.name === name);
   }
@@ -151,8 +151,8 @@ export class Deployment {
 
   isOfBystander(socket: Socket): boolean {
     const isCaller = ({ isRunning, process }: Program) => isRunning && hasConnection(process.tree(), socket);
-    const isOfBystander = this.bystanderConnections.get(socket) ?? this.bystanders.some(isCaller);
-    this.bystanderConnections.set(socket, isOfBystander);
+    const isOfBystander = this.untestedConnections.get(socket) ?? this.bystanders.some(isCaller);
+    this.untestedConnections.set(socket, isOfBystander);
     return isOfBystander;
   }
 
@@ -189,25 +189,25 @@ export class Deployment {
     return (await Promise.all(this.stores.map((store) => store.isBlocked()))).includes(true);
   }
 
-  /** Told of each call to a provider or to another service. One that names an order or an id of an earlier run is late work of that run. */
+  /** Is called with each call to a provider or to another service. One that names an order or an id of an earlier run is late work of that run. */
   notice({ url, body }: RawRequest): void {
     this.isMixed ||= this.nonces.some((nonce) => url.includes(nonce) || body.includes(nonce));
   }
 
   /** Called at the end of a run. Until the next one, every call to a provider is cut off, and all but a GET count as late work. */
   leave(nonce: string): void {
-    const markAsMixed = () => {
+    const markAsContaminated = () => {
       this.isMixed = true;
     };
     for (const instance of this.instances) instance.incarnation = 1;
     this.nonces.push(nonce, nonce.toUpperCase());
     this.site.visitor = {
       request: (_, { method }, response) => {
-        if (method !== 'GET') markAsMixed();
+        if (method !== 'GET') markAsContaminated();
         response.destroy();
       },
-      unknownHost: markAsMixed,
-      refused: markAsMixed,
+      unknownHost: markAsContaminated,
+      refused: markAsContaminated,
     };
   }
 
@@ -228,7 +228,7 @@ export class Deployment {
     for (const store of this.stores) await store.close();
   }
 
-  /** The first has the deployment's folder, and each other one a folder in that, unless they share one host. */
+  /** Creates the instances. The first has the deployment's folder, and each other one a folder inside it, unless they share one host. */
   private instancesOf({ ownServices, oneHost }: Spec): readonly Instance[] {
     const named = ownServices.flatMap((service) => instanceNamesOf(service).map((name) => ({ service, name })));
     return named.map(({ service, name }, index) => {

@@ -25,17 +25,20 @@ export interface Driver {
 export type ClientHistory = Pick<History, 'orders' | 'operations' | 'snapshots' | 'clientFault'>;
 
 export interface Recording extends ClientHistory {
-  /** How the run ended, as a text that is only compared. Pruning treats two runs as alike only if their endings are equal. */
+  /**
+   * How the run ended, as a text that is only compared. The search skips redundant schedules, and treats two runs as alike only if their endings are
+   * equal.
+   */
   readonly ending: string;
   /** What the driver could not do as planned. */
   readonly warnings?: readonly Remark[];
-  /** The actions or verbs with which the order could go on after its fault. */
+  /** The *sequels*: the actions or verbs with which the order could go on after its fault. The search tries each in a further run. */
   readonly sequels?: readonly string[];
-  /** Those that could come before the background work that has followed the fault. */
+  /** The sequels that could come before the background work that has followed the fault. */
   readonly earlySequels?: readonly string[];
-  /** Of a script's run without faults: for each effect, the orders that it asked for. */
+  /** For each effect, the orders that a script asked for. Only the run without faults fills it. */
   readonly ordersByEffect?: Record<string, string[]>;
 }
 
-/** Of a run that was ended before its client had learnt anything. */
+/** The recording of a run that was ended before its client had any response. */
 export const EMPTY_RECORDING: Recording = { orders: [], operations: [], snapshots: [], clientFault: null, ending: '' };

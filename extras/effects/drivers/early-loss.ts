@@ -1,6 +1,7 @@
 /**
- * A run that confirms a failure follows each sleep of the program, in case more time mends the failure. That takes thousands of steps.
- * It stops following once all that it would report has failed for good.
+ * Shortens the run that confirms a failure. Such a run (its `grain` is `exact`) lets each sleep of the program pass one by one, in case more time
+ * repairs the failure, and that takes thousands of steps. Once every violation that it would report is permanent, this file sets `lostCases`, and
+ * the clock may skip sleeps again.
  */
 import { isReverting } from '../../../conformance/harness/effects-file/spec.ts';
 import { changesIn } from '../../../conformance/harness/events/events.ts';
@@ -11,13 +12,16 @@ import type { Snapshot } from '../history/history.ts';
 import { type Observer, readMidway, verdictAt, violationsWithoutRecords } from './readings.ts';
 import type { RunContext } from './run-context.ts';
 
-/** A program may still take a duplicate back if its provider has a route for that. */
+/**
+ * Whether the violation is a duplicate effect at a provider that cannot be undone. A program may still take a duplicate back if its provider has a
+ * route for that.
+ */
 const isLastingDouble = ({ rule, account }: Violation): boolean =>
   rule === 'SAGA-DOUBLE' &&
   account?.isAtProvider === true &&
   !account.effect.routes.some(({ verb }) => isReverting(verb));
 
-/** `isFinal` says which violations of the reading no wait can mend. */
+/** `reading` has the program's records at this moment. `isFinal` says which violations no wait can repair. */
 export function stopFollowingIfLost(
   reading: Snapshot,
   context: RunContext,
@@ -30,23 +34,24 @@ export function stopFollowingIfLost(
     context.scheduler.loops.lostCases ??= violations.map(({ rule, name }) => caseId(rule, name));
 }
 
-/** Looks for a double at a provider. `record-watch.ts` looks at the program's own records. */
+/** Looks for a duplicate at a provider. `record-watch.ts` looks at the program's own records. */
 export class EarlyLoss {
   private readonly context: RunContext;
   private readonly observer: Observer;
-  private checkedLandmarks = 0;
+  private checkedEventCount = 0;
 
   constructor(context: RunContext, observer: Observer) {
     this.context = context;
     this.observer = observer;
   }
 
+  /** Is called whenever the program is idle. `log.landmarks` has the events without the statements and other internal calls that got no fault. */
   async atRest(): Promise<void> {
     const { context, observer } = this;
     const { grain, scheduler, log } = context;
     if (grain !== 'exact' || scheduler.loops.lostCases !== undefined) return;
-    const newEvents = log.landmarks.slice(this.checkedLandmarks);
-    this.checkedLandmarks = log.landmarks.length;
+    const newEvents = log.landmarks.slice(this.checkedEventCount);
+    this.checkedEventCount = log.landmarks.length;
     const hasProviderChanged = newEvents.flatMap(changesIn).length > 0;
     if (!hasProviderChanged || !violationsWithoutRecords(context, observer).some(isLastingDouble)) return;
     const reading = await readMidway(context, observer);

@@ -22,7 +22,7 @@ export class EventLog {
    */
   readonly landmarks: Event[] = [];
   readonly asides: Aside[] = [];
-  /** Each call of the program is marked with it. It is undefined while a request or a script is under way. */
+  /** Each call of the program is marked with this phase, `background` or `recover`. It is undefined while a request or a script is under way. */
   phase: Phase | undefined;
   /**
    * Usually statements are recorded only while faults are tried or `phase` is set. While this is true, they are recorded

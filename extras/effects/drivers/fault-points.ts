@@ -90,13 +90,16 @@ export class FaultPoints {
     }
   }
 
-  /** Told who has made a call, before its place is offered. */
+  /** Notes who has made a call. It is called before the call's place is offered. */
   noticeCaller({ place, caller }: Arrival): void {
     if (caller.isWorker) this.placesOfWorker.add(place);
     else this.placesOfWorker.delete(place);
   }
 
-  /** A call that comes again after a fault is a retry. It needs no points for a `purpose` for which its first try has had them. */
+  /**
+   * Whether a call comes again after a fault. Such a retry needs no points for a `purpose`, such as `rival`, for which its first try has had them.
+   * This method also notes the call, so ask only once for each.
+   */
   isRetry(purpose: string, place: string): boolean {
     const isKnown = this.knownCalls.has(`${purpose} ${place}`);
     this.knownCalls.add(`${purpose} ${place}`);
@@ -109,6 +112,7 @@ export class FaultPoints {
     /** The place may also name a concurrent request, as in `charge.do and refund`. */
     const call = parsePoint(place).place;
     const isOfWorker = this.placesOfWorker.has(call);
+    /** `exchangeAt` recognizes a place at a port with an unknown protocol. */
     const mayServeQuery = exchangeAt(call) === undefined ? !isProviderWrite(call) : this.isAskingProgram;
     const isPartOfQuery = this.isQuerying && !isOfWorker && mayServeQuery;
     this.latestIds.delete(place);

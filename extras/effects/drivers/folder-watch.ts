@@ -1,4 +1,8 @@
-/** The harness does not see a program's writes to its data folder. So it compares the folder with what it was when the job was waiting. */
+/**
+ * Detects what has become of a job that the program keeps in files. The harness does not see a program's writes to its data folder, so it compares
+ * the folder at the end with what it was when the job was waiting. If the files that named the order are gone, the checker can tell that the job was
+ * removed. A file's *stamp* is its size and its time of change.
+ */
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { attempt } from '../../../conformance/io/launch/tree.ts';
@@ -20,14 +24,14 @@ export class FolderWatch {
     this.order = order;
   }
 
-  /** Only the first call counts. */
+  /** Notes the folder's present state. Only the first call counts. */
   begin(): void {
     if (this.stamps !== undefined) return;
     this.stamps = fileStampsIn(this.dir);
     this.filesWithOrder = [...this.stamps.keys()].filter((name) => this.hasOrder(name));
   }
 
-  /** Undefined before `begin`. */
+  /** Returns what has changed since `begin`, or undefined before that. */
   changes(): FolderChanges | undefined {
     if (this.stamps === undefined) return undefined;
     const now = fileStampsIn(this.dir);

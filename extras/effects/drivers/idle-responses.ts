@@ -1,14 +1,16 @@
 /**
- * A claim may return a row whether or not it has taken a job, such as one with an empty list. Its transaction then has the statements
- * of a poll, and only the response tells them apart. So it is a poll only if it gets the response that the idle program usually gets.
+ * Tells a worker's empty polls from the transactions that took a job, for `polls.ts`. A query such as `select take_job()` may return a row whether
+ * or not it has taken a job. Its transaction then has the statements of a poll, and only the response tells them apart. So it is a poll only if it
+ * gets the response that the idle program usually gets.
  *
- * A heartbeat that returns the time has no usual response, and one that returns its process's id has another in each run. Those
- * are known by their statements alone.
+ * A *fingerprint* is a text that identifies a transaction by its statements, and may also have their responses, which `withoutResponses` removes. A
+ * heartbeat that returns the time has no usual response, and one that returns its process's id has another in each run. Those are known by their
+ * statements alone.
  */
 import { hasResponses, withoutResponses } from '../../../conformance/harness/stores/transactions.ts';
 
 export class IdleResponses {
-  /** By the fingerprint of each transaction that has come while no request was open, how often it has. */
+  /** Counts the transactions that have come while no request was open, by their fingerprints. */
   private readonly counts = new Map<string, number>();
   private readonly known: readonly string[];
 
@@ -20,7 +22,7 @@ export class IdleResponses {
   /** The fingerprints with responses that most rounds of a poll have had in this run. */
   get usual(): readonly string[] {
     const roundsOf = (fingerprint: string) =>
-      alike(fingerprint, [...this.counts.keys()]).reduce((sum, each) => sum + (this.counts.get(each) ?? 0), 0);
+      withSameStatements(fingerprint, [...this.counts.keys()]).reduce((sum, each) => sum + (this.counts.get(each) ?? 0), 0);
     return [...this.counts].flatMap(([each, count]) => (count > 1 && count > roundsOf(each) / 2 ? each : []));
   }
 
@@ -28,12 +30,12 @@ export class IdleResponses {
     if (hasResponses(fingerprint)) this.counts.set(fingerprint, (this.counts.get(fingerprint) ?? 0) + 1);
   }
 
-  /** Earlier runs agree on the usual responses to these statements, and this transaction has got others. */
+  /** Whether earlier runs agree on the usual responses to these statements, and this transaction has got others. */
   isUnusual(fingerprint: string): boolean {
-    const usual = alike(fingerprint, this.known);
+    const usual = withSameStatements(fingerprint, this.known);
     return usual.length === 1 && usual[0] !== fingerprint;
   }
 }
 
-const alike = (fingerprint: string, others: readonly string[]): readonly string[] =>
+const withSameStatements = (fingerprint: string, others: readonly string[]): readonly string[] =>
   others.filter((each) => withoutResponses(each) === withoutResponses(fingerprint));

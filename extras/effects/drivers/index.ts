@@ -1,4 +1,7 @@
-/** Chooses the driver for a run by the form of its file. */
+/**
+ * Chooses the driver for a run by the form of its effects file: one that has actions, a script that makes its calls and exits, or a server with
+ * resources. The search calls it once for each run.
+ */
 import { formOf } from '../../../conformance/harness/effects-file/spec.ts';
 import { ActionDriver } from './action-driver.ts';
 import { httpClient } from './client.ts';

@@ -1,4 +1,7 @@
-/** The client's idempotency key in the form that the server takes: plain as `order-1a-do`, a UUID, or a UUID in quotes. */
+/**
+ * Converts the client's idempotency key into the form that the server accepts: plain as `order-1a-do`, a UUID, or a UUID in quotes. The placeholder
+ * `{order.uuid}` is made in the same way from the order's name.
+ */
 import { hash } from 'node:crypto';
 import type { KeyForm } from '../../../conformance/harness/effects-file/answer-schema.ts';
 

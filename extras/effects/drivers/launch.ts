@@ -1,6 +1,6 @@
 /**
- * How a command of the file is started: with its placeholders filled, in its folder, and with variables that lead it to the
- * harness.
+ * Builds the launch options for a command of the effects file: its placeholders are filled, it gets its folder and its network, and its variables
+ * lead it to the harness. `supervisor.ts` starts every command with these options.
  */
 import { resolve } from 'node:path';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -27,8 +27,8 @@ export interface Setting {
 }
 
 /**
- * `commandValues` fills the placeholders of this command. It may know more than the run does, such as the order that it is
- * asked for. A command with an `instance` runs on the host of that, and any other in the hub.
+ * `commandValues` fills the placeholders of this command. It may know more than the run does, such as the order that it is asked for. A command with
+ * an `instance` runs in the network of that instance, and any other in the network that all share.
  */
 export function launchOf(
   setting: Setting,
@@ -57,6 +57,7 @@ export function launchOf(
     env: { ...environmentOf(spec, site, here, dir, variables, ofHarness), ...deployment.fence?.variables },
     dataDir: deployment.dir,
     prefix: (host ?? site).network.prefix,
+    /** The tag marks the process, so that it is cleaned up even if the harness dies. */
     tag: announceTag(site.folder),
   };
 }

@@ -1,8 +1,10 @@
 /**
- * Decides where a concurrent request meets the tested action. At each place, such as a statement, it offers one fault point for
- * each request that could be sent there: `sql(COMMIT) and refund`, `sql(COMMIT) and its copy`. If the schedule has one of these
- * points, that request is *due*, and `meeting.ts` sends it. Since it is a fault like any other, search, shrinking and replay
- * need nothing new.
+ * Decides where a concurrent request races with the tested action. At each place, such as a statement, it offers one fault point for each request
+ * that could be sent there: `sql(COMMIT) and refund`, `sql(COMMIT) and its copy`. If the schedule has one of these points, that request is *due*,
+ * and `action-race.ts` sends it. Since it is a fault like any other, search, shrinking and replay need nothing new.
+ *
+ * A request can be sent in three *ways*: after the action (`followed`), at the same moment (`together`), or while a call is paused (`rival`).
+ * `concurrent-requests.ts` explains the kinds of requests.
  */
 
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -21,8 +23,8 @@ const PENDING_JOB = 'pending job';
 
 export class MeetingPoints {
   /**
-   * The request that must be prepared, because the schedule or `beside` names it. It is never "the webhook again", which needs
-   * no preparation.
+   * The request that must be prepared, because the schedule names it, or because this run only collects its points (`beside`). It is never "the
+   * webhook again", which needs no preparation.
    */
   readonly planned: ConcurrentRequest | undefined;
   /** The schedule lets time pass before the concurrent request is sent. */

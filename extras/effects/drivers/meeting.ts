@@ -1,5 +1,5 @@
 /**
- * A *meeting* is the tested action together with one concurrent request, which the schedule names. This class prepares that request
+ * Runs the race between the tested action and one concurrent request, which the schedule names. This class prepares that request
  * and sends it. The driver calls it at each moment at which the request could be due, and at most one of these applies:
  *
  * - `sendBeforeIfDue`: after time has passed, and before the tested request.
@@ -9,6 +9,9 @@
  * - `finishOrFollow`: after the tested action.
  *
  * In the third and the fourth case, the request is called a *rival*. `concurrent-requests.ts` explains the kinds of requests.
+ *
+ * `points.planned` is the request that must be prepared, and `points.met` the one that has become due. A request with `isLate` is not sent by the
+ * client: its withheld webhooks are what races. A run with `context.beside` prepares a request only to collect its fault points.
  */
 
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';

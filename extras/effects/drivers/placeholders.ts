@@ -19,10 +19,7 @@ interface RunNames {
   readonly nonce: string;
 }
 
-/**
- * `name` is a placeholder without its braces, such as `order`, `database.url` or `bank.url`. Undefined if the run has no such
- * value.
- */
+/** Returns the value of a placeholder, or undefined if the run has none. `name` has no braces, as in `order`, `database.url` or `bank.url`. */
 export function valueIn({ spec, deployment, here, order }: RunNames, name: string): unknown {
   const { stores, site, dir, front } = deployment;
   const [, owner = '', part = ''] = /^([^.]+)\.(.+)$/.exec(name) ?? [];
@@ -46,7 +43,7 @@ function valueOfService({ service, dir, host: own }: Instance, part: string, { s
 /** A shorter value, or a number, may be in a text by chance. */
 const IDENTIFYING = /^(?!\d+$).{8}/;
 
-/** Puts the name of each kept value in its place, as `{cart}`. */
+/** Replaces each value that a set-up step has saved by `keep` with its name, as `{cart}`. */
 export function withKeptNames(text: string, kept: Iterable<readonly [name: string, value: unknown]>): string {
   let named = text;
   for (const [name, value] of kept) {

@@ -33,7 +33,7 @@ class Repeats {
 }
 
 interface Conditions {
-  /** On the program's clock, in ms. */
+  /** Returns the time on the program's clock, in ms. */
   now(): number;
   /** By how much the harness has moved that clock. Undefined in real time. */
   offset(): number | undefined;
@@ -45,18 +45,19 @@ interface Conditions {
   orderCount(): number;
 }
 
-const ROUNDS_OF_SAGA = 6;
+/** Real work may repeat a call this often, as a saga does at each of its steps. */
+const MAX_REPEATS_PER_ORDER = 6;
 
 export class Polls {
   /** The services are running, and no job can have been queued yet. */
   isLearningRoutine = false;
   private readonly routine: Set<string>;
   private readonly calls = new Repeats();
-  /** Only the calls that have come soon after some news. Their timer is so fast that it may also fire during a request. */
+  /** Counts only the calls that have come soon after some real work. Their timer is so fast that it may also fire during a request. */
   private readonly quickCalls = new Repeats();
   private readonly transactions = new Repeats();
   private readonly responses: IdleResponses;
-  /** When each write first came while the routine was learnt, and how much later it must come again to be a part of that. */
+  /** When each write first came before the first request. It joins the routine if it comes again at least `leastSpanMs` later. */
   private readonly firstIdleWrites = new Map<string, number>();
   private leastSpanMs = 0;
   /** By place, the clock's offset at its latest call. */
@@ -78,7 +79,7 @@ export class Polls {
   /** Whether the idle program polls by the call at this place, such as `sql(select …)`. */
   readonly isPolled = (place: string): boolean => this.quickCalls.isRepeated(place, this.roundsOfWork);
 
-  /** Whether it has repeated that call, if only on a slow timer. */
+  /** Whether the idle program has repeated the call at this place, if only on a slow timer. */
   readonly isRepeated = (place: string): boolean => this.calls.isRepeated(place, this.roundsOfWork);
 
   /** Whether a recorded call is a polling statement, or a part of the worker's routine. */
@@ -87,7 +88,7 @@ export class Polls {
 
   /** The fingerprints of all polls that are known by now, for later runs. */
   get pollingTransactions(): readonly string[] {
-    const repeated = this.transactions.repeated(ROUNDS_OF_SAGA);
+    const repeated = this.transactions.repeated(MAX_REPEATS_PER_ORDER);
     return [...new Set([...this.knownTransactions, ...repeated, ...this.responses.usual])];
   }
 
@@ -104,7 +105,10 @@ export class Polls {
     this.routine.add(withoutResponses(placeOrFingerprint));
   }
 
-  /** A heartbeat goes on through the whole wait. The work on what the setup has left comes in one burst. */
+  /**
+   * Notes a write that came before the first request. A heartbeat goes on through the whole wait, whereas the work on what the setup has left comes
+   * in one burst.
+   */
   noticeIdleWrite(placeOrFingerprint: string): void {
     const now = this.conditions.now();
     const name = withoutResponses(placeOrFingerprint);
@@ -113,7 +117,10 @@ export class Polls {
     if (now - firstAt >= this.leastSpanMs) this.routine.add(name);
   }
 
-  /** One place may carry both a heartbeat and work, as the only path of JSON-RPC does. The *form* of a message tells them apart. */
+  /**
+   * One place may carry both a heartbeat and work, as the only path of JSON-RPC does. The `form`, a digest of the content without ids and numbers,
+   * tells them apart.
+   */
   noticeIdleForm(place: string, form: string): void {
     this.noticeIdleWrite(`${place} as ${form}`);
   }
@@ -134,14 +141,14 @@ export class Polls {
     return this.routine.has(withoutResponses(placeOrFingerprint)) && !this.responses.isUnusual(placeOrFingerprint);
   }
 
-  /** Told of each call that an idle program might repeat. */
+  /** Counts a call that an idle program might repeat. */
   noticeCall(place: string): void {
     if (!this.conditions.isIdle() || !this.hasClockMovedFor(place)) return;
     this.calls.count(place);
     if (!this.conditions.isLate() || this.quickCalls.has(place)) this.quickCalls.count(place);
   }
 
-  /** Told of each commit, with the fingerprint of its transaction. */
+  /** Counts a commit by the fingerprint of its transaction. */
   noticeCommit(fingerprint: string): void {
     if (!this.conditions.isIdle()) return;
     this.transactions.count(withoutResponses(fingerprint));
@@ -165,6 +172,6 @@ export class Polls {
 
   /** How often a call may come without being a poll. A saga sends the same statement at each of its steps, as that for its outbox. */
   private get roundsOfWork(): number {
-    return ROUNDS_OF_SAGA * Math.max(1, this.conditions.orderCount());
+    return MAX_REPEATS_PER_ORDER * Math.max(1, this.conditions.orderCount());
   }
 }

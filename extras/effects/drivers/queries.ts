@@ -1,6 +1,7 @@
 /**
- * Sends the requests and commands that are not under test. They are of two kinds: a *step* of `given`, such as a login, prepares a
- * customer (`take`), and a *query* reads a list, a book or an invariant (`read`). Neither becomes an event of the history.
+ * Sends the requests and commands that are not under test. They are of two kinds: a *step* of `given`, such as a login, prepares a customer
+ * (`takeSetupStep`), and a *query* reads a list, a book or an invariant (`runQuery`). Neither becomes an event of the history. In each `ClientOrder`
+ * here, `effect` is that step or query. A *local* route is a command or SQL, which the harness runs itself.
  */
 
 import { type Listed, listed } from '../../../conformance/harness/effects-file/items.ts';
@@ -55,7 +56,7 @@ export async function isPossible(work: Promise<unknown>): Promise<boolean> {
   }
 }
 
-/** What the server lists for the order; undefined if the file has no `list`, or it needs an id that is not known. */
+/** Returns what the server lists for the order, or undefined if the file has no `list`, or the list needs an id that is not known. */
 export async function readRecord(session: Session, order: ClientOrder): Promise<(RecordReading & Listed) | undefined> {
   const { effect, customer, ids } = order;
   const list = routeOf(effect, 'list');
@@ -81,7 +82,7 @@ function isAboutOwnOrder({ server }: Session, { customer }: ClientOrder, list: R
   return sendsCookie || placeholders.some((name) => customer.has(name));
 }
 
-/** What the list has for each of the orders that it can be asked about. */
+/** Reads the list for each of the orders that it can be asked about, for the tracer of a replayed failure. */
 export async function sightOf(session: Session, orders: readonly ClientOrder[]): Promise<Sighting['values']> {
   const values = new Map<string, SightedValue>();
   for (const order of orders) {
@@ -109,7 +110,7 @@ export async function askLocally(
 }
 
 /** Sends a step (`do`) or a query (`list`). The log may note when that happened, as an aside, but gets no event. */
-async function ask(session: Session, order: ClientOrder, verb: 'do' | 'list'): Promise<Answer> {
+async function sendStepOrQuery(session: Session, order: ClientOrder, verb: 'do' | 'list'): Promise<Answer> {
   const { context } = session;
   const message = session.requests.message(order, verb);
   const { at, place } = order.effect;
@@ -137,7 +138,7 @@ function mockAt(name: string, { site }: RunContext): Receiver {
 export async function take(session: Session, order: ClientOrder): Promise<Answer> {
   const { effect, customer } = order;
   const { route, values } = session.requests.message(order, 'do');
-  const answer = await ask(session, order, 'do');
+  const answer = await sendStepOrQuery(session, order, 'do');
   const reply = { ...answer, status: answer.status ?? 500 };
   const isOfProgram = effect.at === undefined && !isLocal(route);
   const meaning = meaningOf(reply, isOfProgram ? session.responses.meaningsOf(route) : [route], values);
@@ -167,7 +168,7 @@ export async function logInAgain(session: Session, order: ClientOrder, loginPatt
   for (const step of steps.filter((each) => isLogin(each) || readsToken(each))) {
     /** A page that comes just before some action may need what that action's predecessors keep. */
     if (!session.requests.canSend({ ...order, effect: step })) continue;
-    /** A step with `once` was taken by the staff, and not by this customer. */
+    /** A step with `once` was taken by the shared pseudo-customer (`staff`), and not by this customer. */
     const staff = step.once ? order.customer?.staff : undefined;
     await take(session, { ...order, effect: step, ...(staff && { customer: staff }), keyName: `${step.name}-again` });
   }
@@ -177,10 +178,10 @@ export async function logInAgain(session: Session, order: ClientOrder, loginPatt
 /** Sends a query, and returns its response. A 404 means that the order has no items, but for an invariant it is an error. */
 export async function read(session: Session, order: ClientOrder): Promise<Pick<Answer, 'status' | 'text' | 'json'>> {
   const list = session.requests.message(order, 'list').route;
-  const first = await ask(session, order, 'list');
+  const first = await sendStepOrQuery(session, order, 'list');
   const needsLogin = session.context.scheduler.isVirtual && isLoggedOut(first.status);
   if (needsLogin) await logInAgain(session, order, POSSIBLE_LOGIN);
-  const { status, text, json } = needsLogin ? await ask(session, order, 'list') : first;
+  const { status, text, json } = needsLogin ? await sendStepOrQuery(session, order, 'list') : first;
   const isInvariant = session.context.spec.always.some((each) => each === order.effect);
   if (status === 404 && !isInvariant) return { status, text: '', json: undefined };
   if (status === null || outcomeOfStatus(status) !== 'ok')

@@ -1,4 +1,7 @@
-/** Waits until an instance of a system takes requests, and says what is wrong with one that never does. */
+/**
+ * Waits until an instance (one replica of a service) takes requests, and says what is wrong with one that never does. `supervisor.ts` calls it after
+ * each start. An instance is ready when its port accepts, and its `ready` request, if the file gives one, succeeds.
+ */
 import { request } from 'node:http';
 import type { Socket } from 'node:net';
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
@@ -8,13 +11,13 @@ import type { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { RunParts } from './run-parts.ts';
 
-/** A system that never rests is looked at so often. */
-const LOOK_MS = 100;
+/** A program that never becomes idle is polled at this interval. */
+const POLL_MS = 100;
 const READY_REQUEST_MS = 2_000;
 
 /**
- * False if the program has ended first, or if its time is over. The sleeps of its start are skipped. It is asked before each step of
- * the clock, so no more time passes for those that wait for it than it needs.
+ * Returns false if the program has ended first, or if its time is over. On the virtual clock the sleeps of its start are skipped, for up to
+ * `nearHorizonOf(spec)`. The instance is polled before each step of the clock, so no more time passes than it needs.
  */
 export async function becomesReady(run: RunParts, instance: Instance, program: Program): Promise<boolean> {
   const { scheduler, spec, signal, deployment } = run;
@@ -22,16 +25,17 @@ export async function becomesReady(run: RunParts, instance: Instance, program: P
   const giveUpAt = preciseTime() + spec.limits.runMs * Math.max(1, deployment.instances.length / 2);
   let leftMs = scheduler.isVirtual ? nearHorizonOf(spec) : Infinity;
   let isReady = false;
-  const look = async () => {
+  const poll = async () => {
     isReady ||= await takesRequests(instance);
   };
   const isOver = () => isReady || !program.isRunning;
   return scheduler.holding(async (waiter) => {
     while (!isOver() && !signal.aborted && leftMs > 0 && preciseTime() < giveUpAt) {
-      const wait = { mostMs: leftMs, until: run.pause(LOOK_MS), atRest: look, isOver, mayEndRestless: true };
+      const wait = { mostMs: leftMs, until: run.pause(POLL_MS), atRest: poll, isOver, mayEndRestless: true };
       leftMs -= (await waiter.advance(wait)).passedMs;
+      /** This keeps the wait from counting against the time limit of an open request. */
       run.disturbed(0);
-      await look();
+      await poll();
     }
     return isReady && program.isRunning;
   });
@@ -60,7 +64,7 @@ function statusOf(call: string, socket: Socket): Promise<number | undefined> {
 
 export const lastOutputOf = ({ said }: Program): string => (said ? `Its last output: ${said}` : 'It printed nothing');
 
-/** For a program that is still running. */
+/** Explains why a program that is still running is not ready. */
 export function whyNotReady({ name, host, service, pids, readyStatus }: Instance, program: Program): string {
   const ports = listeningPortsOf(pids);
   const output = lastOutputOf(program);

@@ -1,6 +1,6 @@
 /**
- * Reads the program's records in the middle of a run, and says what the checker would find if the run ended there. That only decides
- * how the run goes on.
+ * Reads the program's records (its books, lists and invariants) in the middle of a run, and says what the checker would find if the run ended there.
+ * The waits use that to decide whether waiting longer could help. It is never the run's verdict.
  */
 
 import { isLocal, queriesOf } from '../../../conformance/harness/effects-file/spec.ts';
@@ -14,7 +14,7 @@ import type { RunParts } from './run-parts.ts';
 
 /** What the waits need of a driver. */
 export interface Observer {
-  /** All that it has recorded so far. */
+  /** Returns all that the driver has recorded so far. */
   recorded(): ClientHistory;
   read(moment: Snapshot['moment']): Promise<Snapshot>;
   /** Adds a reading to the history. */
@@ -25,13 +25,16 @@ export interface Observer {
   isKeepingBack(): boolean;
 }
 
-/** The books, lists and invariants. */
+/** Returns the books, lists and invariants of the file. An effect with `at` is counted at that provider, and needs no query. */
 export const recordsOf = ({ spec }: Pick<RunParts, 'spec'>) => [
   ...countedEffectsOf(spec).filter(({ at }) => at === undefined),
   ...spec.always,
 ];
 
-/** Returns the error if a query fails, as it may until a job has made what it reads. Sums, and invariants with `eventually`, are read only as if at the `end`. */
+/**
+ * Reads all records. It returns the error if a query fails, as it may until a job has made what it reads. Sums, and invariants with `eventually`,
+ * are read only with the moment `end`.
+ */
 export async function readMidway(
   context: RunParts,
   observer: Observer,
@@ -55,7 +58,10 @@ export async function readMidway(
 const asSuccess = (operation: Operation): Operation =>
   operation.isPending === true ? { ...operation, outcome: 'ok', isPending: false } : operation;
 
-/** With `countsPendingAsDone`, a `pending` response is taken to promise its effects. */
+/**
+ * Runs the checker as if `reading` were the last one. With `countsPendingAsDone`, a `pending` response is taken to promise its effects.
+ * `hasPrepared` says that a database has an undecided prepared transaction.
+ */
 export function verdictAt(
   reading: Snapshot,
   context: RunParts,

@@ -1,6 +1,9 @@
 /**
- * Reads an application's records, which are its books and its invariants, for each of its customers. A *snapshot* is one reading of
- * them all, and goes into the history. A *sighting* is a reading of a single record while a failure is replayed.
+ * Reads an application's records, which are its books and its invariants, for each of its customers. A *snapshot* is one reading of them all, and
+ * goes into the history. A *sighting* is a reading of a single record while a failure is replayed.
+ *
+ * An invariant with `terms` is a sum, which must end as it began. One with `unchangedAfter` must keep its first value. Any other must find nothing.
+ * `lookups.miss(path, text, true)` keeps the test from passing, unless some run calls `lookups.find` for that path of the file.
  */
 import type { Action, Effect, Invariant } from '../../../conformance/harness/effects-file/spec.ts';
 import { isNothing, oneLine, type Sighting } from '../../../conformance/harness/events/records.ts';
@@ -50,7 +53,7 @@ export class RecordReader {
     return { moment, eventCount, records, invariants: await this.readInvariants(due, customers) };
   }
 
-  /** Told of the last reading of a run. A sum that never moves would hold whatever the program does. */
+  /** Checks the sums in the last reading of a run. A sum whose terms never change would hold whatever the program does. */
   lookUpSums({ invariants }: Snapshot): void {
     const { lookups, isFaultless } = this.context;
     for (const last of invariants.filter(({ terms }) => terms !== undefined)) {
@@ -71,7 +74,7 @@ export class RecordReader {
     return books.some(({ effect, changes }) => claims.get(effect) === stateOf(changes));
   }
 
-  /** For the tracer: what one book or invariant says at the moment. */
+  /** Returns what one book or invariant says at the moment, by order. An invariant belongs to no order, and has the key ''. */
   async sight(record: Effect, customers: readonly Customer[]): Promise<Sighting['values']> {
     const invariant = this.context.spec.always.find((each) => each === record);
     if (invariant === undefined) {

@@ -1,7 +1,8 @@
 /**
- * A violation may expire unseen while the horizon passes. For example, a seat is held twice, and both holds have lapsed five minutes
- * later. So the records are read at the start of the horizon, and after each turn of the program. A double counts at once. An invariant
- * counts once it has been false for the repair time, and all else only at the end.
+ * Reads the program's records while the horizon passes, since a violation may expire unseen. For example, a seat is held twice, and both holds have
+ * lapsed five minutes later. So the records are read at the start of the horizon, and after each *turn*: whenever the program becomes idle after a
+ * change. A duplicate counts at once. An invariant counts once it has been false for the repair time (`limits.repairMs`), and all else only at the
+ * end.
  */
 
 import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
@@ -24,7 +25,7 @@ const isDoubleInRecord = ({ rule, account }: Violation): boolean =>
 
 const isBrokenInvariant = ({ rule }: Violation): boolean => rule === 'EFFECT-INVARIANT';
 
-/** Watches during one stretch. */
+/** One instance watches during one wait. Its times are offsets from the start of that wait. */
 export class RecordWatch {
   /** When the records are read next, if no turn ends before. */
   dueAtMs = 0;
@@ -44,12 +45,13 @@ export class RecordWatch {
     this.turns = recordsOf(context).length > 0 ? new Turns(context.deployment.dir) : undefined;
   }
 
-  async atRest(stretch: Stretch): Promise<void> {
+  /** The scheduler calls this whenever the program is idle. */
+  async atRest(progress: Stretch): Promise<void> {
     const { context, observer, turns } = this;
-    const { passedMs } = stretch;
+    const { passedMs } = progress;
     /** After the fault `time-passes`, whatever is false may be waiting for a timer that has missed its turn. */
     if (this.isDone || context.time?.jumpMs !== undefined) return this.stop();
-    const hasTurnEnded = turns?.hasEnded(stretch) === true;
+    const hasTurnEnded = turns?.hasEnded(progress) === true;
     if (hasTurnEnded) this.lastTurnAtMs = passedMs;
     else if (passedMs < this.dueAtMs) return;
 
@@ -70,15 +72,15 @@ export class RecordWatch {
     const broken = violations.filter(isBrokenInvariant).map(({ name }) => name);
     this.alwaysFalse = broken.filter((name) => this.alwaysFalse?.includes(name) ?? true);
     /** The reading may have caught a job halfway, and large steps would keep it there. */
-    if (broken.length > 0 && this.falseSinceMs === undefined) stretch.stir();
+    if (broken.length > 0 && this.falseSinceMs === undefined) progress.stir();
     this.falseSinceMs = broken.length === 0 ? undefined : (this.falseSinceMs ?? passedMs);
     const suspectSinceMs = Math.max(this.lastTurnAtMs, this.falseSinceMs ?? passedMs);
     const countsAtMs = suspectSinceMs + repairMs;
-    if (violations.some(isDoubleInRecord)) return this.count(reading, broken.length > 0 && passedMs >= countsAtMs);
+    if (violations.some(isDoubleInRecord)) return this.confirmAndKeep(reading, broken.length > 0 && passedMs >= countsAtMs);
     if (broken.length === 0) return;
     if (passedMs < countsAtMs) this.dueAtMs = Math.min(countsAtMs, passedMs + 2 * (passedMs - suspectSinceMs) + SECOND);
     else if (broken.every((name) => this.awaitsFirstPoll(name))) this.dueAtMs = 2 * passedMs + 1;
-    else await this.count(reading, true);
+    else await this.confirmAndKeep(reading, true);
   }
 
   private stop(): void {
@@ -87,7 +89,7 @@ export class RecordWatch {
   }
 
   /** Late calls and `recover` may still mend what the reading shows. What is wrong after them goes into the history. */
-  private async count(reading: Snapshot, areInvariantsDue: boolean): Promise<void> {
+  private async confirmAndKeep(reading: Snapshot, areInvariantsDue: boolean): Promise<void> {
     const { context, observer } = this;
     const { faults, log, spec } = context;
     const [{ phase }, eventCount] = [log, context.events.length];

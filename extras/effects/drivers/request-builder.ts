@@ -1,4 +1,8 @@
-/** Makes the message for a request of an order: its route, key, headers and payload, with the placeholders filled. */
+/**
+ * Builds the client's requests to the program: the route, the idempotency key, the headers and the payload, with the placeholders filled. *Kept*
+ * values are those that a customer has saved from earlier responses by `keep`. A route's `at` names the service that gets it, and an effect's `at`
+ * names a provider.
+ */
 
 import { KEY_FORMS, type KeyForm } from '../../../conformance/harness/effects-file/answer-schema.ts';
 import {
@@ -46,6 +50,7 @@ export class RequestBuilder {
     return true;
   }
 
+  /** Builds the request for one verb of an order. A `variation` replaces its key or its payload. */
   message(order: ClientOrder, verb: WritingVerb | 'list', variation: Variation = {}): Message {
     const { spec, deployment } = this.context;
     const route = requiredRoute(order.effect, verb);

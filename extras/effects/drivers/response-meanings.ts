@@ -1,6 +1,7 @@
 /**
- * What a server's response means. The file may say so by *matchers* (the type `Sign`), as in `failed: { /state: Declined }`.
- * If none fits, the status decides. `response-shapes.ts` guards against a success that the status alone gets wrong.
+ * Decides what a server's response means: `done`, `failed`, `pending` or `unknown`. The effects file may say so by *matchers* (the type `Sign`), as
+ * in `failed: { /state: Declined }`. If none fits, the status decides. `response-shapes.ts` guards against a success that the status alone gets
+ * wrong.
  */
 
 import {
@@ -68,7 +69,7 @@ export function meaningOf(reply: Reply, sources: readonly MatcherSource[], value
 /** The statuses with which a server may ask for a signature or an idempotency key. */
 const MAY_DEMAND = [400, 401, 403, 422, 428];
 
-/** What an error says is wrong with the request, if a field of the file can put that right. */
+/** Returns what an error says the request lacks, a signature or an idempotency key, since a field of the file can put that right. */
 export function demandOf({ status, text }: Reply): CallEvent['demands'] {
   if (!MAY_DEMAND.includes(status)) return undefined;
   if (/signature|hmac/i.test(text)) return 'signature';

@@ -1,6 +1,9 @@
 /**
- * Reads the response to one of the client's requests. It fills in the request's event, and updates what the client knows of the
- * order: its outcome over all tries, its ids, and the customer's cookies and kept values.
+ * Reads the response to one of the client's requests. It fills in the request's event, and updates what the client knows of the order: its outcome
+ * over all tries, its ids, and the customer's cookies and kept values.
+ *
+ * A *matcher* is a rule of the effects file that says what a response means. `lookups.miss` reports a part of the file that fits no response, and if
+ * its last argument is true, the test cannot pass.
  */
 
 import type { Meanings } from '../../../conformance/harness/effects-file/answer-schema.ts';
@@ -123,7 +126,7 @@ export class ResponseReader {
     return outcome === 'ok' && isOpposite ? 'refused' : outcome;
   }
 
-  /** The response as a report tells it: "answered 201, id charge_1". */
+  /** Describes the response for a report: "answered 201, id charge_1". */
   private wordsFor(reply: Reply, isSuccess: boolean, id: string | undefined): Pick<CallEvent, 'reply' | 'briefReply'> {
     const toolResult = reply.status === 200 ? 'ok' : 'with an error';
     const briefReply = `answered ${this.isMcp ? toolResult : answerText({ ...reply, text: '' })}`;

@@ -32,8 +32,8 @@ const CODE = endsIn('code|status|state|result');
 const MAX_MEANINGFUL_NUMBER = 1e9;
 
 /** One part of a response, such as a field. */
-interface Part {
-  /** What it says besides ids and times; empty if that is nothing. */
+interface ResponsePart {
+  /** What the part says besides ids and times. It is empty if that is nothing. */
   readonly gist: string;
   /** A matcher that fits it, which can be suggested to the user. */
   readonly matcher: object;
@@ -66,7 +66,7 @@ export function shapeOf(
   { status, text, json, location = '' }: Reply,
   scrubbed: (text: string) => string,
 ): NonNullable<CallEvent['shape']> {
-  const fields = leavesOf(json).map(([path, value]): Part => {
+  const fields = leavesOf(json).map(([path, value]): ResponsePart => {
     const name = comparableName(path);
     const gist = gistOf(name, typeof value === 'string' ? scrubbed(value) : value);
     const isWholeBody = path === '';
@@ -74,11 +74,11 @@ export function shapeOf(
     return { gist: gist && `${name} ${gist}`, matcher };
   });
   /** A 201 and a 200 say the same, but "accepted" and a redirect do not. */
-  const isStatusTelling = status === 202 || isRedirect(status);
-  const parts: readonly Part[] = [
+  const isStatusSignificant = status === 202 || isRedirect(status);
+  const parts: readonly ResponsePart[] = [
     ...fields,
     { gist: wordsIn(scrubbed(location)), matcher: { location: location.replace(/\?.*/, '') } },
-    { gist: isStatusTelling ? String(status) : '', matcher: { status } },
+    { gist: isStatusSignificant ? String(status) : '', matcher: { status } },
     { gist: json === undefined ? wordsIn(scrubbed(text)) : '', matcher: { text: '…' } },
   ];
   const digestOf = (gist: string) => hash('sha256', gist).slice(0, 8);

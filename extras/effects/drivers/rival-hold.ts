@@ -1,4 +1,7 @@
-/** Holds a call of the program while a rival's request runs, and tells whether the two have really met. */
+/**
+ * Pauses a call of the program while a rival's request runs, and warns if the rival could not even begin, since the two have then not really raced.
+ * `action-race.ts` and `step-rivals.ts` use one instance for each run.
+ */
 
 import { CLIENT, callsIn } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -16,7 +19,10 @@ export class RivalHold {
     return this.wasRivalIdle ? [remark('request-not-sent', IDLE_RIVAL)] : [];
   }
 
-  /** Returns true once the rival has `ended`, and false if it seems to wait for the held call. `name` is that of its request. */
+  /**
+   * Returns true once the rival has `ended`, and false if it seems to wait for the paused call. `name` is the rival's action or resource, whose
+   * usual duration sets the timeout. `heldLabel` names the paused call in the report.
+   */
   async until(context: RunContext, ended: Promise<unknown>, name: string, heldLabel: string): Promise<boolean> {
     const firstEvent = context.events.length;
     if (await holdForRival(context, ended, name)) return true;

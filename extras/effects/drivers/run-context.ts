@@ -75,7 +75,7 @@ export class RunContext {
   readonly isClientLate: boolean;
   readonly isPatient: boolean;
   private readonly variant: ClientVariant | undefined;
-  /** The variants in which this run would have taken another course. */
+  /** The variants (other choices of the client) in which this run would have taken another course. The search runs each of them later. */
   readonly openVariants = new Set<ClientVariant>();
   readonly sequel: string | undefined;
   readonly isSequelEarly: boolean;
@@ -98,16 +98,16 @@ export class RunContext {
   readonly time: Time | undefined;
   /** Only in the replay of a failure. */
   readonly tracer: Tracer | undefined;
-  /** These two are explained in `Baseline`. */
+  /** How long each kind of request has taken, and the invariants that are false until the worker's first poll. Later runs get both in their `Baseline`. */
   readonly requestMs = new Map<string, number>();
   readonly invariantsAwaitingPoll = new Set<string>();
   /** The actions and resources on which the client has given up after a fault, although it could safely ask again. */
   readonly unanswered = new Set<string>();
-  /** What this run has met, and could not test. */
+  /** The lines for "Not seen": what this run has found and could not test. */
   readonly unseen: Unseen[] = [];
   /** The values that the steps of `given` have kept, each with its name. */
   readonly keptBySteps: (readonly [name: string, value: unknown])[] = [];
-  /** The program has had fewer turns than one of the `gaps` asks for. */
+  /** True if the client was to wait for more changes of the program (`gaps`) than came. */
   isGapTooLong = false;
   /** A slow timer has caused the `problem` of the watchdog. */
   isProblemLate = false;
@@ -174,7 +174,10 @@ export class RunContext {
     return this.root === undefined;
   }
 
-  /** From the fault until an early sequel has its response, the client waits for no background work, and no job begins. */
+  /**
+   * True while the client's next action is to overtake the background work: from the fault until that action has its response. Meanwhile the client
+   * waits for no background work, and no job begins.
+   */
   get isOvertaking(): boolean {
     return this.isSequelEarly && this.faults.injectedCount > 0 && !this.hasOvertaken;
   }
@@ -321,7 +324,7 @@ export class RunContext {
     };
   }
 
-  // The providers, the stores and the clock each declare what they need of a run, as an interface `Host`.
+  // The providers, the stores and the clock each declare what they need of a run, as an interface such as `StoreContext`.
   // The rest of this class implements those interfaces, by delegating to the log, the fault points, the watchdog and the supervisor.
 
   readonly record: EventLog['record'] = (event) => {

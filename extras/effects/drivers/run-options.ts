@@ -1,4 +1,7 @@
-/** What the search gives to one run. Its first run has no faults, and is called the *root*. Later runs get what that has learnt. */
+/**
+ * Declares what the search gives to one run. The search's first run has no faults, and is called the *root*. Later runs get what the root has found
+ * out, as a `Baseline`.
+ */
 
 import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -10,7 +13,7 @@ import type { Gaps } from '../history/gaps.ts';
 import type { JobTimes } from '../history/job-times.ts';
 import type { Deployment } from './deployment.ts';
 
-/** What may happen after a fault just as well as the usual course. Each gets a run of its own, since one could cover up the other. */
+/** The choices that a client may make after a fault just as well as its usual ones. Each gets a run of its own, since one could cover up the other. */
 export const CLIENT_VARIANTS = ['webhooks before the retry', 'a repeat of the accepted request'] as const;
 export type ClientVariant = (typeof CLIENT_VARIANTS)[number];
 
@@ -36,7 +39,7 @@ export interface RunOptions {
   readonly pollingTransactions?: readonly string[] | undefined;
   /** The schedule's outage lasts longer than usual, so that the program gives up. */
   readonly isOutageLong?: boolean;
-  /** How long the client waits before its steps. By default, the base gaps that `root` has found. */
+  /** How long the client waits before each of its steps, counted in changes of the program (`history/gaps.ts`). By default they are those of `root`. */
   readonly gaps?: Gaps | undefined;
   /** One of those gaps is longer than it has to be. A hold may then have expired, and a request may rightly be refused. */
   readonly isClientLate?: boolean | undefined;
@@ -45,17 +48,17 @@ export interface RunOptions {
   readonly variant?: ClientVariant | undefined;
   /** The action or verb with which the order goes on after its fault. */
   readonly sequel?: string;
-  /** It is sent before the background work that follows the fault. */
+  /** True if the sequel is sent before the background work that follows the fault. */
   readonly isSequelEarly?: boolean;
   /** How large the steps of the clock are. */
   readonly grain?: Grain;
-  /** The name of a book, list or invariant that is read at each step. */
+  /** The name of a book, list or invariant that is read at each step, to find out when it became wrong. */
   readonly traced?: string | undefined;
 }
 
 /** What the run without faults, the root of the search, has learnt about the program. */
 export interface Baseline {
-  /** Only of a system: for each action, its lasting writes. */
+  /** For each action, the statements and publications that changed something. Only a file with several services has them. */
   readonly lastingWrites?: Readonly<Record<string, readonly LastingWrite[]>> | undefined;
   readonly points: readonly Point[];
   /** The program called its services after it had responded. */
@@ -68,7 +71,7 @@ export interface Baseline {
   readonly orders: Readonly<Record<string, readonly string[]>>;
   /** The kinds of calls that came while no request was open. */
   readonly jobs: readonly string[];
-  /** These two are explained in `RunOptions`. */
+  /** The transactions that are polls, and the client's waits, as `RunOptions` explains them. */
   readonly pollingTransactions?: readonly string[] | undefined;
   readonly gaps?: Gaps | undefined;
   /** The reads that the file does not name, and that a slow timer sends even without faults. They cause no violation. */

@@ -1,6 +1,6 @@
 /**
- * The view of a run that `Supervisor`, `WorkerRaces` and the short waits have. `RunContext` implements it, and explains its
- * fields. Those files cannot import `RunContext` itself, because it creates them, and the imports would form a cycle.
+ * `RunParts` is the view of a run that `Supervisor`, `WorkerRaces` and the short waits have. `RunContext` implements it. Those files cannot import
+ * `RunContext` itself, because it creates them, and the imports would form a cycle.
  */
 
 import type { Action } from '../../../conformance/harness/effects-file/spec.ts';
@@ -20,19 +20,26 @@ import type { Watchdog } from './watchdog.ts';
 
 export interface RunParts extends Setting, Pick<Watchdog, 'until' | 'pause' | 'disturbed' | 'signal'> {
   readonly schedule: FaultSchedule;
+  /** What the run without faults has found. It is undefined during that run itself. */
   readonly root: Baseline | undefined;
+  /** The tested action, if the effects file has actions. */
   readonly action: Action | undefined;
   readonly isFaultless: boolean;
+  /** True while the client's next action is to be sent before the background work that follows a fault. */
   readonly isOvertaking: boolean;
   readonly events: readonly Event[];
   readonly log: EventLog;
   readonly faults: FaultPoints;
   readonly watchdog: Watchdog;
+  /** Learns which calls the program repeats by itself. */
   readonly polls: Polls;
   readonly provider: Provider;
   readonly scheduler: Scheduler;
+  /** Injects the fault `time-passes`. It is undefined unless the file has `clock` and the run is on the virtual clock. */
   readonly time: Time | undefined;
+  /** Returns the time on the program's clock, in ms since 1970. */
   now(): number;
+  /** Marks the calls that come during the work as background work. */
   inBackground<T>(work: () => Promise<T>): Promise<T>;
   history(recorded: ClientHistory, hasPreparedTransaction?: boolean): History;
 }

@@ -1,4 +1,8 @@
-/** What a script claims when it exits, by the `outcome` of its file. */
+/**
+ * Reads a script's *claim*: what it says about its work when it exits. The file's `outcome` lists exit codes and printed texts for each claim, as in
+ * `{ done: [0], failed: ["declined"] }`. `script-driver.ts` restarts the script while the claim is `unknown`, and the checker compares the last
+ * claim with the effects.
+ */
 
 import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';

@@ -1,7 +1,10 @@
 /**
- * The client of the server under test, for resources and for actions. It behaves as a careful real client would: it retries a
- * request under the same key until the outcome is *clear*, that is a success or a refusal, and only while a retry is safe. After a
- * `pending` response it waits for the work behind it. Each try becomes an event of the history.
+ * The client of the server under test, for resources and for actions. It behaves as a careful real client would: it retries a request under the same
+ * key until the outcome is *clear*, that is a success or a refusal, and only while a retry is safe. After a `pending` response it waits for the work
+ * behind it. Each try becomes an event of the history.
+ *
+ * Requests belong to an order and a verb (`do`, `prepare`, `commit`, `abort` or `undo`). `context.takes(variant)` asks whether this run makes an
+ * alternative choice, and otherwise tells the search to try it in a further run.
  */
 
 import {
@@ -45,7 +48,7 @@ import { pauseClient, settle } from './short-waits.ts';
 /** The pause before each try. */
 const RETRY_MS = [0, 20, 100, 300, 800];
 
-/** The session knows how to tend the server, and whether it keeps back a payment or a webhook. */
+/** What the session needs of its driver. The session itself adds `tend`, which restarts the server and delivers webhooks. */
 export interface SessionObserver extends Omit<Observer, 'tend'> {
   /** A login may have expired during a long pause. False if there is none. */
   logInAgain?(): Promise<boolean>;
@@ -156,7 +159,7 @@ export class Session {
     return order.outcomes[verb] ?? 'unknown';
   }
 
-  /** Sends the first try of an early sequel. */
+  /** Sends the first try of the order's next request (the *sequel*) before the background work of the previous one is done. */
   async overtake(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const { context } = this;
     await settle(context);
@@ -194,8 +197,8 @@ export class Session {
   }
 
   /**
-   * A fault may have left a lock behind, or have opened a circuit breaker. No wait helps against an error that is stored under a key.
-   * And if two requests have only met, a 409 is the usual word for the one that has lost.
+   * Retries after long pauses if the run asks for that (`isPatient`), since a fault may have left a lock behind, or have opened a circuit breaker.
+   * No wait helps against an error that is stored under a key. And if two requests have only raced, a 409 is the usual response to the loser.
    */
   private async askAgainLater(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const { events, schedule, isPatient, spec, unanswered } = this.context;
@@ -211,8 +214,8 @@ export class Session {
   }
 
   /**
-   * A key may be known only within its session, so the client first keeps that. If it is refused, the pause may have ended the session.
-   * It then logs in, and sends the request once more. To be turned away as a stranger says nothing about the earlier tries.
+   * A key may be known only within its login, so the client first retries without a new one. If it is refused, the pause may have ended the login.
+   * It then logs in, and sends the request once more. A refusal for lack of a login says nothing about the earlier tries.
    */
   private async sendAfterPause(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const before = order.outcomes[verb] ?? 'unknown';
@@ -226,7 +229,7 @@ export class Session {
     if (wasTurnedAway() && order.outcomes[verb] === 'refused') order.outcomes[verb] = before;
   }
 
-  /** Without faults, the server has just refused a request because of the form of its key. */
+  /** Whether the server has just refused a request of the run without faults because of the form of its key. */
   private wasKeyRejected(): boolean {
     const { isFaultless, events } = this.context;
     const last = callsIn(events).findLast(({ from }) => from === CLIENT);
@@ -255,8 +258,8 @@ export class Session {
   }
 
   /**
-   * A repeat would queue a lost job anew. So the run is judged without one, and the fault `repeat` follows in a run of its
-   * own. If two requests have met, either job may have lost to the other, and only the response to a repeat tells which has won.
+   * Whether the client repeats a pending request. A repeat would queue a lost job anew, so the run is checked without one, and the repeat follows in
+   * a run of its own. If two requests have raced, either job may have lost to the other, and only the response to a repeat tells which has won.
    */
   private repeatsAccepted(order: ClientOrder): boolean {
     const { context } = this;

@@ -1,4 +1,7 @@
-/** How a run ends: late calls arrive, and the program's repair runs. */
+/**
+ * Has the last two steps of a run, which all drivers take: calls that a fault has delayed arrive, and the file's `recover` command repairs what it
+ * can. `tracer.step` reads a record for the explanation of a replayed failure, and `settle` waits until the program only polls.
+ */
 
 import { PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { watchJob } from '../clock/jobs.ts';

@@ -1,4 +1,8 @@
-/** The power of several programs that share one data folder. A kill is a cut if it leaves none of them running. */
+/**
+ * Simulates power loss for `--power-loss`, for several programs that share one data folder. A *cut* of the power drops the writes that were not
+ * synced, which `Disk` tracks. A kill counts as a cut if it leaves none of the programs running. `sync-points.ts` sets `atSync`, by which the
+ * schedule can cut the power at a sync.
+ */
 
 import { PowerCoverage } from '../../../conformance/harness/power/coverage.ts';
 import type { Commitment, Control, Cut } from '../../../conformance/harness/power/supply.ts';
@@ -6,7 +10,7 @@ import { SYNC_FAULTS, type SyncFaultName } from '../../../conformance/harness/se
 import { Disk, type SyncPoint } from '../../../conformance/io/power/disk.ts';
 
 export interface Powered {
-  /** It has not ended, and was not killed. */
+  /** True if the program has not ended, and was not killed. */
   readonly isRunning: boolean;
   kill(): Promise<void>;
 }
@@ -28,7 +32,10 @@ export class Machine {
   private cutting: Promise<void> | undefined;
   private lastCommitment: Commitment | undefined;
 
-  /** `folder` was just made by the harness. `supervisor` is the path of `supervisorProgram()`. */
+  /**
+   * `folder` was just made by the harness. `supervisor` is the path of the program that traces the writes (`supervisorProgram()`). With a `control`,
+   * the run is a control experiment: its cuts spare some writes, or are plain kills.
+   */
   constructor(folder: string, supervisor: string, control?: Control) {
     this.control = control;
     this.disk = new Disk(folder, supervisor);
@@ -50,17 +57,20 @@ export class Machine {
     this.programs.push(program);
   }
 
-  /** What the folder holds now was set up long ago, and is durable. */
+  /** Makes all that the folder holds durable, as if it had been set up long ago. */
   settle(): void {
     this.disk.syncAll();
   }
 
-  /** `text`: what a program has just told another party, as a clause. */
+  /**
+   * Notes that a program has just told another party something, so that a report can name what a cut came after. `text` is a clause, such as "bank
+   * was called".
+   */
   committed(text: string): void {
     this.lastCommitment = { text, at: this.disk.now };
   }
 
-  /** A program was killed. Nothing may be started again before this has resolved. */
+  /** Is called after a program was killed, and cuts the power if none is left. Nothing may be started again before this has resolved. */
   afterKill(): Promise<void> {
     if (!this.isIdle && this.cutting === undefined) {
       this.due = undefined;

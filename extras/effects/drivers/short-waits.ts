@@ -1,12 +1,18 @@
-/** The short waits of a run. `background-work.ts` has the long ones, and `clock/scheduler.ts` the wait that all are made of. */
+/**
+ * Implements the short waits of a run: for the program to become idle, before a retry, and for a rival. `background-work.ts` has the long ones. All
+ * are made of waits of the scheduler, which end after `mostMs`, or after `calmMs` in which the program did nothing but poll.
+ */
 import type { RunParts } from './run-parts.ts';
 
 /** Runtimes sleep for a moment in the middle of their work. */
 const LEAST_SETTLE_MS = 20;
-/** A program that has news for so many times `limits.settleMs` is taken as it is then. */
+/** If a program keeps working for this many times `limits.settleMs`, the wait for it ends anyway. */
 const MAX_SETTLES = 10;
 
-/** Lets the program go on until it has had no news for `limits.settleMs`. Polls and heartbeats are no news. */
+/**
+ * Lets the program go on until it has done nothing but polls and heartbeats for `limits.settleMs`. It ends early if the client's next action is to
+ * overtake the background work (`isOvertaking`).
+ */
 export function settle(context: RunParts): Promise<void> {
   const { watchdog, scheduler, provider } = context;
   const calmMs = Math.max(LEAST_SETTLE_MS, context.spec.limits.settleMs);
@@ -25,7 +31,10 @@ export async function pauseClient({ scheduler, watchdog }: RunParts, ms: number)
   watchdog.throwIfHalted();
 }
 
-/** A request that has no response after so long waits for something that the harness holds. `name` is a key of `requestMs`. */
+/**
+ * Returns the time after which a request counts as blocked by something that the harness has paused: its duration in the run without faults, plus
+ * `limits.rivalMs`. `name` is its action or resource.
+ */
 export const patienceFor = (name: string | undefined, { root, spec }: RunParts): number =>
   (root?.requestMs?.[name ?? ''] ?? 0) + spec.limits.rivalMs;
 

@@ -13,7 +13,10 @@ import type { Instance } from '../sandbox/instance.ts';
 import type { RunContext } from './run-context.ts';
 import type { SqliteStep } from './sqlite-watch.ts';
 
-/** So many transactions of one scope are points, and so many of those may come in the background, where a heartbeat has no end. */
+/**
+ * At most this many transactions of one action are fault points, and at most `MAX_IN_BACKGROUND` of those in the background, where a heartbeat has
+ * no end.
+ */
 export const MAX_TRANSACTIONS = 24;
 export const MAX_IN_BACKGROUND = 8;
 
@@ -30,7 +33,7 @@ export class SqlitePoints {
   /** A transaction got no faults, since there were too many. */
   wereTooMany = false;
   private readonly context: RunContext;
-  /** By scope and writer. */
+  /** Counts the transactions that were fault points, by scope and writing instance. */
   private readonly counts = new Map<string, { all: number; inBackground: number }>();
   /** By database: who has the open transaction, if that is a point. */
   private readonly writers = new Map<string, Writer | undefined>();
@@ -39,7 +42,10 @@ export class SqlitePoints {
     this.context = context;
   }
 
-  /** Only an unlock shows the end of a transaction, so all that follow one without it are unseen. */
+  /**
+   * The lines for "Not seen" about databases whose lock was never given up. Only an unlock shows the end of a transaction, so later ones cannot be
+   * told apart.
+   */
   get keptLocks(): readonly Unseen[] {
     return [...this.writers.keys()].map((name) => unseen('sqlite-lock-kept', { database: name }));
   }
@@ -86,7 +92,7 @@ export class SqlitePoints {
     });
   }
 
-  /** Undefined if the transaction is no point. The harness could not restart a program that it is still starting. */
+  /** Returns the writer if the transaction is a fault point. The harness could not restart a program that it is still starting, so that gets none. */
   private admittedWriter({ thread }: SqliteStep): Writer | undefined {
     const { faults, deployment, polls, phase } = this.context;
     if (faults.scopeName === undefined || deployment.isStarting || polls.isLearningRoutine) return undefined;

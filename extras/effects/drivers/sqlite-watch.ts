@@ -1,4 +1,8 @@
-/** The transactions that write to a database of SQLite in a data folder, as `supervisor/sqlite.c` reports them. */
+/**
+ * Reports the transactions that write to a database of SQLite in a data folder. SQLite has no connection to relay, so the program runs under a small
+ * tracer of system calls (`supervisor/sqlite.c`). The tracer stops a thread at each end of a transaction and sends the line `KIND ID THREAD
+ * HEX_PATH`. The thread goes on when it gets the id back as a 64-bit integer. `sqlite-points.ts` makes fault points of these stops.
+ */
 import { closeSync, openSync, readdirSync, readSync, realpathSync, statSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
@@ -11,7 +15,7 @@ export interface SqliteStep {
   /** At `write`, nothing of the transaction is in a file yet. At `unlock`, it is committed or rolled back. */
   readonly kind: 'write' | 'unlock';
   readonly thread: number;
-  /** Its path from the folder. */
+  /** The database's path, relative to the folder. */
   readonly database: string;
 }
 

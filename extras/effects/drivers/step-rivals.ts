@@ -39,7 +39,7 @@ function rivalsOf(step: Step): readonly Rival[] {
 export class StepRivals {
   /** The step whose request is under way. */
   private step: Step | undefined;
-  /** A run has at most one. */
+  /** True once a rival has been chosen. A run has at most one. */
   private hasRival = false;
   /** Resolves when the rival has its response. */
   private rivalEnded: Promise<unknown> | undefined;
@@ -59,7 +59,10 @@ export class StepRivals {
     return outcome;
   }
 
-  /** A program without a timer may drop an old reservation when the next order comes. */
+  /**
+   * Lets time pass and sends another order before the commit, if the schedule says so. A program without a timer may drop an old reservation when
+   * the next order comes.
+   */
   async sendBeforeCommitIfDue(step: Step): Promise<void> {
     const { context } = step.session;
     const rival = rivalsOf(step).find(({ fault }) => fault === 'overlap-other');

@@ -1,4 +1,10 @@
-/** Reads a `sum`: each of its terms for each customer. Queries that come out equal for two customers count once. */
+/**
+ * Reads a `sum`: an invariant that adds up the results of several queries (its *terms*), and must end as it began, such as the balances of all
+ * accounts. Each term is read for each customer, but queries that are the same for two customers count once. Amounts are decimal numbers as text.
+ *
+ * `lookups.miss` reports a term that could not be read, unless some run calls `lookups.find` for it. If its last argument is true, the test cannot
+ * pass.
+ */
 
 import { itemsOfOrder, lookUpNames } from '../../../conformance/harness/effects-file/items.ts';
 import { nearestOf, placeOf } from '../../../conformance/harness/effects-file/lookups.ts';
@@ -39,7 +45,7 @@ export async function readSum(
   return { name, value: sumOf(readings), terms: readings };
 }
 
-/** A value is undefined if the customer lacks something that the query needs. */
+/** Returns the term's value for each distinct query. A value is undefined if the customer lacks something that the query needs. */
 async function valuesOf(session: Session, term: Term, customers: readonly Customer[]) {
   const { lookups } = session.context;
   const { place = [] } = term;
@@ -77,7 +83,7 @@ async function valuesOf(session: Session, term: Term, customers: readonly Custom
   return [...byQuery.values()];
 }
 
-/** Each request that could have given it a further value was refused. So what that value would name does not exist. */
+/** Whether each request that could have given the customer a further value was refused. What that value would name then does not exist. */
 function wasOnlyRefused({ name }: Customer, { context: { events, spec } }: Session): boolean {
   const keeping = spec.actions.filter(({ routes }) => routes.some(({ keep }) => keep !== undefined));
   const requests = callsIn(events).filter(

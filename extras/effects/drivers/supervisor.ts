@@ -19,15 +19,15 @@ import { becomesReady, lastOutputOf, whyNotReady } from './readiness.ts';
 import type { RunParts } from './run-parts.ts';
 import { settle } from './short-waits.ts';
 
-/** What a process has been through when it ends by itself. */
-interface Life {
+/** The facts that decide whether a process is to blame for ending by itself. */
+interface ExitCircumstances {
   readonly hasWorked: boolean;
   /** The latest step of the clock went past a timer while the process was running. */
   readonly hasMetSkip: boolean;
 }
 
 interface LaunchOptions extends Pick<Handlers, 'linger'> {
-  /** It is not on the program's machine, so no power cut hits it. */
+  /** True if the command does not run on the program's simulated machine, so that no power cut hits it. */
   readonly isObserver?: boolean;
   /** It runs on the host of this instance. */
   readonly instance?: Instance | undefined;
@@ -40,9 +40,9 @@ const SETTLES_OF_ROUTINE = 3;
 const backoffAfter = (crashes: number): number => Math.min(MINUTE, SECOND * 4 ** (crashes - 1));
 
 export class Supervisor {
-  /** Of all instances together. */
+  /** Counts the restarts of all instances together. */
   restarts = 0;
-  /** The client sets this. It resolves when the front, which has just been started, takes requests. */
+  /** The client sets this function. It resolves when the front (the instance that the client drives) takes requests after a start. */
   greet: () => Promise<void> = async () => {};
   private readonly run: RunParts;
   private readonly watched = new Set<Program>();
@@ -54,7 +54,7 @@ export class Supervisor {
   /** Each is called at the next start of any instance. */
   private readonly startWaiters: (() => void)[] = [];
   /** The start of the front that the client has greeted last. */
-  private greeted: Program | undefined;
+  private greetedProgram: Program | undefined;
   /** Resolves when the latest start of the front responds. */
   private ready: Promise<void> | undefined;
 
@@ -98,7 +98,7 @@ export class Supervisor {
     };
     const launch = { ...launchOf(this.run, command, variables, values, instance), ...(isObserver && { isObserver }) };
     const program = new Program(launch, { linger, flooded, killed: machine && (() => machine.afterKill()) });
-    /** Whoever waits for a command hears of its end only once the harness has cleared up, and no time may pass in between. */
+    /** A waiter learns of the command's end only once its leftovers are cleaned up, and no time may pass in between. */
     void program.process.exited.then(() => scheduler.holding(() => Promise.race([program.exited, program.lingering])));
     deployment.programs.push(program);
     deployment.followers?.add(program.process.child.pid);
@@ -128,7 +128,7 @@ export class Supervisor {
     return program.process.output.stdout;
   }
 
-  /** By default it kills all that may get faults. */
+  /** Kills the instances: by default, all that may get faults. */
   async kill(instances = this.run.deployment.instances.filter(({ service }) => service.hasFaults)): Promise<void> {
     for (const instance of instances)
       if (instance.isRunning) this.run.log.noteCrash('is killed', 'was killed', instance);
@@ -205,7 +205,7 @@ export class Supervisor {
     await Promise.race([Promise.all(firstServers.map((instance) => this.awaitUp(instance))), ...exits]);
     for (const instance of missing.filter((each) => !isFirstServer(each))) this.start(instance);
     await Promise.all(missing.map((instance) => this.awaitUp(instance)));
-    await this.leaveAlone();
+    await this.observeIdleProgram();
     await Promise.all(missing.map((instance) => this.awaitUp(instance)));
     this.isOpeningSystem = false;
     this.crashes.clear();
@@ -222,8 +222,8 @@ export class Supervisor {
     /** An HTTP server that the harness has started is known to be ready by now. */
     const needsGreeting = spec.kind === 'mcp' || spec.server?.url !== undefined;
     const { program } = deployment.front;
-    if (needsGreeting && (this.ready === undefined || this.greeted !== program)) {
-      this.greeted = program;
+    if (needsGreeting && (this.ready === undefined || this.greetedProgram !== program)) {
+      this.greetedProgram = program;
       this.ready = until(scheduler.holding(this.greet));
     }
     await this.ready;
@@ -258,8 +258,11 @@ export class Supervisor {
     }
   }
 
-  /** The end of a system's start is no routine, so it first gets the time to settle. */
-  private async leaveAlone(): Promise<void> {
+  /**
+   * Lets the services run without a request, to learn their *routine*: the polls and heartbeats that they send by themselves. They first get the
+   * time to finish their start.
+   */
+  private async observeIdleProgram(): Promise<void> {
     const { spec, scheduler } = this.run;
     const { settleMs } = spec.limits;
     await scheduler.advance({ mostMs: settleMs });
@@ -298,7 +301,7 @@ export class Supervisor {
   }
 
   /** A worker may crash on a fault. One that keeps crashing, or that crashes beside a server without any fault, ends the run. */
-  private noteOwnEnd(instance: Instance, ended: Program, { hasWorked, hasMetSkip }: Life): void {
+  private noteOwnEnd(instance: Instance, ended: Program, { hasWorked, hasMetSkip }: ExitCircumstances): void {
     const { spec, isFaultless, log, watchdog, deployment } = this.run;
     /** Many workers exit with 0 after some jobs or minutes, and leave their next start to a supervisor. */
     const hasRetired = ended.exit?.code === 0 && hasWorked;

@@ -14,8 +14,9 @@ import { openRequests } from '../history/lanes.ts';
 import type { Program } from '../sandbox/program.ts';
 
 /** What the tracer needs of the run. */
-interface Host {
+interface TracerContext {
   readonly events: readonly Event[];
+  /** The process that the client drives. */
   readonly target: Program | undefined;
   readonly signal: AbortSignal;
   readonly scheduler: Scheduler;
@@ -30,13 +31,13 @@ export class Tracer {
   isReading = false;
   /** The program made a call during a reading. The reading may itself have changed the record, so no sighting is used. */
   isSpoilt = false;
-  private readonly context: Host;
+  private readonly context: TracerContext;
   private readonly read: () => Promise<Sighting['values']> | undefined;
   private heldCalls = 0;
   /** A request is running freely, so what a reading finds is chance. This stays set until all requests are answered. */
   private isRacing = false;
 
-  constructor(context: Host, record: Effect, read: Tracer['read']) {
+  constructor(context: TracerContext, record: Effect, read: Tracer['read']) {
     this.context = context;
     this.record = record;
     this.read = read;

@@ -22,7 +22,7 @@ export class Halted extends Error {
 export class Watchdog {
   /** The limit that the program has run into. */
   limit: Limit | undefined;
-  /** Why the run cannot be judged. */
+  /** The reason why the run gets no verdict. */
   problem: CouldNotRun | undefined;
   private readonly runMs: number;
   private readonly log: EventLog;

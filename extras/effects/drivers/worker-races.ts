@@ -7,6 +7,9 @@
  *
  * In a system, a broker's delivery is the first call of a job, and a job may queue the next one. The replicas of a service also race
  * by their timers: a call of one is held until another has had its turn.
+ *
+ * A *worker* is a process that does only background work, and a *consumer* is one of its loops that take jobs. A service's *routine* is what it
+ * sends while it is idle, such as polls. In the scheduler's waits, `calmMs` ends a wait after that long without progress.
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
@@ -23,7 +26,7 @@ import type { RunParts } from './run-parts.ts';
 import { holdForRival, patienceFor } from './short-waits.ts';
 import type { Supervisor } from './supervisor.ts';
 
-interface Host extends RunParts {
+interface WorkerRacesContext extends RunParts {
   readonly supervisor: Supervisor;
 }
 
@@ -37,11 +40,11 @@ export class WorkerRaces {
   hasHeldJobInVain = false;
   /** Set by a driver without concurrent requests of its own, while the client's last request may be sent again. */
   sendCopy: (() => Promise<unknown>) | undefined;
-  private readonly context: Host;
+  private readonly context: WorkerRacesContext;
   private readonly openRequests = new Set<Promise<unknown>>();
   /** For each call that `awaitResponses` holds, the function that lets it go on. */
   private readonly heldJobs = new Set<() => void>();
-  /** Its key in `requestMs`. */
+  /** The name of the latest request, under which the run without faults has noted its duration. */
   private latestRequest: string | undefined;
   /** Set while the worker is paused. */
   private resume: (() => void) | undefined;
@@ -50,11 +53,11 @@ export class WorkerRaces {
   /** A run has at most one forced race. */
   private state: 'before race' | 'in race' | 'after race' = 'before race';
 
-  constructor(context: Host) {
+  constructor(context: WorkerRacesContext) {
     this.context = context;
   }
 
-  /** Told of each request, webhook and start of a script. Jobs wait for its end, and a paused worker goes on if it has none. */
+  /** Is called with each request, webhook and start of a script. Jobs wait for its end, and a paused worker goes on if the request seems to wait for it. */
   track<T>(request: Promise<T>, name?: string): Promise<T> {
     const { context } = this;
     if (!hasWorker(context.spec)) return request;
