@@ -26,7 +26,10 @@ export interface Login {
 
 const REPLY_SUCCESS = 200;
 
-/** For so long after a command, and for so many jumps, RabbitMQ may need its timers for it, as to write a message before it confirms it. */
+/**
+ * After a command, RabbitMQ may need its timers for this long and for this many jumps of the clock, for example to write a message before it
+ * confirms it.
+ */
 const [QUIET_MS, QUIET_JUMPS] = [1_000, 4];
 
 export class AmqpWire extends Passage<Command> {

@@ -64,7 +64,7 @@ export interface BrokerMessage {
    */
   readonly subject: string;
   readonly isRedelivery: boolean;
-  /** Its body, and for a delivery of AMQP its routing key. That tells a heartbeat from work in the same queue. */
+  /** The message's body, and for a delivery of AMQP its routing key too. The content tells a heartbeat from work in the same queue. */
   readonly content?: string;
   /**
    * Passes the message on. If `isHeard` is false, the program receives nothing more on this connection, and the promise resolves once the broker has

@@ -25,7 +25,7 @@ const INBOX = '_INBOX.finality';
 
 export class NatsAdmin {
   private readonly socket: Socket;
-  /** By the subject of the response. Each is called with undefined if the connection closes. */
+  /** The callbacks of the open requests, by the subject of the response. Each is called with undefined if the connection closes. */
   private readonly waiting = new Map<string, (payload: Buffer | undefined) => void>();
   private requestCount = 0;
 

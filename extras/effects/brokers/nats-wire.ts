@@ -10,7 +10,7 @@ import { type Ends, type Label, Passage } from './passage.ts';
 /** JSON leaves out a field that is undefined. */
 const NO_CREDENTIALS = { user: undefined, pass: undefined, jwt: undefined, nkey: undefined, sig: undefined };
 
-/** A client needs no credentials, and hears of no address that leads past the harness. One that has a key insists on a nonce. */
+/** A client needs no credentials, and learns of no address that leads past the harness. One that has a key insists on a nonce. */
 const SHOWN_INFO = { auth_required: undefined, connect_urls: undefined, ws_connect_urls: undefined, nonce: 'finality' };
 
 export class NatsWire extends Passage<Operation> {

@@ -3,7 +3,7 @@
  * that counts its sleeps, as in "twenty times three seconds", never gets to the end. It would take too long to simulate every tick of every run, so
  * this file chooses the sleeps that are *followed*, which no step goes past:
  * - After a fault, those of a length that the idle program does not have, and those that are so long that they take few steps.
- * - In an `exact` run, also the short ones of the idle program. Such a run confirms a failure that more time might have mended.
+ * - In an `exact` run, also the short ones of the idle program. Such a run confirms a failure that more time might have repaired.
  *
  * During the jump of `time-passes`, only an exact run follows any, and only for the length of a horizon.
  */
@@ -74,7 +74,7 @@ class IdleSleeps {
 export class SleepLoops {
   /** Set if the steps were used up: the time after the fault for which the sleeps were followed. */
   coveredMs: number | undefined;
-  /** Set once the run has failed in a way that no wait can mend: the ids of those cases. No further sleep is followed then. */
+  /** Set once the run has failed in a way that no wait can repair: the ids of those cases. No further sleep is followed then. */
   lostCases: readonly string[] | undefined;
   private readonly run: Sleeping;
   private readonly idle = new IdleSleeps();

@@ -11,6 +11,7 @@ const STATES =
 /** A state may be joined with these, as in `payment_failed`. */
 const QUALIFIERS = 'awaiting for in not on order partially payment progress refund stock'.split(' ');
 const SECRET_COLUMN = /(pass|pwd|secret|token)\w*\W*$/i;
+/** A report shows at most this many states of one statement. */
 const MAX_STATES = 4;
 
 function isState(literal: string): boolean {
@@ -18,8 +19,9 @@ function isState(literal: string): boolean {
   return /^['"]/.test(literal) && words.every((word) => STATES.includes(word) || QUALIFIERS.includes(word));
 }
 
-/** Such as `'paid', 'open'`, in the order of the statement. Undefined if it has none. */
+/** Returns the state literals of a statement in their order, such as `'paid', 'open'`, or undefined if it has none. */
 export function statesIn(text: string, dialect: DatabaseKind): string | undefined {
+  /** `TOKEN` splits SQL into tokens, and its second group is a literal. A literal just after a column such as `password` is never shown. */
   const states = [...text.matchAll(TOKEN[dialect])].flatMap(({ 2: literal, index }) =>
     literal !== undefined && isState(literal) && !SECRET_COLUMN.test(text.slice(Math.max(0, index - 40), index))
       ? literal

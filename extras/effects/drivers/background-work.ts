@@ -207,7 +207,7 @@ export class BackgroundWork {
       const waited = await this.advanceWhile(isAwaited, timeoutMs);
       this.hasWaitedInVain = waited === 'in vain';
       if (waited === 'in vain') this.noteWaitInVain(timeoutMs());
-      if (waited !== 'until it was mended') return;
+      if (waited !== 'until it was repaired') return;
       progress = this.progress;
       await settle(this.context);
     }
@@ -220,7 +220,7 @@ export class BackgroundWork {
   private async advanceWhile(
     isAwaited: (violation: Violation) => boolean,
     timeoutMs: () => number,
-  ): Promise<'not at all' | 'until it was mended' | 'in vain'> {
+  ): Promise<'not at all' | 'until it was repaired' | 'in vain'> {
     const { context, observer } = this;
     let isBehind = await context.inBackground(() => observer.tend().then(() => this.isBehind(isAwaited)));
     if (!isBehind) return 'not at all';
@@ -240,7 +240,7 @@ export class BackgroundWork {
       const isOver = () => !isBehind || this.progress > progress;
       await this.advance({ mostMs: timeoutMs(), atRest, isOver }, { awaitsJob: true });
     }
-    return isBehind ? 'in vain' : 'until it was mended';
+    return isBehind ? 'in vain' : 'until it was repaired';
   }
 
   /** Whether the checker finds an awaited violation at this moment, and waiting may still help. */

@@ -1,7 +1,7 @@
 /**
  * The simulated customers of one run with actions. The first customer sends the tested action, and a second one exists only to send a concurrent
  * request. Before an action, a customer takes the *steps* of `given`, such as a login, and the actions that it comes `after`.
- * The pool keeps each action that a customer sends as an `Attempt`. It also tells whose order a call to a provider is for.
+ * The pool keeps each action that a customer sends as an `ActionAttempt`. It also tells whose order a call to a provider is for.
  *
  * `lookups.find` and `lookups.miss` note whether a part of the effects file could be used. A miss whose last argument is true keeps the test from
  * passing, unless some run finds that part. A *return page* is the action that a buyer sends after paying on a provider's page.
@@ -24,15 +24,15 @@ import type { RunContext } from './run-context.ts';
 import type { Session } from './session.ts';
 import { settle } from './short-waits.ts';
 
-/** One action of one customer, with all its tries. It becomes an `Operation` of the history once it is sent. */
+/** One action of one customer, with all its tries. It becomes a `ClientOperation` of the history once it is sent. */
 export interface Attempt extends ClientOrder {
   readonly effect: Action;
   readonly customer: Customer;
   /** The customer has taken this action before, under another key. */
   readonly isRepeat: boolean;
-  /** Its webhooks were withheld, so that they can meet the tested action. */
+  /** True if the action's webhooks were withheld, so that they can race with the tested action. */
   hasLateWebhooks?: boolean;
-  /** It has opened a payment page, on which the customer has not paid. */
+  /** True if the action has opened a payment page, on which the customer has not paid. */
   isUnpaid?: boolean;
   /** True for the tested action and its concurrent request, if two customers send different actions at once. */
   meetsOtherAction?: true;

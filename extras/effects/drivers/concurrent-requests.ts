@@ -13,7 +13,7 @@ import { parsePoint } from '../history/points.ts';
 import type { Baseline } from './run-options.ts';
 
 export interface ConcurrentRequest {
-  /** It is part of the ids of fault points, which stored schedules contain. */
+  /** The name is part of the ids of fault points, which saved failures store. */
   readonly name: string;
   readonly action: Action;
   /**
@@ -25,9 +25,9 @@ export interface ConcurrentRequest {
    * - `payment`: the customer pays after all.
    */
   readonly kind: 'copy' | 'own' | 'next' | 'other customer' | 'webhook' | 'payment';
-  /** Its action is sent beforehand, with the webhooks withheld. It is those webhooks that meet the tested action. */
+  /** If true, the action is sent beforehand with its webhooks withheld, and those webhooks race with the tested action. */
   readonly isLate?: true;
-  /** The ways in which it meets the tested action. */
+  /** The ways in which this request races with the tested action. */
   readonly faults: readonly FlowFaultName[];
 }
 

@@ -51,7 +51,7 @@ async function takesRequests(instance: Instance): Promise<boolean> {
   return isReady && [...instance.usedPorts].every((port) => listeningPortsOf(instance.pids).includes(port));
 }
 
-/** Undefined if no response comes. */
+/** Sends a request such as `GET /health`, and returns its status, or undefined if no response comes. */
 function statusOf(call: string, socket: Socket): Promise<number | undefined> {
   const [method, path] = call.split(' ');
   socket.setTimeout(READY_REQUEST_MS, () => socket.destroy());

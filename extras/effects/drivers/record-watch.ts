@@ -55,7 +55,7 @@ export class RecordWatch {
     if (hasTurnEnded) this.lastTurnAtMs = passedMs;
     else if (passedMs < this.dueAtMs) return;
 
-    /** A false invariant may be one that time alone mends. */
+    /** A false invariant may be one that time alone repairs. */
     if (this.falseSinceMs !== undefined) context.outputs.forget();
     const reading = await readMidway(context, observer);
     turns?.ignoreFilesSoFar();
@@ -88,7 +88,7 @@ export class RecordWatch {
     this.dueAtMs = Infinity;
   }
 
-  /** Late calls and `recover` may still mend what the reading shows. What is wrong after them goes into the history. */
+  /** Late calls and `recover` may still repair what the reading shows. What is wrong after them goes into the history. */
   private async confirmAndKeep(reading: Snapshot, areInvariantsDue: boolean): Promise<void> {
     const { context, observer } = this;
     const { faults, log, spec } = context;

@@ -94,9 +94,9 @@ export class RunContext {
   readonly polls: Polls;
   readonly lookups: Lookups;
   readonly provider: Provider;
-  /** Undefined in real time. */
+  /** Injects the fault `time-passes`. It is undefined in real time, and if the file has no `clock`. */
   readonly time: Time | undefined;
-  /** Only in the replay of a failure. */
+  /** Finds out when a record became wrong. It exists only in the replay of a failure. */
   readonly tracer: Tracer | undefined;
   /** How long each kind of request has taken, and the invariants that are false until the worker's first poll. Later runs get both in their `Baseline`. */
   readonly requestMs = new Map<string, number>();
@@ -119,7 +119,7 @@ export class RunContext {
   readonly values: Values = (name) => valueIn(this, name);
   /** Takes the names, ports and folders that are new in every run out of a text. */
   readonly scrubbed = (text: string): string => scrubbedIn(this, text);
-  /** For the name of a fault point, it also replaces each kept value by its name. */
+  /** Does what `scrubbed` does, and replaces each kept value by its name. The names of fault points use it. */
   readonly withNames = (text: string): string => this.scrubbed(withKeptNames(text, this.keptBySteps));
   /** What the program's clock shows, in ms since 1970. */
   readonly now = (): number => wallTime() + this.deployment.offset;
@@ -294,7 +294,7 @@ export class RunContext {
     return result;
   }
 
-  /** Providers let things expire only under a written `clock`. */
+  /** Providers let holds and keys expire only if the file has `clock`. */
   get expiring(): Provider | undefined {
     return this.time === undefined ? undefined : this.provider;
   }

@@ -56,7 +56,7 @@ export interface RunOptions {
   readonly traced?: string | undefined;
 }
 
-/** What the run without faults, the root of the search, has learnt about the program. */
+/** What the run without faults, the root of the search, has found out about the program. */
 export interface Baseline {
   /** For each action, the statements and publications that changed something. Only a file with several services has them. */
   readonly lastingWrites?: Readonly<Record<string, readonly LastingWrite[]>> | undefined;
@@ -85,7 +85,7 @@ export interface Baseline {
   readonly waitsForJob?: boolean | undefined;
 }
 
-/** Is told of every call that the program makes to the outside, even of one that the harness refuses. */
+/** Sees every call that the program makes to the outside, even of one that the harness refuses. */
 export interface Watcher {
   request(service: string, raw: RawRequest, order: string): void;
   unknownHost(name: string): void;

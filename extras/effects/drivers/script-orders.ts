@@ -41,7 +41,7 @@ export function ordersOfScript(context: RunContext): readonly Order[] {
 }
 
 /**
- * A batch cannot be judged if it has orders that the run without faults did not have. Returns the message for that, or
+ * A batch cannot be checked if it has orders that the run without faults did not have. Returns the message for that, or
  * undefined.
  */
 export function whyIncomparable(context: RunContext): string | undefined {

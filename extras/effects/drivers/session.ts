@@ -189,7 +189,7 @@ export class Session {
   }
 
   private needsTry(order: ClientOrder, verb: WritingVerb): boolean {
-    /** It is undefined until the request has been sent. A fault of the client may have sent it already. */
+    /** The outcome is undefined until the request has been sent. A fault of the client may have sent it already. */
     const known = order.outcomes[verb];
     const isClear = known === 'ok' || known === 'refused';
     const isUnsafeRetry = known !== undefined && !this.mayRepeat(order, verb);

@@ -108,7 +108,7 @@ export class SqlitePoints {
     return writer;
   }
 
-  /** Undefined for a command that is not under test, such as a query. */
+  /** Returns the process and the instance of a thread, or undefined for a command that is not under test, such as a query. */
   private writerOf(thread: number): Writer | undefined {
     const pid = Number(/^Tgid:\s*(\d+)/m.exec(procFile(`${thread}/status`))?.[1]);
     const caller = this.context.deployment.instances.find(

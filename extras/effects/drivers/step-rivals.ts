@@ -18,7 +18,7 @@ import { RivalHold } from './rival-hold.ts';
 interface Rival {
   /** The client's fault that sends the same request. A file that leaves it out gets no such rival either. */
   readonly fault: ServiceFault;
-  /** It is part of the ids of fault points, which stored schedules contain. */
+  /** The name is part of the ids of fault points, which saved failures store. */
   readonly name: string;
   send(): Promise<unknown>;
 }

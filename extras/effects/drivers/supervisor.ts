@@ -29,7 +29,7 @@ interface ExitCircumstances {
 interface LaunchOptions extends Pick<Handlers, 'linger'> {
   /** True if the command does not run on the program's simulated machine, so that no power cut hits it. */
   readonly isObserver?: boolean;
-  /** It runs on the host of this instance. */
+  /** The command runs on the host of this instance. */
   readonly instance?: Instance | undefined;
 }
 
@@ -294,7 +294,7 @@ export class Supervisor {
       watchdog.throwIfHalted();
       this.start(instance);
     };
-    /** It rejects when the run is over, and nothing is restarted then. */
+    /** `until` rejects when the run is over, and nothing is restarted then. */
     until(program.process.exited)
       .then(restartWhenGone)
       .catch(() => {});
@@ -305,7 +305,7 @@ export class Supervisor {
     const { spec, isFaultless, log, watchdog, deployment } = this.run;
     /** Many workers exit with 0 after some jobs or minutes, and leave their next start to a supervisor. */
     const hasRetired = ended.exit?.code === 0 && hasWorked;
-    /** It may also have a watchdog of its own, which takes a long step of the clock for a hang and ends the process. */
+    /** A process may also have a watchdog of its own, which takes a long step of the clock for a hang and ends the process. */
     const isBlameless = hasRetired || hasMetSkip;
     /** The report warns of each dead process that is still in `lasting`. */
     if (isBlameless) deployment.lasting.delete(ended);

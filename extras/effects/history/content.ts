@@ -1,6 +1,6 @@
 /**
- * Reads the content of a message between services, for two purposes. `shownValues` picks the values that a report may print without leaking a
- * secret, such as `amount=10`. `meaningOf` makes a fingerprint, by which a retry can be told from a different message on the same route.
+ * Reads the content of a message between services, for two purposes. `shownValues` picks the harmless values, such as `amount=10`, that a report may
+ * print without leaking a secret. `meaningOf` makes a fingerprint, which tells a retry from a different message on the same route.
  */
 
 import type { Field } from '../../../conformance/harness/events/events.ts';

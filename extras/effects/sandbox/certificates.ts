@@ -1,4 +1,7 @@
-/** A certificate authority for one search, and a certificate for the hosts of its file. The authority's key is never written. */
+/**
+ * Makes a certificate authority for one search, and a certificate for the providers' host names, so that the mocks can answer HTTPS calls. The
+ * program is set up to trust the authority. The authority's key is never written to disk.
+ */
 import { createHash, KeyObject, webcrypto } from 'node:crypto';
 import { dateOf } from '../../../conformance/io/clock.ts';
 import { bundledLibrary } from '../../../conformance/io/libraries/bundled.ts';

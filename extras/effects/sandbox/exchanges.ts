@@ -34,7 +34,7 @@ export class Connection {
   /** The socket to the program. */
   readonly near: Socket;
   readonly port: number;
-  /** Undefined for a port under `allow`. */
+  /** The name of the service that is called, or undefined for a port under `allow`. */
   readonly service: string | undefined;
   private readonly far: Socket;
   private readonly watcher: () => ExchangeWatcher | undefined;
@@ -69,14 +69,14 @@ export class Connection {
   }
 
   /**
-   * The server gets the bytes, and the program hears nothing more. Resolves when the server has likely dealt with them. A server may
+   * The server gets the bytes, and the program receives nothing more. Resolves when the server has likely dealt with them. A server may
    * drop its work if its caller leaves, so one that is known to respond after `usualMs` is waited for, up to `mostMs`.
    */
   async sendUnheard(bytes: Buffer, { usualMs = 0, mostMs = RESPONSE_MS } = {}): Promise<void> {
     const sentAt = preciseTime();
     [this.isMuted, this.receivedAt] = [true, undefined];
     this.send(bytes);
-    /** Its first bytes may only be a receipt, as in HTTP/2. */
+    /** The server's first bytes may only be a receipt, as in HTTP/2, so the wait lasts at least one and a half times the usual one. */
     const respondedAt = () => Math.max(this.receivedAt ?? Infinity, sentAt + 1.5 * usualMs) + RESPONSE_QUIET_MS;
     while (this.far.readable && preciseTime() < Math.min(sentAt + mostMs, respondedAt())) await sleep(QUIET_MS);
   }

@@ -22,7 +22,7 @@ export class Instance {
   readonly isWorker: boolean;
   /** The process of the instance's latest start. */
   program: Program | undefined;
-  /** Its latest start that was seen to take requests. */
+  /** The process of the latest start that was seen to take requests. */
   readyProgram: Program | undefined;
   /** The status of the latest response to its `ready` request. */
   readyStatus: number | undefined;

@@ -1,4 +1,8 @@
-/** Small CommonJS programs that run outside the harness's process. They are written into the folder of a search. */
+/**
+ * Holds the source of small programs that run outside the harness's process: preloads for Node and Python, a bridge from stdio to HTTP for MCP, and
+ * the keeper of a network namespace. `environment.ts` and `network.ts` write them into the folder of a search. They are strings, so the compiler
+ * does not check them.
+ */
 
 /**
  * Node refuses a socket for a request if data is waiting there. A mock answers a handshake of TLS so soon that its answer may be such data,

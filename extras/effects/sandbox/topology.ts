@@ -17,7 +17,7 @@ export interface Host {
   readonly network: Network;
   /** The port at which the instance is to listen. */
   readonly port: number;
-  /** Undefined if it shares the host. */
+  /** The instance's host name, or undefined if it shares its host. */
   readonly hostname?: string;
 }
 
@@ -28,7 +28,7 @@ export interface Entrance {
 
 type Accept = (socket: Socket) => void;
 
-/** For a service that leaves the choice to the harness. It is below those that Linux hands out. */
+/** A service that leaves the choice to the harness gets this port. It is below those that Linux hands out. */
 const PORT_ON_OWN_HOST = 28_080;
 
 const portOf = (server: Server): number => (server.address() as AddressInfo).port;
