@@ -1,4 +1,8 @@
-/** Explains a violation by the branches of a distributed transaction, which must all commit or all roll back. */
+/**
+ * Explains a violation by the branches of a distributed (XA) transaction, which must all commit or all roll back. `explanation.ts` tries this before any other
+ * pattern. It finds a branch that was prepared and left in doubt, or two branches of which one committed and one rolled back. `fatesIn` gives each branch with
+ * its statements and its outcome.
+ */
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { differingPairsIn, type Fate, fatesIn, type Split, splitOfXaIn } from '../history/branches.ts';
@@ -14,7 +18,7 @@ export function whyBranchesDiffer(
   { events, hasPreparedTransaction }: History,
 ): Explanation | undefined {
   const { calls, finding } = failure;
-  const told = (...steps: readonly (CallEvent | undefined)[]) =>
+  const describeSteps = (...steps: readonly (CallEvent | undefined)[]) =>
     calls
       .filter((call) => steps.includes(call))
       .map((call) => `${failure.name(failure.laneOf(call))} ${failure.describe(call)}`)
@@ -24,22 +28,22 @@ export function whyBranchesDiffer(
   const inDoubt = fates.findLast(({ outcome }) => outcome === 'in doubt');
   if (inDoubt !== undefined && hasPreparedTransaction) {
     const refused = refusedDecisionOf(inDoubt, fates, calls);
-    const seen = told(inDoubt.prepare, refused ?? inDoubt.decision);
+    const seen = describeSteps(inDoubt.prepare, refused ?? inDoubt.decision);
     const isMisnamed = refused !== undefined && !namesBranch(refused, inDoubt);
     if (refused === undefined) return advise('left/prepared', { seen });
     return { ...advise(isMisnamed ? 'left/misnamed-branch' : 'left/decision-failed', { seen }), culprits: [refused] };
   }
   if (finding.isAtProvider === true) return undefined;
 
-  /** Where the xids do not tell, two branches are taken for one transaction if one part of the program has prepared both. */
-  const isOfOneLane = ({ committed, rolledBack }: Split) =>
+  /** Where the transaction ids (xids) do not tell, two branches are taken for one transaction if both have the same origin in the program. */
+  const isOfOneOrigin = ({ committed, rolledBack }: Split) =>
     failure.laneOf(committed.start) === failure.laneOf(rolledBack.start);
-  const split = splitOfXaIn(events) ?? differingPairsIn(events).find(isOfOneLane);
+  const split = splitOfXaIn(events) ?? differingPairsIn(events).find(isOfOneOrigin);
   if (split === undefined) return undefined;
   const { committed, rolledBack } = split;
   const isUnprepared = rolledBack.decision === undefined && rolledBack.prepare === undefined;
   const lastStep = rolledBack.decision ?? rolledBack.prepare ?? rolledBack.writes.at(-1);
-  const seen = told(committed.decision, lastStep);
+  const seen = describeSteps(committed.decision, lastStep);
   return advise('branches/split', { seen: isUnprepared ? `${seen}. The other branch was never prepared` : seen });
 }
 
@@ -47,8 +51,8 @@ const namesBranch = ({ access }: CallEvent, { start }: Fate): boolean =>
   access?.branch?.id === start.access?.branch?.id;
 
 /**
- * The commit or rollback that was meant for this branch, and got an error. It has the name of the branch, or else it goes to the same
- * store with a name that no branch has yet. A recovery that decides another branch once more gets an error too, which is no mistake.
+ * Returns the commit or rollback that was meant for this branch, and got an error. It has the name of the branch, or else it goes to the same store with a name
+ * that no branch has yet. A recovery that decides another branch once more gets an error too, which is no mistake.
  */
 function refusedDecisionOf(fate: Fate, all: readonly Fate[], calls: readonly CallEvent[]): CallEvent | undefined {
   const decisions = calls.filter((call) => decidesBranch(call) && timeOf(call) > timeOf(fate.start));

@@ -20,7 +20,7 @@ import { MISREAD } from './provider-causes.ts';
 
 export interface Row {
   readonly cause: string;
-  /** Empty if nothing that was seen says what to change. */
+  /** The fix is empty if nothing that was seen says what to change. */
   readonly fix: string;
   /** The code of a more basic reason. If another schedule fails for that one, it explains this failure too. */
   readonly follows?: string;
@@ -222,7 +222,7 @@ const WHOLE_PROGRAM = {
     fix: '',
   },
   'ends/hang': { cause: '{what} was ended {ms} ms after the last fault', fix: '' },
-  /** No single answer explains it. `why-seen.ts` then tells what the parties did. */
+  /** No single response explains the violation. `why-seen.ts` then tells what the parts of the program did. */
   unexplained: { cause: 'the calls do not show why', fix: '' },
 } as const;
 

@@ -71,7 +71,7 @@ function adviceFor(violation: Violation, spec: Spec, history: History): Advice {
   return UNEXPLAINED;
 }
 
-/** For an effect that is doubled, missing, left over, or undone without having happened. */
+/** Explains an effect that is duplicated, missing, left over, or undone without having happened. */
 export function whyCountIsWrong(rule: string, { changes }: Pick<Account, 'changes'>, evidence: Evidence): Advice {
   if (evidence.context.service === undefined) return whyRecordIsWrong(rule, evidence);
   const sagaRule = rule === 'EFFECT-HINT' ? 'SAGA-DOUBLE' : rule;
@@ -94,7 +94,7 @@ export function whyCountIsWrong(rule: string, { changes }: Pick<Account, 'change
   }
 }
 
-/** The reasons for an effect that is missing after a 202, although no fault was injected. */
+/** These reason codes mean that an effect is missing after a 202, although no fault was injected. */
 export const ACCEPTED_IN_VAIN: readonly string[] = ['served/accepted', 'served/pending', 'served/unfinished'];
 
 /**
@@ -129,13 +129,13 @@ function effectsLeftHeld(order: string | null, spec: Spec, history: History): re
   return [...new Set(accounts.map(({ effect }) => effect.name))];
 }
 
-/** A run without faults breaks EFFECT-ENDS only at the limit of calls. If it reaches its time limit, it is not judged at all. */
+/** A run without faults violates EFFECT-ENDS only at the limit of calls. If it reaches its time limit, it gets no verdict at all. */
 function whyNoOutcome(spec: Spec, history: History): Advice {
   if (history.isFaultless) return advise('works/many-calls', spec.limits);
   return whyStuck(history.events, spec, history.limit, exitOfScript(history));
 }
 
-/** The commit and the abort of a resource may really be webhook events: they have the same path, or one like `/events`. */
+/** Whether the commit and the abort of a resource may really be webhook events: they have the same path, or one like `/events`. */
 function mayBeEvents(name: string | null, { effects }: Spec): boolean {
   const resource = effects.find((effect) => effect.name === name && effect.at === undefined);
   if (resource === undefined) return false;

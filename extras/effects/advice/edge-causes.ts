@@ -1,4 +1,8 @@
-/** A part of the table in `causes.ts`: the reasons of a system of several services. `why-edges.ts` writes each cause from the trace. */
+/**
+ * A part of the table in `causes.ts`: the reasons for which a system of several services fails. An *edge* is a caller with its callee. `why-edges.ts` chooses
+ * the code, and supplies the facts: `{seen}` is the whole cause, written from the trace, and `{service}` is the service that has to change. `{terms}` lists how
+ * the terms of a `sum` have moved. An empty fix means that the trace does not show what to change.
+ */
 import { GUARD } from './flow-causes.ts';
 
 export const EDGES = {

@@ -24,7 +24,7 @@ export interface Context {
   readonly all: readonly Event[];
   /** The name of the order. It is null if the program has only one. */
   readonly order: string | null;
-  /** The service of the effect, and where it takes a key; undefined if the effect is in the program's own store. */
+  /** The provider of the effect, and where it takes an idempotency key. It is undefined if the effect is in the program's own store. */
   readonly service:
     | { readonly name: string; readonly key?: string | undefined; readonly preset?: string | undefined }
     | undefined;
@@ -34,7 +34,7 @@ export interface Context {
   readonly client?: { readonly fault: FaultName | null };
   /** What is expected comes from the program's own list after `recover`, and not from a response. */
   readonly isRecovered?: boolean;
-  /** These two say what the file has already, so that no fix asks for it. */
+  /** These two fields say what the file has already, so that no fix asks for it. */
   readonly wasPending?: boolean;
   readonly hasWorkerOrWebhook?: boolean;
 }
@@ -70,24 +70,24 @@ export class Evidence {
     return this.clientFault === null && !this.context.all.some((event) => isFault(event) || isNoteOfHarness(event));
   }
 
-  /** The position of the event in the whole run. Undefined counts as before all events. */
+  /** Returns the position of the event in the whole run. Undefined counts as before all events. */
   indexOf(event: Event | undefined): number {
     return event === undefined ? -1 : this.context.all.indexOf(event);
   }
 
-  /** The program's calls between two events that are for this order or name none. Without `to`, up to the end. */
+  /** Returns the program's calls between two events that are for this order or name none. Without `to`, it returns all up to the end. */
   callsBetween(from: Event | undefined, to?: Event): readonly CallEvent[] {
     const { order } = this.context;
     const mayBeForOrder = ({ subject }: CallEvent) => order === null || subject === order || subject === '';
     return callsIn(this.eventsBetween(from, to)).filter((call) => isOwnCall(call) && mayBeForOrder(call));
   }
 
-  /** The last call that reads the effect of `from`. */
+  /** Returns the last call between the two that reads the effect of `from`. */
   lookupBetween(from: CallEvent, to?: CallEvent): CallEvent | undefined {
     return this.callsBetween(from, to).findLast(({ verb, effect }) => isRead(verb) && effect === from.effect);
   }
 
-  /** The latest request that was sent before the call. */
+  /** Returns the latest request that was sent before the call. */
   requestBefore(call: CallEvent): CallEvent | undefined {
     return this.requests.findLast((request) => this.indexOf(request) < this.indexOf(call));
   }
@@ -97,7 +97,7 @@ export class Evidence {
     return this.eventsBetween(event, this.requests.at(-1)).some(isRestart);
   }
 
-  /** What gave the program a second chance to finish its work after this call, in words: a restart, or the client's retry. */
+  /** Names what gave the program a second chance to finish its work after this call: a restart, or the client's retry. */
   secondChanceAfter(call: CallEvent | undefined): string | undefined {
     if (this.isRestartedAfter(call)) return 'the restart';
     const request = call && this.requestBefore(call);
@@ -108,8 +108,8 @@ export class Evidence {
   }
 
   /**
-   * The advice if the call was refused, or got a stored response, because an earlier call had its idempotency key. That earlier
-   * call was for another step or another order, or had another payload. Undefined for a proper retry.
+   * Returns advice if the call was refused, or got a stored response (`isReplay`), because an earlier call had its idempotency key. That earlier call was for
+   * another step or another order, or had another payload. The result is undefined for a proper retry.
    */
   keyClash(call: CallEvent | undefined): Advice | undefined {
     if (call === undefined || (call.failure !== 'key_reused' && !call.isReplay)) return undefined;
@@ -127,24 +127,26 @@ export class Evidence {
   }
 }
 
-/** For a run that fails as a whole: the advice on the last call that was refused because its key had been used before. */
+/** For a run that fails as a whole, returns the advice on the last call that was refused because its key had been used before. */
 export function keyClashIn(all: readonly Event[]): Advice | undefined {
   const call = callsIn(all).findLast(({ failure }) => failure === 'key_reused');
   return new Evidence({ events: [], all, order: call?.subject ?? null, service: undefined, said: '' }).keyClash(call);
 }
 
-/** A note of another party than the program, unless it only tells of a wait. It means that something has interfered with the run. */
+/**
+ * Whether the event is a note of another party than the program, and tells of more than a wait. Such a note means that something has interfered with the run.
+ */
 const isNoteOfHarness = (event: Event): boolean =>
   event.type === 'note' && event.party !== PROGRAM && event.passedMs === undefined && event.isEndOfWait !== true;
 
-/** The call is an `abort` or an `undo`. */
+/** Whether the call is an `abort` or an `undo`. */
 export const undoes = ({ verb }: CallEvent): boolean => isReverting(verb);
-/** The call is a `do` or a `prepare`. */
+/** Whether the call is a `do` or a `prepare`. */
 export const begins = ({ verb }: CallEvent): boolean => isCreating(verb);
 
 export const requestText = (request: CallEvent | undefined): string =>
   request === undefined || request.verb === 'do' ? 'the request' : `the ${request.verb}`;
 
-/** What became of a call, to complete "the call was …": "answered 500", or "left without an answer". */
+/** Says what became of a call, to complete "the call was …": "answered 500", or "left without an answer". */
 export const replyOf = (call: CallEvent | undefined): string =>
   call === undefined || call.reply === '' || call.reply === NO_REPLY ? 'left without an answer' : call.reply;

@@ -1,4 +1,8 @@
-/** Explains the violations of one run: gives each a cause and a fix, and makes the rows of the trace. It cannot change the verdict. */
+/**
+ * `explain` is the entry of the advice, and `../search/judgement.ts` calls it for each run. It gives each violation a cause and a fix, and makes the rows of
+ * the trace. It cannot change the verdict. For each violation, `diagnose` gives a first reason, a pattern may replace that, and a replay may add when the
+ * affected record last changed. Recordings of the tests store the fields of `Circumstances`, so those keep their names.
+ */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
@@ -23,14 +27,14 @@ import { traceOf } from './trace.ts';
 import { isStuckAtCall, whyAcrossEdges } from './why-edges.ts';
 import { whySeen } from './why-seen.ts';
 
-/** Of the reads and writes of the affected record, the first screen of a report has the last so many. */
+/** The first screen of a report shows at most this many of the last reads and writes of the affected record. */
 const MAX_ACCESSES = 8;
-/** It also has so many different statements that have failed. */
+/** The first screen also shows at most this many different statements that have failed. */
 const MAX_ERRORS = 4;
 
 /** What is known about a run beside its history. */
 export interface Circumstances {
-  /** What the run without faults has shown about work outside requests. */
+  /** What the run without faults has shown about work outside requests: the kinds of calls that it made there, and whether it had any such work. */
   readonly root: { readonly jobs: readonly string[]; readonly hasBackground: boolean } | undefined;
   /** In a system, the lasting writes that this action makes without faults. */
   readonly usualWrites?: readonly LastingWrite[] | undefined;
@@ -107,7 +111,7 @@ export function explain(
   return { findings, trace: rows.map((row) => withoutMarksOf(bystanders, row, scrubbed)) };
 }
 
-/** Finds the last reading of the violation's record that differs from the one which shows the violation. Returns the time of the event before it. */
+/** Finds the last reading of the violation's record that differs from the one which shows the violation. Returns the time of the event before that reading. */
 function eventTimeBeforeChange({ name, seenIn }: Violation, { snapshots, events }: History): number {
   const contentOf = ({ records, invariants }: Snapshot): readonly unknown[] => [
     ...records.filter(({ effect }) => effect === name).map(({ text }) => text),
@@ -127,16 +131,13 @@ function eventTimeBeforeChange({ name, seenIn }: Violation, { snapshots, events 
 const asNoteOfSystem = (event: Event): Event =>
   event.type === 'note' && event.party === PROGRAM ? { ...event, party: 'system' } : event;
 
-/** The events that the cause mentions, and the last reads and writes of the affected record. */
+/** Returns the events that the cause mentions, and the last reads and writes of the affected record. */
 function essentialEventsOf(failure: FailureContext): readonly Event[] {
   const accesses = failure.calls.filter((call) => failure.touchesAffectedRecord(call) && !failure.isPoll(call));
   return [...failure.mentioned, ...accesses.slice(-MAX_ACCESSES)];
 }
 
-/**
- * The orders whose effects at providers are no part of any violation: those of another customer, and those of which only the book
- * is wrong.
- */
+/** Returns the orders whose effects at providers are no part of any violation: those of another customer, and those of which only the book is wrong. */
 function bystandersIn(calls: readonly CallEvent[], findings: readonly Finding[]): readonly string[] {
   /** If the books disagree after an undo that did nothing, the effect itself may have been rightly made. */
   const isAboutFailedUndo = ({ rule, effect }: Finding, order: string) => {

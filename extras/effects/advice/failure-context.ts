@@ -1,7 +1,7 @@
 /**
  * A `FailureContext` is a failing run as seen from one finding. The patterns in `races.ts` and `sequences.ts` ask it which calls
  * matter, and have it put them into words. It says nothing that was not recorded. Two terms recur:
- * - A *lane* is one part of the program, such as the handler of one request (`history/lanes.ts`).
+ * - An *origin* is one part of the program, such as the handler of one request (`history/lanes.ts`).
  * - The *affected record* is the book, list or invariant that the finding is about. A statement touches it if it names a table
  *   that occurs in the record's query.
  */
@@ -32,10 +32,10 @@ import { timeOf } from '../history/time.ts';
 import { touchesOneOf, wordsOfQuery } from '../history/writers.ts';
 import type { Finding } from './finding.ts';
 
-/** A cause names at most so many calls of one lane at a time, and one read before them. */
+/** A cause names at most this many calls of one origin at a time, and one read before them. */
 const MAX_CALLS = 3;
 const CHANGE_WORDS = { held: 'was held', stands: 'took effect', gone: 'was undone' } as const;
-const LANE_WORDS: Readonly<Record<string, string>> = {
+const ORIGIN_WORDS: Readonly<Record<string, string>> = {
   [PROGRAM]: 'the program',
   [BACKGROUND]: 'the program (outside any request)',
   [GIVEN]: 'a step of "given"',
@@ -50,16 +50,16 @@ export const WEIGHT = {
   readOfAffectedRecord: 3,
   /** A write to the affected record or to a table named like it, or the retry of a write that got a fault. */
   relatedWrite: 4,
-  /** It failed, changed some effect, showed a payment page, or got a stored response. */
+  /** The call failed, changed some effect, showed a payment page, or got a stored response. */
   notable: 5,
-  /** It got a fault, or changed what the finding is about. */
+  /** The call got a fault, or changed what the finding is about. */
   decisive: 6,
 } as const;
 
 export const changeText = ({ effect, to, isPart, isRest }: Change): string =>
   `${isRest ? 'the rest of ' : ''}${effect} ${isPart ? 'was undone in part' : CHANGE_WORDS[to]}`;
 
-/** What the call's fault did, as a clause. It is empty if the call got none. */
+/** Says what the call's fault did, as a clause. `sort` is the kind of a message between services or at a broker, and `exchange` that of one at a raw port. */
 export function faultText({ fault, isStatement, exchange, sort, from, to, receiver }: CallEvent): string {
   if (fault === null) return '';
   if (sort !== undefined && fault === 'restart') return `${receiver ?? to} was restarted`;
@@ -74,10 +74,10 @@ export function faultText({ fault, isStatement, exchange, sort, from, to, receiv
 
 export const isReading = ({ access, verb }: CallEvent): boolean => access?.kind === 'read' || isRead(verb);
 
-/** The call got a fault, or did not succeed. */
+/** Whether the call got a fault, or did not succeed. */
 export const isTroubled = (call: CallEvent): boolean => call.fault !== null || call.outcome !== 'ok' || hasFailed(call);
 
-/** It is known which part of the program the lane's calls came from. */
+/** Whether it is known which part of the program the calls came from. The origin `program` stands for "not known". */
 export const isAttributed = ({ name }: Lane): boolean => name !== PROGRAM;
 
 export class FailureContext {
@@ -95,14 +95,14 @@ export class FailureContext {
   readonly routes: readonly Route[];
   /** The affected record was last seen to change after the event of this time. It is -Infinity if no change was seen. */
   readonly recordChangedAfter: number;
-  private readonly laneByCall: ReadonlyMap<CallEvent, Lane>;
+  private readonly originByCall: ReadonlyMap<CallEvent, Lane>;
   /** The words of the affected record's query. */
   private readonly queryWords: ReadonlySet<string>;
 
   constructor(
     finding: Finding,
     events: readonly Event[],
-    laneByCall: ReadonlyMap<CallEvent, Lane>,
+    originByCall: ReadonlyMap<CallEvent, Lane>,
     spec: Spec,
     recordChangedAfter: number,
   ) {
@@ -112,7 +112,7 @@ export class FailureContext {
     this.finding = finding;
     this.spec = spec;
     this.events = events;
-    this.laneByCall = laneByCall;
+    this.originByCall = originByCall;
     this.routes = affected.flatMap(({ at, routes }) => (at === undefined ? [] : routes));
     this.lanes = [...new Set(callsIn(events).map((call) => this.laneOf(call)))];
     this.calls = callsIn(events).filter((call) => isOwnCall(call) && !isBookkeeping(call));
@@ -131,14 +131,14 @@ export class FailureContext {
   }
 
   laneOf(call: CallEvent): Lane {
-    return this.laneByCall.get(call) ?? { name: PROGRAM, calls: [] };
+    return this.originByCall.get(call) ?? { name: PROGRAM, calls: [] };
   }
 
   touchesAffectedRecord(call: CallEvent): boolean {
     return touchesOneOf(this.queryWords, call);
   }
 
-  /** The statement is an UPDATE that sets no column which the affected record's query names. */
+  /** Whether the statement is an UPDATE that sets no column which the affected record's query names. */
   setsOnlyOtherColumns({ label }: CallEvent): boolean {
     const assignments = /^update .*? set (.*?) where /.exec(label.toLowerCase())?.[1];
     const columns = assignments?.match(/\w+(?=["`]? ?=)/g);
@@ -150,23 +150,23 @@ export class FailureContext {
     return subject === '' || this.finding.subject === undefined || subject === this.finding.subject;
   }
 
-  /** A call of a worker, a background task or a step of `given` that neither fails nor changes anything. A cause leaves it out. */
+  /** Whether this is a call of a worker, a background task or a step of `given` that neither fails nor changes anything. A cause leaves such a call out. */
   isPoll(call: CallEvent): boolean {
-    const lane = this.laneOf(call);
-    if (!isOutsideRequests(lane) && lane.name !== GIVEN) return false;
-    const isJobAtAffectedRecord = lane.isWorker && call.isRoutine !== true && this.touchesAffectedRecord(call);
+    const origin = this.laneOf(call);
+    if (!isOutsideRequests(origin) && origin.name !== GIVEN) return false;
+    const isJobAtAffectedRecord = origin.isWorker && call.isRoutine !== true && this.touchesAffectedRecord(call);
     if (isJobAtAffectedRecord || call.exchange === 'order') return false;
-    const fromHere = lane.calls.slice(lane.calls.indexOf(call)).filter((each) => !isBookkeeping(each));
+    const fromHere = origin.calls.slice(origin.calls.indexOf(call)).filter((each) => !isBookkeeping(each));
     /** A read is no poll if the call after it does something, since it may have found the work for that call. */
-    const withItsSequel = fromHere.slice(0, isReading(call) ? 2 : 1);
-    return !withItsSequel.some((each) => isTroubled(each) || this.hasChanged(each));
+    const withNextCall = fromHere.slice(0, isReading(call) ? 2 : 1);
+    return !withNextCall.some((each) => isTroubled(each) || this.hasChanged(each));
   }
 
   hasChanged(call: CallEvent): boolean {
     return call.changes.length > 0 || hasWritten(call, this.events);
   }
 
-  /** The statement that makes the write visible to others: the commit of its transaction, or else the write itself. */
+  /** Returns the statement that makes the write visible to others: the commit of its transaction, or else the write itself. */
   commitOf(write: CallEvent): CallEvent {
     if (write.access?.isInTransaction !== true) return write;
     const isLaterCommit = (call: CallEvent) => call.access?.kind === 'commit' && timeOf(call) > timeOf(write);
@@ -186,13 +186,13 @@ export class FailureContext {
     return this.touchesAffectedRecord(call) ? WEIGHT.readOfAffectedRecord : WEIGHT.otherRead;
   }
 
-  /** The lane as the subject of a sentence: "pay#2", "the worker", "pay (for another order)". */
+  /** Names the origin as the subject of a sentence: "pay#2", "the worker", "pay (for another order)". */
   name({ name, request, isWorker }: Lane): string {
     if (isWorker) return `the ${name}`;
-    if (request === undefined) return LANE_WORDS[name] ?? name;
+    if (request === undefined) return ORIGIN_WORDS[name] ?? name;
     this.mentioned.add(request);
     if (isWebhook(request)) return `${name} ${request.eventType}`;
-    const firstRequest = this.lanes.find((lane) => lane.request !== undefined)?.request;
+    const firstRequest = this.lanes.find((origin) => origin.request !== undefined)?.request;
     return firstRequest?.subject === request.subject ? name : `${name} (for another order)`;
   }
 
@@ -203,8 +203,8 @@ export class FailureContext {
   }
 
   /**
-   * A call and what became of it, to follow the name of its lane: `sent POST /charges (charge took effect)`. For a statement it
-   * begins with "ran", or with "run" for a sentence with "had".
+   * Describes a call and what became of it, to follow the name of its origin: `sent POST /charges (charge took effect)`. For a statement the text begins with
+   * "ran", or with "run" for a sentence with "had".
    */
   describe(call: CallEvent, verbForStatement: 'ran' | 'run' = 'ran'): string {
     const isResponseWorthTelling = call.isStatement ? call.fault === null : call.outcome !== 'ok';
@@ -221,7 +221,7 @@ export class FailureContext {
     return `${verb} ${this.quote(call)}${results.length === 0 ? '' : ` (${results.join('; ')})`}`;
   }
 
-  /** The most relevant of the calls, in their order. If `request` is given, the list ends with the response to it. */
+  /** Describes the most relevant of the calls, in their order. If `request` is given, the list ends with the response to it. */
   describeAll(calls: readonly CallEvent[], request?: CallEvent): string {
     const chosen = this.mostRelevant(calls);
     const parts = calls.filter((call) => chosen.includes(call)).map((call) => this.describe(call));
@@ -230,7 +230,7 @@ export class FailureContext {
     return parts.length < 3 ? parts.join(' and ') : `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`;
   }
 
-  /** The calls with the greatest weight, and the last read that one of them may have relied on. */
+  /** Returns the calls with the greatest weight, and the last read that one of them may have relied on. */
   private mostRelevant(calls: readonly CallEvent[]): readonly CallEvent[] {
     const identityOf = ({ label, states, reply, changes, fault }: CallEvent) =>
       `${label} ${states} ${reply} ${changes.map(({ id }) => id)} ${fault}`;

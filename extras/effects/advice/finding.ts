@@ -1,4 +1,7 @@
-/** A violation together with its advice. */
+/**
+ * Defines the two results of the advice. `diagnosis.ts` makes a `Finding`, which is a violation together with its reason, cause and fix. A pattern, such as
+ * those in `races.ts`, returns an `Explanation`, which `explanation.ts` then merges into the finding.
+ */
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import type { RuleId } from '../check/rules/index.ts';
@@ -6,10 +9,11 @@ import type { Advice } from './reasons.ts';
 
 export interface Finding extends Advice {
   readonly rule: RuleId;
-  /** The name of its case; null if the rule is about the whole program. */
+  /** The effect, book, action or invariant that the violated case is about. It is null if the rule is about the whole program. */
   readonly effect: string | null;
   /** The text of the violation: "charge took effect twice". */
   readonly harm: string;
+  /** A text that is equal for violations that differ only in details, such as ids. */
   readonly harmKind?: string | undefined;
   /** For a server: the name of the affected order. */
   readonly subject?: string | undefined;
@@ -21,6 +25,6 @@ export interface Finding extends Advice {
 
 /** Advice that tells what the parts of the program did. */
 export interface Explanation extends Advice {
-  /** The steps that did the damage, if that is certain. */
+  /** The calls that caused the violation, if that is certain. The trace marks them. */
   readonly culprits?: readonly CallEvent[];
 }

@@ -1,4 +1,8 @@
-/** The reasons that lie in how a worker handles its queue. */
+/**
+ * A part of the table in `causes.ts`: the reasons that lie in how a worker handles its queue. `lost-jobs.ts` chooses the code, and writes the cause `{seen}`
+ * from the trace. The *horizon* is the time that the harness lets pass at the end of a run. `follows` names a more basic reason: if another schedule fails for
+ * that one, the report shows that schedule instead.
+ */
 
 const IF_IT_COMES_BACK =
   'If the job comes back only after the horizon, lengthen that: by "clock", or in real time by "limits": { "repairMs": … }';

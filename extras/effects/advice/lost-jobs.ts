@@ -1,4 +1,8 @@
-/** Why the work of a queued job is not done, or is done only in part. Each function returns undefined unless it sees its pattern. */
+/**
+ * Explains for `explanation.ts` why the work of a queued job is not done, or is done only in part. A `Delivery` is one attempt of the worker at a job: the
+ * statement by which it has `taken` the job, its `calls`, and the statement by which it has `acknowledged` the job. Three patterns look at the last delivery,
+ * and each returns undefined unless it fits.
+ */
 
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, changesIn, isUnclear } from '../../../conformance/harness/events/events.ts';
@@ -12,7 +16,7 @@ import { type FailureContext, faultText } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { advise } from './reasons.ts';
 
-/** The rules that a job breaks by not being done. */
+/** These are the rules that a job can violate by not being done. */
 const CAN_BE_LOST = [
   'SAGA-SUCCESS',
   'SAGA-LEAK',
@@ -35,7 +39,7 @@ export function whyJobIsUndone(failure: FailureContext, deliveries: readonly Del
   return failure.isMissing && couldBeSeen && !hasFault ? advise('job/never-begun', {}) : undefined;
 }
 
-/** The missing effect took place at its provider, and was undone. So its job was done. */
+/** Whether the missing effect took place at its provider, and was undone. Its job was then done. */
 function wasUndone({ events, finding }: FailureContext): boolean {
   const states = events
     .flatMap(changesIn)
@@ -75,7 +79,7 @@ function beginningOf({ taken, calls }: Delivery): number {
 const tookText = ({ taken }: Delivery, failure: FailureContext): string =>
   `the worker took the job${taken === undefined ? '' : ` by ${failure.quote(taken)}`}`;
 
-/** The worker has read for its job while a write of the request was held, and has done nothing since. */
+/** Pattern: the worker has read for its job while a write of the request was paused, and has done nothing since. */
 function takenBeforeCommit(failure: FailureContext, delivery: Delivery): Explanation | undefined {
   /** What follows the acknowledgement is upkeep of the queue. */
   const end = delivery.acknowledged === undefined ? -1 : delivery.calls.indexOf(delivery.acknowledged);
@@ -96,7 +100,7 @@ function takenBeforeCommit(failure: FailureContext, delivery: Delivery): Explana
   return { ...advise('job/before-commit', { seen }), culprits: [read] };
 }
 
-/** The worker has died with the job, and no start has worked on it since. */
+/** Pattern: the worker has died with the job, and has not worked on it since its restart. */
 function lostAtKill(failure: FailureContext, delivery: Delivery): Explanation | undefined {
   const { taken, acknowledged, calls } = delivery;
   const crash = failure.events.findLast(isWorkerCrash);
@@ -118,7 +122,7 @@ function lostAtKill(failure: FailureContext, delivery: Delivery): Explanation | 
   return { ...advise('job/removed-early', { seen }), culprits: [acknowledged] };
 }
 
-/** The worker's one try of a call has failed, and it has never made that call again. */
+/** Pattern: the worker's one try of a call has failed, and it has never made that call again. */
 function droppedAfterError(failure: FailureContext, delivery: Delivery): Explanation | undefined {
   const { acknowledged, calls } = delivery;
   const failed = calls.findLast((call) => call.fault !== null && isUnclear(call));
@@ -131,7 +135,7 @@ function droppedAfterError(failure: FailureContext, delivery: Delivery): Explana
   return { ...advise('job/dropped', { seen }), culprits: [acknowledged ?? failed] };
 }
 
-/** For the trace: what each statement that takes or acknowledges a job does. */
+/** Says for the trace what each statement does that takes or acknowledges a job. */
 export function jobStepsOf(deliveries: readonly Delivery[]): ReadonlyMap<CallEvent, string> {
   const steps = new Map<CallEvent, string>();
   for (const { taken, acknowledged } of deliveries) {

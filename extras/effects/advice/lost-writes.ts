@@ -1,4 +1,8 @@
-/** Explains a missing effect by a write or a message that never arrived, and that the program has not sent again. */
+/**
+ * A pattern for `why-seen.ts`. It explains an effect that is missing in the program's own records by a write or a message that never arrived, and that the
+ * program has not sent again. For example, an UPDATE got an error, and the request still reported success. A *port call* is a message at a raw TCP port, and a
+ * `push` is one that the server there sends to the program.
+ */
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { isInternal, isPortCall } from '../history/calls.ts';
 import { hasFailed } from '../history/statements.ts';
@@ -17,11 +21,11 @@ export function lostWrite(failure: FailureContext): Explanation | undefined {
   const later = calls.slice(calls.indexOf(lost) + 1);
   if (later.some((call) => call.label === lost.label && !hasFailed(call))) return undefined;
 
-  const lane = failure.laneOf(lost);
-  const who = failure.name(lane);
+  const origin = failure.laneOf(lost);
+  const who = failure.name(origin);
   if (lost.exchange === 'push') return advise('lost/push', { seen: `${who} ${failure.describe(lost)}` });
   /** A request that has failed claims nothing. Then its retry is to blame, which another pattern explains. */
-  if (lane.request === undefined ? !isPortCall(lost) : lane.request.outcome !== 'ok') return undefined;
-  const seen = `${who} ${failure.describeAll([lost], lane.request)}`;
+  if (origin.request === undefined ? !isPortCall(lost) : origin.request.outcome !== 'ok') return undefined;
+  const seen = `${who} ${failure.describeAll([lost], origin.request)}`;
   return advise(isPortCall(lost) ? 'lost/message' : 'lost/write', { seen });
 }

@@ -1,11 +1,14 @@
-/** The cause that `diagnosis.ts` gives speaks only of calls. These functions add which part of the program (which lane) made them. */
+/**
+ * The cause that `diagnosis.ts` gives speaks only of calls. `why-seen.ts` uses these functions to add the origin of the calls, which is the part of the program
+ * that made them. Each returns the text of a cause, or a sentence to append to one.
+ */
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { isOutsideRequests, type Lane, openRequests } from '../history/lanes.ts';
 import { shareTable } from '../history/statements.ts';
 import { sentAt, timeOf } from '../history/time.ts';
 import { type FailureContext, isAttributed, isReading, isTroubled } from './failure-context.ts';
 
-/** If a write belongs to no lane because several requests were open: "pay#1 and pay#2 were at work at the same time: CAUSE". */
+/** If the origin of a write is unknown because several requests were open, returns "pay#1 and pay#2 were at work at the same time: CAUSE". */
 export function causeWithConcurrentRequests(failure: FailureContext): string {
   const { cause } = failure.finding;
   const unattributed = failure.writes.findLast((call) => !isAttributed(failure.laneOf(call)));
@@ -20,22 +23,22 @@ export function causeWithCaller(failure: FailureContext): string {
   const failedTries = failure.calls.filter(
     (call) => call.label === reason.facts.call && isTroubled(call) && failure.mayBeForAffectedOrder(call),
   );
-  const lanes = [...new Set(failedTries.map((call) => failure.laneOf(call)))];
-  const [lastTry, lastLane] = [failedTries.at(-1), lanes.at(-1)];
-  if (lastTry === undefined || lastLane === undefined || !lanes.every(isAttributed)) return cause;
+  const origins = [...new Set(failedTries.map((call) => failure.laneOf(call)))];
+  const [lastTry, lastOrigin] = [failedTries.at(-1), origins.at(-1)];
+  if (lastTry === undefined || lastOrigin === undefined || !origins.every(isAttributed)) return cause;
 
-  const written = writeAround(lastTry, lastLane, lanes.length > 1 ? lastLane.name : 'it', failure);
+  const written = writeAround(lastTry, lastOrigin, origins.length > 1 ? lastOrigin.name : 'it', failure);
   const callers =
-    lanes.length > 2
-      ? `${failure.name(lastLane)} and before it`
-      : lanes.map((lane) => failure.name(lane)).join(' and ');
+    origins.length > 2
+      ? `${failure.name(lastOrigin)} and before it`
+      : origins.map((origin) => failure.name(origin)).join(' and ');
   return `in ${callers}, ${cause}${written}`;
 }
 
-/** A sentence on the request's first write to the affected record after the failed call, or else its last one before. It may be empty. */
-function writeAround(failedCall: CallEvent, lane: Lane, writerName: string, failure: FailureContext): string {
-  if (lane.request === undefined) return '';
-  const writes = lane.calls.filter((call) => failure.touchesAffectedRecord(call) && failure.hasChanged(call));
+/** Returns a sentence on the request's first write to the affected record after the failed call, or else its last one before. It may be empty. */
+function writeAround(failedCall: CallEvent, origin: Lane, writerName: string, failure: FailureContext): string {
+  if (origin.request === undefined) return '';
+  const writes = origin.calls.filter((call) => failure.touchesAffectedRecord(call) && failure.hasChanged(call));
   const laterWrite = writes.find((call) => timeOf(call) > timeOf(failedCall));
   const write = laterWrite ?? writes.at(-1);
   if (write === undefined) return '';

@@ -1,20 +1,23 @@
-/** Small questions that the patterns in `races.ts` and `sequences.ts` share. */
+/**
+ * Has the predicates that the patterns in `races.ts`, `sequences.ts` and `why-seen.ts` share. A request's `subject` is its order, and one with a `variation`
+ * differs on purpose from the first, as by its payload. `kindOfCall` gives a name that is equal for two tries of one call.
+ */
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { kindOfCall } from '../history/lanes.ts';
 import { isDelay } from '../history/time.ts';
 import { type FailureContext, isTroubled } from './failure-context.ts';
 
-/** The second request is the first one again, with the same key and payload. */
+/** Whether the second request is the first one again, with the same key and payload. */
 export function isDuplicate(first: CallEvent | undefined, second: CallEvent | undefined): boolean {
   if (first === undefined || second === undefined || second.variation !== undefined) return false;
   return (['label', 'subject', 'key', 'effect', 'verb'] as const).every((field) => first[field] === second[field]);
 }
 
-/** No call has failed and nothing was delayed, so only the order of the requests can have led to the violation. */
+/** Whether no call has failed and nothing was delayed, so that only the order of the requests can have led to the violation. */
 export const isUndisturbed = ({ events, calls }: FailureContext): boolean =>
   !events.some(isDelay) && !calls.some(isTroubled);
 
-/** If the finding is a doubled effect: its writes that were made more than once. */
+/** If the finding is a duplicated effect, returns its writes that were made more than once. */
 export function repeatedWrites({ isDouble, writes }: FailureContext): readonly CallEvent[] {
   const isRepeated = (write: CallEvent) =>
     writes.some((other) => other !== write && kindOfCall(other) === kindOfCall(write));

@@ -1,4 +1,8 @@
-/** A part of the table in `causes.ts`: why a program has refused the commit of its own reservation. */
+/**
+ * A part of the table in `causes.ts`: why a program has refused the commit of its own reservation. `../check/rules/promise.ts` chooses the code, and supplies
+ * the facts: `{prepare}` and `{commit}` are the two requests, `{reply}` is the response to the commit, `{length}` the time between them, and `{service}` the
+ * service that took the prepare. A brace that a space follows is literal JSON.
+ */
 
 export const PROMISES = {
   'promise/expired': {

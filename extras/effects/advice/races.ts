@@ -1,5 +1,5 @@
 /**
- * Explains a violation as a race between two lanes, that is, two parts of the program such as the handlers of two requests. There
+ * Explains a violation as a race between two origins, that is, two parts of the program such as the handlers of two requests. There
  * are two patterns, and each returns undefined unless the run shows it:
  * - `staleRead`: pay#1 reads "unpaid", pay#2 writes "paid", and pay#1 then charges all the same.
  * - `overlap`: no such read is seen, but one request began while another was at work.
@@ -19,20 +19,20 @@ import { describeTurns } from './turns.ts';
 const GUARD = /\bfor (no key )?(update|share)\b|advisory|get_lock|^lock|NX\b|^EVAL/i;
 
 interface StaleRead {
-  /** One lane reads a table. */
+  /** One origin reads a table. */
   readonly read: CallEvent;
-  /** Another lane changes that table, too late for the read to see it. */
+  /** Another origin changes that table, too late for the read to see it. */
   readonly change: CallEvent;
-  /** The first lane then writes or calls a provider, without reading again. */
+  /** The first origin then writes or calls a provider, without reading again. */
   readonly act: CallEvent;
 }
 
 export function staleRead(failure: FailureContext): Explanation | undefined {
   const changing = failure.calls.filter((call) => failure.hasChanged(call));
   for (const act of suspectedActs(failure, changing).toReversed()) {
-    const lane = failure.laneOf(act);
-    const earlierReads = lane.calls.filter((call) => isReading(call) && timeOf(call) < timeOf(act));
-    const changesByOthers = changing.filter((call) => doneAt(call) < doneAt(act) && failure.laneOf(call) !== lane);
+    const origin = failure.laneOf(act);
+    const earlierReads = origin.calls.filter((call) => isReading(call) && timeOf(call) < timeOf(act));
+    const changesByOthers = changing.filter((call) => doneAt(call) < doneAt(act) && failure.laneOf(call) !== origin);
     for (const change of changesByOthers) {
       const read = earlierReads.findLast((each) => shareTable(each, change));
       if (read !== undefined && isStale({ read, change, act }, failure))
@@ -42,10 +42,10 @@ export function staleRead(failure: FailureContext): Explanation | undefined {
   return undefined;
 }
 
-/** The calls that may have caused the violation, the likeliest last. */
+/** Returns the calls that may have caused the violation, the likeliest last. */
 function suspectedActs(failure: FailureContext, changing: readonly CallEvent[]): readonly CallEvent[] {
   const { writes, finding } = failure;
-  /** Once two lanes have each added a row, the record is doubled, and a later write is not to blame. */
+  /** Once two origins have each added a row, the record is doubled, and a later write is not to blame. */
   const inserts = failure.isDouble ? writes.filter(({ label }) => /^insert/i.test(label)) : [];
   const areRivals = (one: CallEvent, other: CallEvent) =>
     shareTable(other, one) && failure.laneOf(other) !== failure.laneOf(one) && other.label !== one.label;
@@ -61,7 +61,7 @@ function isStale({ read, change }: StaleRead, failure: FailureContext): boolean 
   const hasSeenChange = doneAt(read) > visibleAt;
   if (hasSeenChange || !isAttributed(reader) || !isAttributed(failure.laneOf(change))) return false;
   if (reader.request !== undefined) return true;
-  /** All runs of a job share one lane, so the read may be from an earlier run. It counts only if a call was open during the change. */
+  /** All runs of a job share one origin, so the read may be from an earlier run. It counts only if a call was open during the change. */
   return reader.calls.some((call) => sentAt(call) < visibleAt && timeOf(change) < endOf(call));
 }
 
@@ -80,7 +80,7 @@ function explainStaleRead(stale: StaleRead, failure: FailureContext): Explanatio
   return { ...raceAdvice(failure, [reader, writer], seen, haveBothActed, act), culprits };
 }
 
-/** "pay#1 read … before pay#2 ran …; pay#1 then sent …". `acts` is all that the reader has changed since its read became stale. */
+/** Returns a text like "pay#1 read … before pay#2 ran …; pay#1 then sent …". `acts` is all that the reader has changed since its read became stale. */
 function staleReadText({ read, change, act }: StaleRead, acts: readonly CallEvent[], failure: FailureContext): string {
   const { writes, events } = failure;
   const writer = failure.laneOf(change);
@@ -98,7 +98,7 @@ function staleReadText({ read, change, act }: StaleRead, acts: readonly CallEven
   return `${readerName} ${failure.describe(read)} ${when}; ${readerName} then${later} ${failure.describeAll(acts)}`;
 }
 
-/** The fix for races is given only if both lanes have acted where only one may, and nothing else has gone wrong. */
+/** The fix for races is given only if both origins have acted where only one may, and nothing else has gone wrong. */
 function raceAdvice(
   failure: FailureContext,
   [one, other]: readonly [Lane, Lane],
@@ -109,15 +109,16 @@ function raceAdvice(
   const isUnguarded = haveBothActed && isUndisturbed(failure) && !failure.calls.some(({ label }) => GUARD.test(label));
   const codeWithFix = isDuplicate(one.request, other.request) ? 'met/copy' : 'met/rival';
   const advice = advise(isUnguarded ? codeWithFix : 'seen/overlap', { seen });
+  // Results store these facts. `partner` is the concurrent request.
   const facts = { seen, request: one.name, action: one.name, partner: other.name, call: call?.label ?? '' };
   return { ...advice, reason: { ...advice.reason, facts } };
 }
 
-/** A request begins while another lane is at work. */
+/** A request begins while another origin is at work. */
 interface Overlap {
   readonly first: Lane;
   readonly second: Lane;
-  /** The request of the second lane. */
+  /** The request of the second origin. */
   readonly request: CallEvent;
   /** A call that was waiting for its response when that request came, as one does that the harness has paused. */
   readonly paused: CallEvent | undefined;
@@ -134,8 +135,8 @@ export function firstOverlap(failure: FailureContext): Overlap | undefined {
       (call) =>
         spansRequest(sentAt(call), endOf(call)) && call.incarnation === request.incarnation && !failure.isPoll(call),
     );
-    const openLane = lanes.find((lane) => lane.request && spansRequest(timeOf(lane.request), endOf(lane.request)));
-    const first = openLane ?? (paused && failure.laneOf(paused));
+    const openOrigin = lanes.find((origin) => origin.request && spansRequest(timeOf(origin.request), endOf(origin.request)));
+    const first = openOrigin ?? (paused && failure.laneOf(paused));
     if (first !== undefined) return { first, second, request, paused };
   }
   return undefined;
@@ -156,7 +157,7 @@ export function overlap(failure: FailureContext): Explanation | undefined {
   return { ...raceAdvice(failure, [first, second], seen, haveBothActed, paused), culprits: repeatedWrites(failure) };
 }
 
-/** The second request ran from its beginning to its end while the first waited at one call. */
+/** Describes how the second request ran from its beginning to its end while the first waited at one call. */
 function pausedText({ first, second, request }: Overlap, paused: CallEvent, failure: FailureContext): string {
   const name = failure.name(first);
   const callsBefore = first.calls.filter((call) => doneAt(call) < timeOf(request) && !failure.isPoll(call));
@@ -164,13 +165,13 @@ function pausedText({ first, second, request }: Overlap, paused: CallEvent, fail
   const before = failure.describeAll(callsBefore);
   const during = describeTurns(failure, timeOf(request), endOf(request));
   const after = failure.describeAll(callsAfter, first.request);
-  const hasThirdLaneWrittenLater = failure.writes.some(
+  const hasThirdOriginWrittenLater = failure.writes.some(
     (write) => ![first, second].includes(failure.laneOf(write)) && timeOf(write) > endOf(paused),
   );
   return [
     ...(before === '' ? [] : [`${name} ${before}`]),
     `while ${name} waited at ${failure.quote(paused)}, ${during}`,
     `${name} then ${after || 'went on'}`,
-    ...(hasThirdLaneWrittenLater ? [`then ${describeTurns(failure, endOf(first.request ?? paused))}`] : []),
+    ...(hasThirdOriginWrittenLater ? [`then ${describeTurns(failure, endOf(first.request ?? paused))}`] : []),
   ].join('; ');
 }

@@ -18,7 +18,7 @@ export interface Advice {
   readonly fix: string;
 }
 
-/** The result's `reason` keeps only those of the given facts that the cause or the fix names. */
+/** Returns the advice for a code. Its `reason` keeps only those of the given facts that the cause or the fix names. */
 export function advise<Code extends ReasonCode>(
   code: Code,
   given: Readonly<Record<FactsOf<Code>, string | number>>,
@@ -32,7 +32,7 @@ export function advise<Code extends ReasonCode>(
   return { cause: fill(REASONS[code].cause), fix: fill(REASONS[code].fix), reason: { code, facts } };
 }
 
-/** For the code in a violation's `seen`, which the compiler cannot check. An unknown code gives `UNEXPLAINED`. */
+/** Is like `advise`, for the code in a violation's `seen`, which the compiler cannot check. An unknown code gives `UNEXPLAINED`. */
 export const adviseByCode = (code: string, facts: Advice['reason']['facts']): Advice =>
   Object.hasOwn(REASONS, code) ? advise(code as ReasonCode, facts as never) : UNEXPLAINED;
 

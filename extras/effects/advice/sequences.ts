@@ -1,7 +1,6 @@
 /**
- * Explains a violation that needs no race: the program went wrong in steps that came one after another. Each exported function is
- * one pattern, and returns undefined unless the run shows it. The last, `inSequence`, always applies, and just retells the run.
- * A *lane* is one part of the program, such as the handler of one request.
+ * Has the patterns by which `why-seen.ts` explains a violation that needs no race: the program went wrong in steps that came one after another. Each exported
+ * function is one pattern, and returns undefined unless the run shows it. The last, `inSequence`, always applies, and just retells the run.
  */
 import {
   type CallEvent,
@@ -60,12 +59,12 @@ const lastRelevantCall = (calls: readonly CallEvent[], failure: FailureContext):
 /** A webhook is acknowledged although the last thing that its handler tried has failed. */
 export function swallowedError(failure: FailureContext): Explanation | undefined {
   if (!failure.isMissing) return undefined;
-  for (const lane of failure.lanes) {
-    const { request } = lane;
-    const last = lastRelevantCall(lane.calls, failure);
+  for (const origin of failure.lanes) {
+    const { request } = origin;
+    const last = lastRelevantCall(origin.calls, failure);
     const isAcknowledgedWebhook = request?.outcome === 'ok' && isWebhook(request);
     if (!isAcknowledgedWebhook || last === undefined || !isUnclear(last) || failure.hasChanged(last)) continue;
-    const seen = `${failure.name(lane)} ${failure.describe(last)}, and acknowledged the event all the same`;
+    const seen = `${failure.name(origin)} ${failure.describe(last)}, and acknowledged the event all the same`;
     return { ...advise('seen/swallowed', { seen }), culprits: [request] };
   }
   return undefined;
@@ -131,7 +130,7 @@ export function skippedByRetry(failure: FailureContext): Explanation | undefined
   return { ...advise('seen/sequence', { seen }), culprits: [marker] };
 }
 
-/** Without a pattern, the cause retells the run. If its last write has overwritten that of another lane, it begins there. */
+/** Without a pattern, the cause retells the run. If its last write has overwritten that of another origin, it begins there. */
 export function inSequence(failure: FailureContext): Explanation {
   const overwrite = finalOverwrite(failure);
   const seen = overwrite === undefined ? wholeRunText(failure) : textBeginningWith(overwrite, failure);
@@ -145,34 +144,34 @@ function wholeRunText(failure: FailureContext): string {
   return books?.type === 'note' && !finding.isAtProvider ? `${turns}. After that the program ${books.text}` : turns;
 }
 
-/** The last of the finding's writes, if another lane made an earlier one, and no request and no failed call came after it. */
+/** Returns the last of the finding's writes, if another origin made an earlier one, and no request and no failed call came after it. */
 function finalOverwrite(failure: FailureContext): CallEvent | undefined {
   const { writes, lanes, calls, events } = failure;
   const last = writes.at(-1);
   if (last === undefined || events.some(isDelay)) return undefined;
-  const lane = failure.laneOf(last);
+  const origin = failure.laneOf(last);
   const hasLaterRequest = lanes.some(({ request }) => request !== undefined && timeOf(request) >= timeOf(last));
   const hasLaterTrouble = calls.some((call) => isTroubled(call) && timeOf(call) > timeOf(last));
-  const followsOtherLane = isAttributed(lane) && writes.some((write) => failure.laneOf(write) !== lane);
-  return followsOtherLane && !hasLaterRequest && !hasLaterTrouble ? last : undefined;
+  const followsOtherOrigin = isAttributed(origin) && writes.some((write) => failure.laneOf(write) !== origin);
+  return followsOtherOrigin && !hasLaterRequest && !hasLaterTrouble ? last : undefined;
 }
 
-/** "cancel ran … after it had read …. Before that, pay ran …". */
+/** Returns a text like "cancel ran … after it had read …. Before that, pay ran …". */
 function textBeginningWith(write: CallEvent, failure: FailureContext): string {
   const { calls } = failure;
-  const lane = failure.laneOf(write);
-  const ownCalls = lane.calls.filter((call) => timeOf(call) <= timeOf(write) && !failure.isPoll(call));
+  const origin = failure.laneOf(write);
+  const ownCalls = origin.calls.filter((call) => timeOf(call) <= timeOf(write) && !failure.isPoll(call));
   const read = ownCalls.findLast(isReading);
-  /** "Before that" ends where this lane last took over from another, or went on after time had passed. */
-  const followsOtherLane = (call: CallEvent, index: number) => calls[calls.indexOf(call) - 1] !== ownCalls[index - 1];
+  /** "Before that" ends where this origin last took over from another, or went on after time had passed. */
+  const followsOtherOrigin = (call: CallEvent, index: number) => calls[calls.indexOf(call) - 1] !== ownCalls[index - 1];
   const followsWait = (call: CallEvent, index: number): boolean => {
     const previous = ownCalls[index - 1] ?? call;
     const isBetween = (step: Event): boolean => timeOf(previous) < timeOf(step) && timeOf(step) < sentAt(call);
     return failure.events.filter(isClockStep).some(isBetween);
   };
   const takeover =
-    ownCalls.findLast((call, index) => followsOtherLane(call, index) || followsWait(call, index)) ?? write;
+    ownCalls.findLast((call, index) => followsOtherOrigin(call, index) || followsWait(call, index)) ?? write;
   const before = describeTurns(failure, 0, sentAt(takeover));
   const afterRead = read === undefined ? '' : ` after it had ${failure.describe(read, 'run')}`;
-  return `${failure.name(lane)} ${failure.describe(write)}${afterRead}. Before that, ${before}`;
+  return `${failure.name(origin)} ${failure.describe(write)}${afterRead}. Before that, ${before}`;
 }

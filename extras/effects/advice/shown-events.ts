@@ -1,6 +1,7 @@
 /**
- * Chooses the events of a failing run that a report shows, and adds notes on what the program's records said in the end. Each form
- * of file has a function for that. The harness's own queries and idle time are then left out for all of them.
+ * Chooses for `explanation.ts` the events of a failing run that a report shows, and adds notes on what the program's records said in the end. Each form of
+ * effects file (script, resource or actions) has a function for that. The harness's own queries and idle time are then left out for all of them. A violation
+ * with `seenIn` shows only in that earlier snapshot of the records, and was over by the end.
  */
 
 import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
@@ -104,7 +105,7 @@ function eventsOfActions(history: History, violations: readonly Violation[]): re
 const readingFor = ({ seenIn }: Violation, history: History): Snapshot | undefined =>
   seenIn ?? snapshotAt('end', history);
 
-/** The notes that end the trace. A report marks the last step, so the book of the affected customer comes after the others. */
+/** Returns the notes that end the trace. A report marks the last step, so the book of the affected customer comes after the others. */
 function closingNotes(violation: Violation, history: History): readonly NoteEvent[] {
   const { rule, name, text, order } = violation;
   if (violation.seen?.code === 'invariant/sum') return [programNote(`has not kept the sum ${name}`)];

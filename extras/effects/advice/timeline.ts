@@ -8,7 +8,7 @@ import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import type { Row } from './rows.ts';
 
-/** A trace of so few rows is shown whole if its cause retells it. */
+/** A trace with at most this many rows is shown whole if its cause retells it. */
 const FEW_ROWS = 10;
 
 const hasMark = ({ changed }: Row, mark: string | null): boolean => mark !== null && changed.includes(mark);
@@ -24,7 +24,7 @@ export const stepsOf = (rows: readonly Row[], mark: string | null): readonly Sch
 /** In a timeline such a row is two events: the call, and its result. */
 const hasResult = ({ to, result }: Row): boolean => to !== null && result !== '' && result !== NO_REPLY;
 
-/** The indexes of the timeline's events that the first screen of a report must show. */
+/** Returns the indexes of the timeline's events that the first screen of a report must show. It must count events as `eventsOf` makes them. */
 export function essentialEventsIn(rows: readonly Row[], isRetoldByCause: boolean): number[] {
   const isEssential = (row: Row) => {
     if (isRetoldByCause) return row.isTelling || rows.length <= FEW_ROWS;
@@ -41,17 +41,20 @@ export function essentialEventsIn(rows: readonly Row[], isRetoldByCause: boolean
   return indexes;
 }
 
-/** The parties are in the order client, lanes of the program, services. */
+/**
+ * Makes the timeline. Its parties are in this order: the client, the origins within the program (a row's `lane`), and the services. `witnesses` are the
+ * highlighted events.
+ */
 export function timelineOf(rows: readonly Row[], mark: string | null): Timeline {
-  const lanesOfProgram = [...rows.flatMap(({ lane }) => lane ?? []), PROGRAM];
+  const originsInProgram = [...rows.flatMap(({ lane }) => lane ?? []), PROGRAM];
   const present = new Set(rows.flatMap(({ from, to }) => [from, to ?? from]));
-  const parties = [...new Set([CLIENT, ...lanesOfProgram, ...present])].filter((name) => present.has(name));
+  const parties = [...new Set([CLIENT, ...originsInProgram, ...present])].filter((name) => present.has(name));
   const roleOf = (name: string) => {
     if (name === CLIENT) return CLIENT;
-    return lanesOfProgram.includes(name) ? PROGRAM : 'service';
+    return originsInProgram.includes(name) ? PROGRAM : 'service';
   };
   const { events, lastEventOf } = eventsOf(rows, parties);
-  const witnesses = highlightedRows(rows, mark, lanesOfProgram).flatMap((row) => lastEventOf.get(row) ?? []);
+  const witnesses = highlightedRows(rows, mark, originsInProgram).flatMap((row) => lastEventOf.get(row) ?? []);
   return {
     clock: 'steps',
     parties: parties.map((name) => ({ name, role: roleOf(name) })),
@@ -63,11 +66,11 @@ export function timelineOf(rows: readonly Row[], mark: string | null): Timeline 
   };
 }
 
-/** The last two marked rows, and the program's last step, which shows how the run ended. Time that passes is no such step. */
-function highlightedRows(rows: readonly Row[], mark: string | null, lanesOfProgram: readonly string[]): readonly Row[] {
+/** Returns the last two marked rows, and the program's last step, which shows how the run ended. Time that passes is no such step. */
+function highlightedRows(rows: readonly Row[], mark: string | null, originsInProgram: readonly string[]): readonly Row[] {
   const marked = rows.filter((row) => hasMark(row, mark));
   const isRestartOfWorker = ({ kind, lane }: Row) => kind === 'restart' && Boolean(lane);
-  const isStepOfProgram = (row: Row) => lanesOfProgram.includes(row.lane ?? row.from) && !isRestartOfWorker(row);
+  const isStepOfProgram = (row: Row) => originsInProgram.includes(row.lane ?? row.from) && !isRestartOfWorker(row);
   const lastStep = rows.findLast((row) => isStepOfProgram(row) || hasMark(row, mark));
   /** Two marked rows show a double by themselves, so a further call adds nothing. */
   const addsNothing = lastStep === undefined || (marked.length > 1 && lastStep.lane !== undefined);

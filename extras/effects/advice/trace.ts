@@ -1,7 +1,8 @@
 /**
- * Turns the events of a failing run into the rows of its trace. A call has up to three *moments*: it is sent, it takes effect, and
- * it gets its response. All moments are sorted by time. Those of one call become one row again if nothing came between them, so a
- * call takes several rows only where it overlaps with something else. Last, identical retries are folded, and a long trace is cut.
+ * Turns the events of a failing run into the rows of its trace, for `explanation.ts`. A call has up to three *moments*: it is sent, it takes effect, and it
+ * gets its response. All moments are sorted by time. Those of one call become one row again if nothing came between them, so a call takes several rows only
+ * where it overlaps with something else. Last, identical retries are folded, and a long trace is cut. In a row (`rows.ts`), `lane` is the origin of the call,
+ * and `isTelling` means that even a short report shows the row.
  */
 
 import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
@@ -35,7 +36,7 @@ const MAX_STATEMENTS = 24;
 const NEAR = 2;
 const CHANGE_WORDS = { held: 'is held', stands: 'TAKES EFFECT', gone: 'is undone' } as const;
 const UUID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/gi;
-/** Hexadecimal digits, a long word with a digit, or a random fraction. */
+/** This matches hexadecimal digits, a long word with a digit, or a random fraction. */
 const LOOKS_RANDOM = /[\da-f]{8}|(?=[a-z]*\d)[a-z\d]{10}|\d\.\d{6}/i;
 const MAX_KEY = 48;
 const MAX_SCRIPT_CALLS = 5;
@@ -44,11 +45,11 @@ export interface TraceOptions {
   readonly lanes: ReadonlyMap<CallEvent, Lane>;
   /** What the cause rests on, and the reads and writes of the affected record. */
   readonly essential: ReadonlySet<Event>;
-  /** The steps that did the damage, each with its mark. */
+  /** The calls that caused the violation, each with its mark. */
   readonly marks: readonly (readonly [CallEvent, string])[];
   /** What the statements do that take or acknowledge a job. */
   readonly jobSteps?: ReadonlyMap<CallEvent, string>;
-  /** There are several services and stores, so each row says to which one it goes. */
+  /** True if there are several services and stores, so that each row must say to which one it goes. */
   readonly namesCallees?: boolean;
   scrubbed(text: string): string;
 }
@@ -56,7 +57,7 @@ export interface TraceOptions {
 /** A row with its time, while the trace is being made. */
 interface Moment extends Row {
   readonly at: number;
-  /** It is a request that got an error. Its retries are folded into one row, although each has a lane of its own. */
+  /** True for a request that got an error. Its retries are folded into one row, although each has an origin of its own. */
   readonly isError?: boolean;
 }
 
@@ -162,7 +163,7 @@ function beginsFault(call: CallEvent, events: readonly Event[]): boolean {
   return callsIn(events).find(({ fault, label }) => fault === call.fault && label === call.label) === call;
 }
 
-/** Whether the response reached the caller. Undefined if none was sent. */
+/** Says whether the response reached the caller. The result is undefined if none was sent. */
 function fateOfResponse({ fault, reply }: CallEvent): Row['reply'] {
   if (reply === HUNG_UP) return 'lost';
   if (fault === null || fault === 'restart') return reply === '' || reply === NO_REPLY ? undefined : 'arrives';
@@ -179,12 +180,13 @@ function isUsuallyEssential(call: CallEvent): boolean {
   return isRead(call.verb) || isWebhook(call) || call.lock === 'lapses' || (call.from === CLIENT && hasNotableResponse);
 }
 
-/** A request to the program and a delivery go from their sender to their lane. Any other call goes from its lane to its callee. */
-function endsOf({ from, to, receiver, sort }: CallEvent, lane: string): readonly [from: string, to: string] {
-  if (to === PROGRAM) return [from, lane];
-  return sort === 'deliver' ? [to, lane] : [lane, receiver ?? to];
+/** A request to the program and a delivery go from their sender to their origin. Any other call goes from its origin to its callee. */
+function endsOf({ from, to, receiver, sort }: CallEvent, origin: string): readonly [from: string, to: string] {
+  if (to === PROGRAM) return [from, origin];
+  return sort === 'deliver' ? [to, origin] : [origin, receiver ?? to];
 }
 
+/** Returns details for a statement whose label says too little: the states that tell it from a similar one, the commands of a script, or its values. */
 function contentOf(call: CallEvent, events: readonly Event[]): string | undefined {
   const { label, states, fields = [], scriptCalls = [] } = call;
   if (hasLookalike(call, events)) return `with ${states}`;
@@ -200,9 +202,9 @@ function momentsOfCall(
   keyText: (key: string) => string,
 ): readonly Moment[] {
   const { key, fault, changes } = call;
-  const lane = options.lanes.get(call)?.name ?? PROGRAM;
+  const origin = options.lanes.get(call)?.name ?? PROGRAM;
   const isRequest = call.to === PROGRAM;
-  const [from, to] = endsOf(call, lane);
+  const [from, to] = endsOf(call, origin);
   /** Another service handles it long after its caller has seen the fault. */
   const isLateCall = fault === 'late' && call.sort !== undefined;
   const isFault = beginsFault(call, events);
@@ -210,7 +212,7 @@ function momentsOfCall(
   const shared = {
     kind: isFault ? 'fault' : 'message',
     call: events.indexOf(call),
-    lane,
+    lane: origin,
     isTelling: isFault || options.essential.has(call) || isUsuallyEssential(call),
     isError: isRequest && (call.status ?? 0) >= 400,
   } as const;
@@ -219,9 +221,9 @@ function momentsOfCall(
   const needsCallee = options.namesCallees === true && !isPortCall(call);
   const callee = needsCallee ? ` ${call.isStatement ? 'at' : 'to'} ${to}` : '';
   const withKey = key === null ? `${call.label}${callee}` : `${call.label}${callee}, key ${keyText(key)}`;
-  const remark =
-    isRequest && lane !== 'webhook' && callee === '' ? lane : (options.jobSteps?.get(call) ?? contentOf(call, events));
-  const text = remark === undefined ? withKey : `${withKey} (${remark})`;
+  const detail =
+    isRequest && origin !== 'webhook' && callee === '' ? origin : (options.jobSteps?.get(call) ?? contentOf(call, events));
+  const text = detail === undefined ? withKey : `${withKey} (${detail})`;
   /** A request has its fault where it is sent, and its marks at its response. For a call of the program it is the other way round. */
   const sending = {
     ...shared,
@@ -279,8 +281,8 @@ function withSplitCallsNumbered(rows: readonly Moment[]): readonly Moment[] {
 function folded(rows: readonly Moment[]): readonly Moment[] {
   const wordsOf = ({ from, to, text, result, isError }: Moment) => {
     const words = JSON.stringify([from, to, text, result]);
-    const laneOfRequest = to ?? from;
-    return isError ? words.replaceAll(laneOfRequest, '') : words;
+    const originOfRequest = to ?? from;
+    return isError ? words.replaceAll(originOfRequest, '') : words;
   };
   const groups: { readonly row: Moment; times: number }[] = [];
   for (const row of rows) {

@@ -1,6 +1,7 @@
 /**
- * Retells a stretch of a run: "pay#1 ran …; then the program was killed; then pay#2 read …". Each clause is a *turn*: what one lane
- * (one part of the program) does before another does anything, or one event that concerns all, such as a kill.
+ * Retells a stretch of a run for the cause of a failure: "pay#1 ran …; then the program was killed; then pay#2 read …". Each clause is a *turn*: what one
+ * origin (one part of the program) does before another does anything, or one event that concerns all, such as a kill. The patterns of `races.ts` and
+ * `sequences.ts` call `describeTurns`. A note's `retold` is its wording for such a clause.
  */
 import {
   type CallEvent,
@@ -18,11 +19,11 @@ import { changeText, type FailureContext, WEIGHT } from './failure-context.ts';
 const MAX_TURNS = 6;
 
 interface Turn {
-  readonly lane?: Lane;
+  readonly origin?: Lane;
   readonly calls: CallEvent[];
-  /** The lane's request, if its response comes in this turn. */
+  /** The origin's request, if its response comes in this turn. */
   request?: CallEvent;
-  /** The whole clause, if the turn has no lane. */
+  /** The whole clause, if the turn has no origin. */
   readonly text?: string;
   /** The step of the clock, if the turn is one. */
   readonly step?: NoteEvent;
@@ -30,7 +31,7 @@ interface Turn {
   readonly at: number;
 }
 
-/** Of the turns between two times, the last and the most relevant others, in their order. */
+/** Describes the last of the turns between two times, and the most relevant others, in their order. */
 export function describeTurns(failure: FailureContext, from: number, to = Infinity): string {
   const all = withoutFailedRetries(turnsBetween(failure, from, to));
   const turns = to === Infinity ? withoutNeedlessTime(all, failure) : all;
@@ -39,13 +40,13 @@ export function describeTurns(failure: FailureContext, from: number, to = Infini
   const chosen = [last, ...heaviestFirst].slice(0, MAX_TURNS);
   return turns
     .filter((turn) => chosen.includes(turn))
-    .map(({ lane, calls, request, text }) =>
-      lane === undefined ? text : `${failure.name(lane)} ${failure.describeAll(calls, request)}`,
+    .map(({ origin, calls, request, text }) =>
+      origin === undefined ? text : `${failure.name(origin)} ${failure.describeAll(calls, request)}`,
     )
     .join('; then ');
 }
 
-/** When an event is told. A request is told when its response comes, after the calls that its handler has made. */
+/** Returns the time at which an event is retold. For a request that is the time of its response, after the calls that its handler has made. */
 function momentOf(event: Event): number {
   const isAnsweredRequest = event.type === 'call' && event.to === PROGRAM && event.reply !== NO_REPLY;
   return isAnsweredRequest ? endOf(event) : timeOf(event);
@@ -67,19 +68,19 @@ function turnsBetween(failure: FailureContext, from: number, to: number): readon
   return turns;
 }
 
-/** Adds a call or a request to the last turn if that is of its lane, and otherwise begins a new turn. */
+/** Adds a call or a request to the last turn if that is of its origin, and otherwise begins a new turn. */
 function addCall(call: CallEvent, turns: Turn[], failure: FailureContext): void {
   const isRequest = call.to === PROGRAM;
   if (!isRequest && (failure.weightOf(call) === WEIGHT.nothing || failure.isPoll(call))) return;
-  const lane = failure.laneOf(call);
+  const origin = failure.laneOf(call);
   const last = turns.at(-1);
-  const turn: Turn = last?.lane === lane ? last : { lane, calls: [], at: timeOf(call) };
+  const turn: Turn = last?.origin === origin ? last : { origin, calls: [], at: timeOf(call) };
   if (turn !== last) turns.push(turn);
   if (isRequest) turn.request = call;
   else turn.calls.push(call);
 }
 
-/** Undefined if the note says nothing about a cause. */
+/** Returns the clause for a note, or undefined if the note says nothing about a cause. */
 function noteText(note: NoteEvent, failure: FailureContext): string | undefined {
   const isBeforeFirstCall = !failure.events.some((event) => event.type === 'call' && sentAt(event) < timeOf(note));
   if (isClockStep(note)) return isBeforeFirstCall ? undefined : `${note.retold}${whileText(note, failure)}`;
@@ -89,7 +90,7 @@ function noteText(note: NoteEvent, failure: FailureContext): string | undefined 
   return next?.type === 'call' && isOwnCall(next) ? undefined : `job ${note.job} ran`;
 }
 
-/** What the program was doing during this step of the clock: " while the program was down", or " while pay waited at …". */
+/** Says what the program was doing during this step of the clock: " while the program was down", or " while pay waited at …". */
 function whileText(step: NoteEvent, failure: FailureContext): string {
   const earlier = failure.events.filter((event) => timeOf(event) < timeOf(step));
   const lastCrash = earlier.findLast(isCrash);

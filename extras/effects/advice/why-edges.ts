@@ -1,6 +1,8 @@
 /**
- * Explains a failure of a system of several services. A cause has up to three parts: what each fault did, the pattern that followed it,
- * and how the lasting writes differ from those of the run without faults. A pattern is named only if the trace shows it.
+ * Explains a failure of a system of several services, for `explanation.ts`. An *edge* is a caller with its callee. A cause has up to three parts: what each
+ * fault did, the pattern that followed it, and how the lasting writes (those that were not rolled back) differ from those of the run without faults. The first
+ * pattern that the trace shows is named. A call's `sort` is `call` or `read` between services, and `publish`, `deliver` or `ack` at a broker. `writesFor` gives
+ * the writes that a message's handler made, and `saySame` whether two messages are tries of the same one.
  */
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -30,16 +32,16 @@ import { type FailureContext, faultText } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { advise } from './reasons.ts';
 
-/** A sentence names at most so many writes. */
+/** A sentence names at most this many writes. */
 const MAX_WRITES = 2;
-/** The first screen of a report has so many calls and deliveries, and so many writes, beside those of the cause. */
+/** The first screen of a report has at most this many calls and deliveries, and this many writes, beside those of the cause. */
 const MAX_MESSAGES = 8;
 
 interface Pattern {
   readonly code: Exclude<keyof typeof EDGES, 'invariant/sum'>;
-  /** Whole sentences, or nothing. */
+  /** What followed the fault, in whole sentences. It may be empty. */
   readonly text: string;
-  /** The one that has to change. */
+  /** The service that has to change. */
   readonly service?: string;
   readonly culprits: readonly CallEvent[];
 }
@@ -49,17 +51,17 @@ interface Trace {
   readonly events: readonly Event[];
   readonly calls: readonly CallEvent[];
   /** The last message that got a fault. */
-  readonly hit: CallEvent | undefined;
+  readonly faulted: CallEvent | undefined;
   readonly writes: readonly CallEvent[];
-  /** Of a sum, the writes that can have moved its terms. Of any other check, all. */
+  /** The writes that can have caused the violation. For a `sum` these are the writes that can have moved its terms, and otherwise all. */
   readonly suspects: readonly CallEvent[];
   /** The writes that the run without faults has, and this one lacks. */
   readonly missing: readonly LastingWrite[];
-  /** The writes that come more often than there. */
+  /** The writes that come more often than in the run without faults. */
   readonly surplus: readonly CallEvent[];
 }
 
-/** `usualWrites` are those of this action without faults. */
+/** `usualWrites` are the lasting writes of this action without faults. */
 export function whyAcrossEdges(
   failure: FailureContext,
   usualWrites: readonly LastingWrite[],
@@ -76,8 +78,8 @@ export function whyAcrossEdges(
   const usual = usualWrites.map(({ name }) => name);
   const isSurplus = (name: string) => usual.length > 0 && timesIn(made, name) > timesIn(usual, name);
   const surplus = changing.filter((write) => isSurplus(nameOfWrite(write)));
-  const hit = calls.findLast(({ fault }) => fault !== null);
-  const trace: Trace = { events, calls, hit, writes, suspects, missing, surplus };
+  const faulted = calls.findLast(({ fault }) => fault !== null);
+  const trace: Trace = { events, calls, faulted, writes, suspects, missing, surplus };
   const pattern =
     raced(trace) ??
     overtaken(trace) ??
@@ -90,7 +92,7 @@ export function whyAcrossEdges(
     halfDone(trace) ??
     unknownPattern(trace);
 
-  const tries = calls.filter(({ place }) => place === trace.hit?.place).slice(0, 2);
+  const tries = calls.filter(({ place }) => place === trace.faulted?.place).slice(0, 2);
   const betweenServices = firstTwoOfEach(calls.filter(({ sort }) => sort === 'call' || sort === 'deliver'));
   const shown = [...betweenServices.slice(0, MAX_MESSAGES), ...firstTwoOfEach(writes).slice(-MAX_MESSAGES)];
   const rejections = firstTwoOfEach(calls.filter(isRejection));
@@ -108,7 +110,7 @@ export function whyAcrossEdges(
   return { ...advice, cause: `${seen}${terms}`, culprits: pattern.culprits };
 }
 
-/** It sets a key of Redis to what the last write of that key has set it to. */
+/** Whether the write sets a key of Redis to what the last write of that key has set it to. */
 function overwritesWithSame(write: CallEvent, writes: readonly CallEvent[]): boolean {
   if (write.fields === undefined || !/^(H?M?SET|SETEX) [^;]*$/.test(write.label)) return false;
   const previous = writes.slice(0, writes.indexOf(write)).findLast((each) => shareTable(each, write));
@@ -119,7 +121,7 @@ const isRejection = ({ sort, label }: CallEvent): boolean => sort === 'ack' && /
 
 const timesIn = (names: readonly string[], name: string): number => names.filter((each) => each === name).length;
 
-/** So that a heartbeat does not fill the screen. */
+/** Keeps the first two of each kind of call, so that a heartbeat does not fill the screen. */
 const firstTwoOfEach = (calls: readonly CallEvent[]): readonly CallEvent[] =>
   calls.filter((call) => calls.filter(({ place }) => place === call.place).indexOf(call) < 2);
 
@@ -137,7 +139,7 @@ function messageText({ sort, from, to, label, isStatement, exchange }: CallEvent
   return `${from} sent ${isStatement || (sort !== 'call' && sort !== 'read') ? `"${label}"` : label} to ${to}`;
 }
 
-/** An outage is told once. */
+/** Describes the faults of the run. An outage is described once. */
 function faultsIn(events: readonly Event[]): string {
   const sentences = events.flatMap((event) => {
     if (event.type === 'note' && isDelay(event))
@@ -152,7 +154,7 @@ function faultsIn(events: readonly Event[]): string {
 
 const isHandled = ({ sort }: CallEvent): boolean => sort === 'call' || sort === 'read' || sort === 'deliver';
 
-/** Its handler has made one of these writes, or has passed work on to another service before one of them. */
+/** Whether the message's handler has made one of these writes, or has passed work on to another service before one of them. */
 function leadsTo(writes: readonly CallEvent[], message: CallEvent, events: readonly Event[]): boolean {
   const own = writesFor(message, events);
   const handler = message.sort === 'deliver' ? message.from : message.receiver;
@@ -162,20 +164,20 @@ function leadsTo(writes: readonly CallEvent[], message: CallEvent, events: reado
   return writes.some((write) => own.includes(write) || (onward !== undefined && timeOf(write) > timeOf(onward)));
 }
 
-/** A call has taken effect after a later one: it was `late`, or it was lost, and the client's next request came before its retry. */
-function overtaken({ events, calls, hit, suspects }: Trace): Pattern | undefined {
-  if (hit === undefined) return undefined;
-  const isSequel = (event: Event) => event.type === 'note' && event.isInjection && timeOf(event) > timeOf(hit);
-  const sequel = writesFor(hit, events).length === 0 ? events.find(isSequel) : undefined;
-  const retry = sequel && calls.find((call) => timeOf(call) > timeOf(sequel) && saySame(call, hit));
-  const culprits = retry !== undefined || hit.fault === 'late' ? writesFor(retry ?? hit, events) : [];
+/** Pattern: a call has taken effect after a later one. It was `late`, or it was lost, and the client's next request came before its retry. */
+function overtaken({ events, calls, faulted, suspects }: Trace): Pattern | undefined {
+  if (faulted === undefined) return undefined;
+  const isNextRequest = (event: Event) => event.type === 'note' && event.isInjection && timeOf(event) > timeOf(faulted);
+  const nextRequest = writesFor(faulted, events).length === 0 ? events.find(isNextRequest) : undefined;
+  const retry = nextRequest && calls.find((call) => timeOf(call) > timeOf(nextRequest) && saySame(call, faulted));
+  const culprits = retry !== undefined || faulted.fault === 'late' ? writesFor(retry ?? faulted, events) : [];
   const [write] = culprits;
-  if (write === undefined || !leadsTo(suspects, retry ?? hit, events)) return undefined;
-  const isBetween = (call: CallEvent) => timeOf(call) > timeOf(hit) && timeOf(call) < timeOf(write);
-  const later = calls.find((call) => isBetween(call) && call.sort === 'call' && call.to === hit.to);
-  if (later === undefined || saySame(later, hit)) return undefined;
+  if (write === undefined || !leadsTo(suspects, retry ?? faulted, events)) return undefined;
+  const isBetween = (call: CallEvent) => timeOf(call) > timeOf(faulted) && timeOf(call) < timeOf(write);
+  const later = calls.find((call) => isBetween(call) && call.sort === 'call' && call.to === faulted.to);
+  if (later === undefined || saySame(later, faulted)) return undefined;
   const text = `${retry === undefined ? 'It' : 'The retry'} arrived after ${later.label}, and ${nameOfWrite(write)} still took effect`;
-  return { code: 'edge/overtaken', text, service: hit.to, culprits };
+  return { code: 'edge/overtaken', text, service: faulted.to, culprits };
 }
 
 /**
@@ -201,23 +203,25 @@ function carriedOutTwice({ events, calls, suspects, surplus }: Trace): Pattern |
   return undefined;
 }
 
-function forgotten({ events, hit }: Trace): Pattern | undefined {
-  const isRestartAfterCall = hit?.fault === 'restart' && hit.sort !== 'deliver';
-  if (!isRestartAfterCall || hit.outcome !== 'ok' || writesFor(hit, events).length > 0) return undefined;
+/** Pattern: a service has responded with a success, had written nothing, and was then restarted. */
+function forgotten({ events, faulted }: Trace): Pattern | undefined {
+  const isRestartAfterCall = faulted?.fault === 'restart' && faulted.sort !== 'deliver';
+  if (!isRestartAfterCall || faulted.outcome !== 'ok' || writesFor(faulted, events).length > 0) return undefined;
   return {
     code: 'edge/forgotten',
     text: 'It had written nothing to a store by then',
-    service: hit.to,
-    culprits: [hit],
+    service: faulted.to,
+    culprits: [faulted],
   };
 }
 
-function neverRedelivered({ calls, hit, missing }: Trace): Pattern | undefined {
-  if (hit === undefined || missing.length === 0) return undefined;
+/** Pattern: a consumer's writes are missing, and the message for which it should have made them never came again. */
+function neverRedelivered({ calls, faulted, missing }: Trace): Pattern | undefined {
+  if (faulted === undefined || missing.length === 0) return undefined;
   const isEarlierDelivery = (call: CallEvent) =>
-    call.sort === 'deliver' && call.from === hit.from && timeOf(call) <= timeOf(hit);
+    call.sort === 'deliver' && call.from === faulted.from && timeOf(call) <= timeOf(faulted);
   const delivery = calls.findLast(isEarlierDelivery);
-  const later = calls.filter((call) => timeOf(call) > timeOf(hit));
+  const later = calls.filter((call) => timeOf(call) > timeOf(faulted));
   if (delivery === undefined || later.some((call) => saySame(call, delivery))) return undefined;
   const service = senderOf(delivery);
   if (!missing.some(({ sender, isPublication }) => sender === service && !isPublication)) return undefined;
@@ -226,24 +230,25 @@ function neverRedelivered({ calls, hit, missing }: Trace): Pattern | undefined {
     const text = `${messageText(receipt)}, and "${delivery.label}" never came again`;
     return { code: 'edge/rejected', text, service, culprits: [receipt] };
   }
-  const code = hit.fault === 'restart' ? 'edge/lost-by-broker' : 'edge/never-redelivered';
+  const code = faulted.fault === 'restart' ? 'edge/lost-by-broker' : 'edge/never-redelivered';
   return { code, text: `"${delivery.label}" never came again`, service, culprits: [delivery] };
 }
 
-function neverPublished({ hit, writes, missing }: Trace): Pattern | undefined {
-  const service = hit && senderOf(hit);
+/** Pattern: the service that met the fault never published a message that it publishes without faults. */
+function neverPublished({ faulted, writes, missing }: Trace): Pattern | undefined {
+  const service = faulted && senderOf(faulted);
   const lacksPublication = missing.some(({ sender, isPublication }) => sender === service && isPublication);
   const write = writes.findLast((each) => senderOf(each) === service);
   if (service === undefined || !lacksPublication) return undefined;
   const code = 'edge/never-published';
   if (write !== undefined) return { code, text: `${nameOfWrite(write)} took effect`, service, culprits: [write] };
-  return hit?.sort === 'publish' ? { code, text: '', service, culprits: [hit] } : undefined;
+  return faulted?.sort === 'publish' ? { code, text: '', service, culprits: [faulted] } : undefined;
 }
 
-/** An instance has read from a store and was held there. A concurrent request has made a write, and the instance then the same. */
-function raced({ events, calls, hit, writes }: Trace): Pattern | undefined {
+/** Pattern: an instance has read from a store and was paused there. A concurrent request has made a write, and the instance then the same. */
+function raced({ events, calls, faulted, writes }: Trace): Pattern | undefined {
   const injection = events.find((event) => event.type === 'note' && event.party === CLIENT && event.isInjection);
-  if (hit !== undefined || injection === undefined) return undefined;
+  if (faulted !== undefined || injection === undefined) return undefined;
   const held = calls.find((call) => sentAt(call) < timeOf(injection) && timeOf(call) > timeOf(injection));
   const writesSince = writes.filter((write) => write.to === held?.to && timeOf(write) > timeOf(injection));
   for (const second of writesSince.filter(({ from }) => from === held?.from)) {
@@ -263,7 +268,7 @@ function raced({ events, calls, hit, writes }: Trace): Pattern | undefined {
   return undefined;
 }
 
-/** A timeout or a timer has written while a message was held. */
+/** Pattern: a timeout or a timer has written while a message was delayed. */
 function actedMeanwhile({ events, writes }: Trace): Pattern | undefined {
   const culprits = writes.filter((write) => isDuringDelay(write, events));
   const last = culprits.at(-1);
@@ -273,14 +278,14 @@ function actedMeanwhile({ events, writes }: Trace): Pattern | undefined {
   return { code: 'edge/acted-meanwhile', text, culprits: firstTwoOfEach(culprits) };
 }
 
-/** A service answers a call with an error of its own in every try, so the saga never gets past that call. */
-function keepsFailing({ calls, hit }: Pick<Trace, 'calls' | 'hit'>): Pattern | undefined {
+/** Pattern: a service answers a call with an error of its own in every try, so the saga never gets past that call. */
+function keepsFailing({ calls, faulted }: Pick<Trace, 'calls' | 'faulted'>): Pattern | undefined {
   const isOwnError = (call: CallEvent) => call.fault === null && call.status !== undefined && isUnclear(call);
   const betweenServices = calls.filter(({ sort }) => sort === 'call' || sort === 'read');
   /** An inner call comes after the call that passes its error on. */
   for (const last of betweenServices.filter(isOwnError).toReversed()) {
     const tries = betweenServices.filter(({ place }) => place === last.place);
-    const hasOutlastedFault = hit === undefined || tries.filter((call) => timeOf(call) > timeOf(hit)).length > 1;
+    const hasOutlastedFault = faulted === undefined || tries.filter((call) => timeOf(call) > timeOf(faulted)).length > 1;
     if (!hasOutlastedFault || !tries.every(isOwnError)) continue;
     const text = `${messageText(last)}, which answered ${last.status}${tries.length > 1 ? ' in every try' : ''}, without a fault at that call`;
     return { code: 'edge/keeps-failing', text, service: last.to, culprits: [last] };
@@ -288,46 +293,47 @@ function keepsFailing({ calls, hit }: Pick<Trace, 'calls' | 'hit'>): Pattern | u
   return undefined;
 }
 
-/** For a run without faults. */
+/** Whether a run without faults has a call between services that fails in every try. */
 export const isStuckAtCall = (calls: readonly CallEvent[]): boolean =>
-  keepsFailing({ calls, hit: undefined }) !== undefined;
+  keepsFailing({ calls, faulted: undefined }) !== undefined;
 
+/** Pattern: some writes took effect, and others are missing. */
 function halfDone(trace: Trace): Pattern | undefined {
-  const { hit, suspects, missing } = trace;
-  if (hit === undefined || missing.length === 0 || suspects.length === 0) return undefined;
+  const { faulted, suspects, missing } = trace;
+  if (faulted === undefined || missing.length === 0 || suspects.length === 0) return undefined;
   const text = `${listOf(suspects.map(nameOfWrite).toReversed())} took effect`;
-  return { code: mistakeAt(hit, trace), text, service: senderOf(hit), culprits: suspects.slice(-1) };
+  return { code: mistakeAt(faulted, trace), text, service: senderOf(faulted), culprits: suspects.slice(-1) };
 }
 
-/** Why the work stayed half done after the fault at `hit`. If the trace shows none of these mistakes, the code has no fix. */
-function mistakeAt(hit: CallEvent, { events, calls, writes, suspects, missing }: Trace): Pattern['code'] {
-  const earlier = suspects.filter((write) => timeOf(write) <= timeOf(hit));
-  const later = calls.filter((call) => timeOf(call) > timeOf(hit));
-  /** It need not be a suspect: a mark moves no term of a sum. */
-  const last = writes.findLast((write) => timeOf(write) <= timeOf(hit));
+/** Returns the code for why the work stayed half done after the fault at `faulted`. If the trace shows none of these mistakes, the code has no fix. */
+function mistakeAt(faulted: CallEvent, { events, calls, writes, suspects, missing }: Trace): Pattern['code'] {
+  const earlier = suspects.filter((write) => timeOf(write) <= timeOf(faulted));
+  const later = calls.filter((call) => timeOf(call) > timeOf(faulted));
+  /** This write need not be a suspect: one that only marks a step as done moves no term of a sum. */
+  const last = writes.findLast((write) => timeOf(write) <= timeOf(faulted));
   const staysAtStore = (from: CallEvent) =>
-    calls.every((call) => timeOf(call) < timeOf(from) || timeOf(call) > timeOf(hit) || call.to === hit.to);
+    calls.every((call) => timeOf(call) < timeOf(from) || timeOf(call) > timeOf(faulted) || call.to === faulted.to);
   const lacksWriteThere = missing.some(
-    ({ name, sender }) => sender === senderOf(hit) && name.endsWith(` at ${hit.to}`),
+    ({ name, sender }) => sender === senderOf(faulted) && name.endsWith(` at ${faulted.to}`),
   );
-  if (hit.isStatement && last?.from === hit.from && staysAtStore(last) && lacksWriteThere)
+  if (faulted.isStatement && last?.from === faulted.from && staysAtStore(last) && lacksWriteThere)
     return 'edge/separate-writes';
 
-  const isSettled = later.some((call) => saySame(call, hit) && call.fault === null && !isUnclear(call));
+  const isSettled = later.some((call) => saySame(call, faulted) && call.fault === null && !isUnclear(call));
   const isLeftStanding = (write: CallEvent) =>
-    write.isStatement === true && !writes.some((each) => timeOf(each) > timeOf(hit) && shareTable(each, write));
+    write.isStatement === true && !writes.some((each) => timeOf(each) > timeOf(faulted) && shareTable(each, write));
   if (events.some(isCrash)) return isSettled ? 'edge/half-done' : 'edge/not-resumed';
   if (isSettled) return 'edge/half-done';
-  const hasTakenEffect = hit.changes.length > 0 || writes.includes(hit) || writesFor(hit, events).length > 0;
-  if (isUnclear(hit) && hasTakenEffect) return 'edge/taken-for-failed';
+  const hasTakenEffect = faulted.changes.length > 0 || writes.includes(faulted) || writesFor(faulted, events).length > 0;
+  if (isUnclear(faulted) && hasTakenEffect) return 'edge/taken-for-failed';
   /** A program that has reported success has overlooked the error, and has not given up. */
   const hasReportedSuccess = callsIn(events).some(
-    (call) => call.from === CLIENT && call.outcome === 'ok' && call.status !== 202 && timeOf(hit) < endOf(call),
+    (call) => call.from === CLIENT && call.outcome === 'ok' && call.status !== 202 && timeOf(faulted) < endOf(call),
   );
   return !hasReportedSuccess && earlier.some(isLeftStanding) ? 'edge/not-undone' : 'edge/half-done';
 }
 
-/** It names the writes that came more often than without faults. */
+/** This is the fallback. It names the writes that came more often than without faults. */
 function unknownPattern({ surplus, suspects }: Trace): Pattern {
   const harmful = surplus.filter((write) => suspects.includes(write));
   const names = harmful.map(nameOfWrite);

@@ -1,6 +1,7 @@
 /**
- * Why an effect or a hold is left although the program said that nothing is (SAGA-LEAK). The last call for the effect tells most:
- * either it was an undo that did not go through, or the program has stopped without any undo.
+ * Explains for `diagnosis.ts` why an effect or a hold is left although the program said that nothing is (SAGA-LEAK). The last call for the effect tells most:
+ * either it was an undo that did not go through, or the program has stopped without any undo. A call `isUnclear` if its response does not say whether it took
+ * effect.
  */
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';

@@ -13,7 +13,7 @@ export function whyMisread(rule: string, evidence: Evidence): Advice | undefined
   return rule === 'SAGA-SUCCESS' ? misreadAsSuccess(evidence) : undefined;
 }
 
-/** The provider had only accepted the call, and had not decided yet. */
+/** Finds a call that the provider had only accepted, and had not decided yet. A call's `caveat` says why its response was not final. */
 function misreadAsSuccess({ writes }: Evidence): Advice | undefined {
   const last = writes.findLast(({ outcome }) => outcome === 'ok');
   if (last?.caveat !== 'undecided' || undoes(last) || last.isPage) return undefined;

@@ -1,4 +1,8 @@
-/** Why an effect is missing although the program reported success, and why one was undone that never happened. */
+/**
+ * Explains for `diagnosis.ts` why an effect is missing although the program reported success (SAGA-SUCCESS), and why one was undone that never happened
+ * (SAGA-PHANTOM). Each function chooses a code of `causes.ts`, or returns `UNEXPLAINED`. A call `isUnclear` if its response does not say whether it took
+ * effect, and `isReplay` if it got the response that the provider had stored under its key.
+ */
 
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { endOf, sentAt } from '../history/time.ts';
@@ -38,7 +42,7 @@ function whyNeverMade(evidence: Evidence): Advice {
   return advise('missing/refused', facts);
 }
 
-/** The server had already reported success when it made the call, so it could not pass the refusal on to its client. */
+/** Whether the server had already reported success when it made the call, so that it could not pass the refusal on to its client. */
 function isDeclinedAfterSuccess(call: CallEvent, evidence: Evidence): boolean {
   const request = evidence.requestBefore(call);
   const hasReportedSuccess = request?.outcome === 'ok' && endOf(request) < sentAt(call);

@@ -1,6 +1,6 @@
 /**
- * Why a server refuses a request although no fault was injected. Most often the effects file lacks a field, such as a signature,
- * a login or an earlier action. The guesses are tried from the most specific to the most general.
+ * Guesses for `diagnosis.ts` why a server refuses a request although no fault was injected (EFFECT-WORKS). Most often the effects file lacks a field, such as a
+ * signature, a login or an earlier action. The guesses are tried from the most specific to the most general, and `file-causes.ts` has their texts.
  */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
@@ -11,13 +11,13 @@ import { type Advice, advise } from './reasons.ts';
 const NOT_LOGGED_IN = [401, 403, 419];
 const NO_SUCH_ROUTE = [404, 405];
 
-/** The name of the environment variable that most likely has the secret of a webhook. */
+/** Returns the name of the environment variable that most likely has the secret of a webhook. */
 function secretOf({ env, server, passEnv = [] }: Spec): string | undefined {
   const names = [...Object.keys({ ...env, ...server?.env }), ...passEnv];
   return names.find((name) => /HOOK|SIGN|HMAC/i.test(name)) ?? names.find((name) => /SECRET$/i.test(name));
 }
 
-/** `leftHeld` has the effects of which the order still has a hold in the end. */
+/** `failed` is the last request that did not succeed. `leftHeld` has the effects of which the order still has a hold in the end. */
 export function whyRefused(
   spec: Spec,
   evidence: Evidence,
@@ -30,6 +30,7 @@ export function whyRefused(
   if (notFound !== undefined)
     return advise('works/no-object', { ...facts, call: notFound.label, service: notFound.to });
 
+  // `demands` says whether the response asks for a signature or for an idempotency key.
   const { status = 0, demands } = failed ?? {};
   const secret = secretOf(spec);
   const isRefusedAtOnce = [400, 401, 403].includes(status) && laterCalls.every(({ effect }) => effect === null);

@@ -1,7 +1,7 @@
 /**
  * The second step of the advice. `diagnosis.ts` has looked at single responses. This file looks at the parts of the program (the
- * lanes): which of them made the wrong write or call, and what it had read or been told.
- * - If the diagnosis is enough, its cause only gets the name of the lane (`parties.ts`).
+ * origins): which of them made the wrong write or call, and what it had read or been told.
+ * - If the diagnosis is enough, its cause only gets the name of the origin (`parties.ts`).
  * - Otherwise the first pattern of `races.ts` or `sequences.ts` that fits gives the cause.
  *
  * Only recorded events count, and never which fault the schedule has. A fix is given only if the trace shows the mistake that it repairs.
@@ -19,7 +19,7 @@ import { isUndisturbed } from './patterns.ts';
 import { firstOverlap, overlap, staleRead } from './races.ts';
 import { duplicateCarriedOut, inSequence, paidLate, skippedByRetry, swallowedError } from './sequences.ts';
 
-/** The reason codes that speak of the program's calls to a provider, apart from those that blame the file. */
+/** This matches the reason codes that speak of the program's calls to a provider, apart from those that blame the file. */
 const ABOUT_CALLS = /^(twice|left|missing|phantom)\/(?!key-elsewhere|mock|no-fault-)/;
 
 /** A program may pass every repeat on, and leave it to its provider to refuse it. The mock does so only if it is told. */
@@ -38,15 +38,15 @@ export function whySeen(failure: FailureContext): Explanation {
   const { code } = finding.reason;
   const needsPattern = code === 'unexplained' || code === 'invariant/changed' || isDiagnosisTooNarrow(failure);
   if (needsPattern) return combined(failure, withUnsentUndo(failure, byPattern(failure)));
-  const cause = ABOUT_CALLS.test(code) ? causeWithLanes(failure) : finding.cause;
+  const cause = ABOUT_CALLS.test(code) ? causeWithOrigins(failure) : finding.cause;
   const mayComeFromOutbox = failure.isDouble && !failure.calls.some(isTroubled);
   return { ...finding, cause: mayComeFromOutbox ? cause + whoFilledOutbox(failure) : cause };
 }
 
-const causeWithLanes = (failure: FailureContext): string =>
+const causeWithOrigins = (failure: FailureContext): string =>
   failure.isDouble ? causeWithConcurrentRequests(failure) : causeWithCaller(failure);
 
-/** The first pattern that is seen. */
+/** Returns the first pattern that fits. The order matters: a specific pattern goes before a general one. */
 const byPattern = (failure: FailureContext): Explanation =>
   lostWrite(failure) ??
   staleRead(failure) ??
@@ -57,13 +57,13 @@ const byPattern = (failure: FailureContext): Explanation =>
   skippedByRetry(failure) ??
   inSequence(failure);
 
-/** A reason about single calls is too narrow if several lanes, or time, had a part in them. */
+/** A reason about single calls is too narrow if several origins, or time, had a part in them. */
 function isDiagnosisTooNarrow(failure: FailureContext): boolean {
   const { finding, writes, calls, events, lanes, spec } = failure;
   const { code } = finding.reason;
   if (!ABOUT_CALLS.test(code)) return false;
-  const writingLanes = new Set(writes.map((call) => failure.laneOf(call)));
-  const haveSeveralLanesWritten = writingLanes.size > 1 && !calls.some(isTroubled);
+  const writingOrigins = new Set(writes.map((call) => failure.laneOf(call)));
+  const haveSeveralOriginsWritten = writingOrigins.size > 1 && !calls.some(isTroubled);
   /** A provider may rightly refuse what a concurrent request has made pointless. */
   const mayBeDueToOverlap =
     /^(left|missing)/.test(code) &&
@@ -72,7 +72,7 @@ function isDiagnosisTooNarrow(failure: FailureContext): boolean {
     firstOverlap(failure) !== undefined;
   const mayHaveForgottenKey = code === 'twice/same-key' && spec.clock !== undefined && events.some(isClockStep);
   const hasTimePassed = events.some(isDelay) || mayHaveForgottenKey;
-  return haveSeveralLanesWritten || mayBeDueToOverlap || hasTimePassed;
+  return haveSeveralOriginsWritten || mayBeDueToOverlap || hasTimePassed;
 }
 
 /** Joins the pattern with what the diagnosis (the `finding`) knew and the pattern does not say. */
@@ -92,7 +92,7 @@ function combined(failure: FailureContext, pattern: Explanation): Explanation {
   return { ...pattern, cause, fix: wouldKeyOutlastDowntime(failure) ? finding.fix : '' };
 }
 
-/** The call was sent again after a kill, and the downtime was so short that the provider would still have known a stable key. */
+/** Whether the call was sent again after a kill, and the downtime was so short that the provider would still have known a stable key. */
 function wouldKeyOutlastDowntime({ finding, events, writes, spec }: FailureContext): boolean {
   const [first, second] = writes;
   const lacksKey = ['twice/new-key', 'twice/no-key', 'twice/no-lookup'].includes(finding.reason.code);
@@ -123,14 +123,14 @@ function withUnsentUndo(failure: FailureContext, explanation: Explanation): Expl
   };
 }
 
-/** If the request that made the effect then refused its client, and nothing else concerns the order, only that request is told. */
+/** If the request that made the effect then refused its client, and nothing else concerns the order, this describes only that request. */
 function loneRefusalText(made: CallEvent, failure: FailureContext): string | undefined {
-  const lane = failure.laneOf(made);
+  const origin = failure.laneOf(made);
   const isUnrelated = ({ name, request }: Lane) =>
     name === GIVEN || (request !== undefined && !failure.mayBeForAffectedOrder(request));
-  const isOnlyRelatedLane = failure.lanes.every((each) => each === lane || isUnrelated(each));
+  const isOnlyRelatedOrigin = failure.lanes.every((each) => each === origin || isUnrelated(each));
   const hasNothingElseFailed = isUndisturbed(failure) && !failure.events.some(isCrash);
-  if (lane.request?.outcome !== 'refused' || !isOnlyRelatedLane || !hasNothingElseFailed) return undefined;
-  const writesSince = lane.calls.filter((call) => timeOf(call) >= timeOf(made) && !isReading(call));
-  return `${failure.name(lane)} ${failure.describeAll(writesSince, lane.request)}`;
+  if (origin.request?.outcome !== 'refused' || !isOnlyRelatedOrigin || !hasNothingElseFailed) return undefined;
+  const writesSince = origin.calls.filter((call) => timeOf(call) >= timeOf(made) && !isReading(call));
+  return `${failure.name(origin)} ${failure.describeAll(writesSince, origin.request)}`;
 }

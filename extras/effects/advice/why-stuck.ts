@@ -1,4 +1,7 @@
-/** Why a program came to no outcome (EFFECT-ENDS): it hung, made calls without end, or reported no outcome in any restart. */
+/**
+ * Explains for `diagnosis.ts` why a program came to no outcome (EFFECT-ENDS): a lock in Redis that never expires turned it away, it hung, it made calls without
+ * end, or it reported no outcome in any restart. `causes.ts` has the text of each code.
+ */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { isOwnCall, isRestart, lockedOutAt } from '../history/calls.ts';
@@ -7,7 +10,7 @@ import { keyClashIn, replyOf, requestText } from './evidence.ts';
 import { faultText } from './failure-context.ts';
 import { type Advice, advise } from './reasons.ts';
 
-/** `limit`: the limit at which the harness ended the run, if it did. `said`: how the last start of a script has ended. */
+/** `limit` is the limit at which the harness ended the run, if it did. `said` tells how the last start of a script has ended. */
 export function whyStuck(events: readonly Event[], { limits }: Spec, limit: Limit | undefined, said = ''): Advice {
   const lockedOut = lockedOutAt(events);
   if (lockedOut !== undefined) return advise('redis/lock-left', { statement: lockedOut.label });
@@ -31,7 +34,7 @@ export function whyStuck(events: readonly Event[], { limits }: Spec, limit: Limi
   return whyHanging(events, last) ?? advise('ends/hang', { what: limit.what, ms: limits.runMs });
 }
 
-/** The program hangs at a call that got a fault, or it makes no call at all for a request that follows a failed one. */
+/** Finds a program that hangs at a call that got a fault, or that makes no call at all for a request that follows a failed one. */
 function whyHanging(events: readonly Event[], lastCall: CallEvent | undefined): Advice | undefined {
   const requests = callsIn(events).filter(({ from }) => from === CLIENT);
   const [previousRequest, request] = [requests.at(-2), requests.at(-1)];

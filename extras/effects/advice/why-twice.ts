@@ -1,6 +1,7 @@
 /**
- * Why two calls both took effect (SAGA-DOUBLE). The cause has two halves: what led to the second call ("after the restart the request
- * was sent again"), and why the service did not recognize it as a retry ("under a new idempotency key").
+ * Explains for `diagnosis.ts` why two calls both took effect (SAGA-DOUBLE). The cause has two halves: what led to the second call ("after the restart the
+ * request was sent again"), and why the service did not recognize it as a retry ("under a new idempotency key"). A call's `incarnation` changes with each
+ * restart of the program, and its `otherKey` is a key that it sent in another place than the file names.
  */
 
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';

@@ -1,7 +1,7 @@
 /**
- * An *account* sets what happened to one effect of one order beside what the client was led to expect. For example: the provider
- * has applied `charge` for order 1, and the client expects it to be reverted, because the program reported failure. Most rules
- * only compare these two sides.
+ * Makes the accounts that `check.ts` gives to the rules. An *account* sets what happened to one effect of one order beside what the client was led to expect.
+ * For example: the provider has applied `charge` for order 1, and the client expects it to be reverted, because the program reported failure. Most rules only
+ * compare these two sides. An effect with `at` lies at that provider, and one without lies in the program's own records.
  */
 import { type Effect, formOf, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import {
@@ -30,21 +30,21 @@ import { promiseText } from './promise-text.ts';
 export interface Account {
   readonly order: Order;
   readonly effect: Effect;
-  /** The changes were counted at a provider. Otherwise they are what the program's own records say: a book, or a `list`. */
+  /** True if the changes were counted at a provider. Otherwise they are what the program's own records say: a book, or a `list`. */
   readonly isAtProvider: boolean;
   /** The program's calls to the provider for this effect and order. */
   readonly events: readonly Event[];
   /** What has happened to the effect. */
   readonly changes: readonly Change[];
-  /** The state in which it must end. */
+  /** The state in which the effect must end. */
   readonly expected: Expected;
-  /** Why that is expected, as a clause: "the program reported failure". */
+  /** Why that state is expected, as a clause: "the program reported failure". */
   readonly promise: string;
   /** The client never learnt the outcome, so the expectation comes from the program's own list. */
   readonly isExpectedByList?: true;
 }
 
-/** For each order, the accounts at providers come before those of the program's own records. */
+/** Returns the accounts of a run. For each order, those at providers come first. `check.ts` ranks violations by this order. */
 export function accountsOf(spec: Spec, history: History): readonly Account[] {
   return history.orders.flatMap((order) => {
     const counted = [...spec.effects, ...spec.books].filter(({ name }) => order.effects.includes(name));
@@ -78,7 +78,10 @@ function isCallFor(effect: Effect, order: Order, event: Event): boolean {
   return isOwnCall(call) && isAbout(effect, order, call);
 }
 
-/** What had happened to the effect when the snapshot was taken. At a provider, the snapshot `end` stands for all events. */
+/**
+ * Returns what had happened to the effect when the snapshot was taken. At a provider, the snapshot `end` stands for all events. `withoutAllowedCopies` removes
+ * the duplicates that `atLeastOnce` permits.
+ */
 export function changesAt(
   snapshot: Snapshot | undefined,
   order: Order,
@@ -92,7 +95,7 @@ export function changesAt(
   return withoutAllowedCopies(effect, changes);
 }
 
-/** The last change of each rest that a partial capture has left of the account's hold. `changes` has none of them. */
+/** A partial capture leaves a *rest* of a hold, which the account's `changes` omit. This returns the last change of each such rest. */
 export function restsOf({ effect, order }: Account, { events }: History): readonly Change[] {
   const changes = events.flatMap(changesIn).filter((change) => isAbout(effect, order, change));
   const lastChanges = new Map(changes.map((change) => [change.id, change]));

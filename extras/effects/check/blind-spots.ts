@@ -1,6 +1,6 @@
 /**
- * Warns where a file says too little for a bug to be seen, whatever the program does. Each warning goes to `lookups.miss` with
- * its place in the file, and with `false`, since it does not prevent a pass.
+ * Warns where an effects file says too little for a bug to be seen, whatever the program does. `../search/job.ts` calls it in the run without faults. Each
+ * warning goes to `lookups.miss(path, text, isDecisive)` with its path in the file, and with `false`, since it does not prevent a pass.
  */
 import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
@@ -30,7 +30,7 @@ function reportActionsWithoutClaims(spec: Spec, lookups: Lookups): void {
   }
 }
 
-/** The file has a database, and no book, invariant or list that would show what is in it. */
+/** Warns if the file has a database, and no book, invariant or list that would show what is in it. */
 function reportUnreadDatabase(spec: Spec, lookups: Lookups): void {
   const { actions, effects, books, always } = spec;
   const [database] = databasesOf(spec);

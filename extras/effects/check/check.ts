@@ -1,6 +1,7 @@
 /**
- * The checker. It applies every rule to the history of one run. One bug often breaks several rules, so it then sorts the
- * violations, and reports only the worst of those that likely have the same cause.
+ * `check` is the checker. It applies every rule to the history of one run, and is called for each run of a search. One bug often violates several rules, so it
+ * then sorts the violations, and reports only the worst of those that likely have the same cause. A violation that a correct program could have had too becomes
+ * a warning.
  */
 
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -18,9 +19,9 @@ export interface Violation extends RuleViolation {
 }
 
 export interface Verdict {
-  /** What is reported. Of violations that likely have one cause, only the worst is here. */
+  /** The violations that are reported. Of those that likely have one cause, only the worst is here. */
   readonly violations: readonly Violation[];
-  /** The other violations, which likely follow from those. */
+  /** The other violations, which likely follow from the reported ones. */
   readonly consequences: readonly Violation[];
   readonly warnings: readonly Remark[];
   /** The ids of the cases that this run has put to the test. Only rules with a `situation` are listed. */
@@ -31,7 +32,7 @@ export function check(spec: Spec, history: History): Verdict {
   const input: RuleInput = { spec, history, accounts: accountsOf(spec, history) };
   const all = RULES.flatMap((rule) => RULE[rule].check(input).map((violation) => ({ ...violation, rule })));
   const { kept, excuses } = withoutExcused(worstFirst(all, input), input);
-  const violations = firstOfEachCause(withoutUnawaited(kept, history), spec);
+  const violations = firstOfEachCause(withoutRepairable(kept, history), spec);
   return {
     violations,
     consequences: kept.filter((violation) => !violations.includes(violation)),
@@ -46,22 +47,26 @@ export function check(spec: Spec, history: History): Verdict {
 /** Whether the violation says that a response is untrue. A write after that response can still mend it. */
 export const mayResolveLater = ({ rule }: Violation): boolean => RULE[rule].mayResolveLater === true;
 
-/** Work that is still under way may look like these violations. */
+/** Whether work that is still under way could look like this violation. */
 export const isUnfinished = (violation: Violation): boolean =>
   mayResolveLater(violation) || ['EFFECT-BOOKS', 'EFFECT-ALL-OR-NONE', 'EFFECT-AMOUNT'].includes(violation.rule);
 
+/** Whether later work of the program could still repair this violation. */
 export const isUnmended = (violation: Violation): boolean =>
   isUnfinished(violation) || violation.rule === 'EFFECT-INVARIANT';
 
-/** A run that was lost early has not waited for all the program's work. So it reports nothing else that such work could have mended. */
-function withoutUnawaited(violations: readonly Violation[], { lostCases = [] }: History): readonly Violation[] {
+/**
+ * A run with `lostCases` had failed those cases permanently, so it did not wait for all the program's work. This drops the other violations that such work
+ * could have repaired.
+ */
+function withoutRepairable(violations: readonly Violation[], { lostCases = [] }: History): readonly Violation[] {
   const isLost = ({ rule, name }: Violation) => lostCases.includes(caseId(rule, name));
   return violations.some(isLost) ? violations.filter((each) => isLost(each) || !isUnmended(each)) : violations;
 }
 
 /**
- * Wrong counts come first, in the order of their accounts. Then come wrong responses, and then the rest. Within each of these
- * groups, the order of the rules decides.
+ * Sorts the violations. Wrong counts come first, in the order of their accounts. Then come wrong responses, and then the rest. Within each of these groups, the
+ * order of the rules decides.
  */
 function worstFirst(violations: readonly Violation[], { spec, accounts }: RuleInput): readonly Violation[] {
   const groupOf = ({ rule, account, operation }: Violation): number => {
@@ -74,7 +79,7 @@ function worstFirst(violations: readonly Violation[], { spec, accounts }: RuleIn
   return violations.toSorted((a, b) => groupOf(a) - groupOf(b) || rankOf(a.rule) - rankOf(b.rule));
 }
 
-/** The place of a rule in the list. One with `reportedBefore` moves to half a place before that other rule. */
+/** Returns the place of a rule in the list. One with `reportedBefore` moves to half a place before that other rule. */
 function rankOf(rule: RuleId): number {
   const { reportedBefore } = RULE[rule];
   return reportedBefore === undefined ? RULES.indexOf(rule) : RULES.indexOf(reportedBefore as RuleId) - 0.5;
@@ -91,7 +96,7 @@ function firstOfEachCause(violations: readonly Violation[], spec: Spec): readonl
   });
 }
 
-/** The part of a run that can fail by itself. Undefined stands for the whole run. */
+/** Returns the part of a run that can fail by itself. Undefined stands for the whole run. */
 function failingUnitOf({ account, order }: Violation, spec: Spec): Account | Order | undefined {
   switch (formOf(spec)) {
     /** A script takes its steps in turn, so each of its effects can fail by itself. */
@@ -118,6 +123,7 @@ function withoutExcused(all: readonly Violation[], input: RuleInput) {
   const violations = all.filter((_, index) => doubts[index] === undefined);
   const isAfterUnsafeRepeat = ({ order }: Violation) =>
     order !== undefined && operationsFor(order, history).some(({ isRepeatedUnsafely }) => isRepeatedUnsafely);
+  // A provider that has stored a 500 under the idempotency key repeats it for every retry, so no program can learn the outcome.
   const isUnknowable = ({ rule }: Violation) => rule === 'EFFECT-ENDS' && hasStoredError(history.events);
   const excuses = all.flatMap(({ rule, name, text }, index): readonly Remark[] => {
     if (doubts[index] === undefined) return [];

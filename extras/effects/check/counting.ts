@@ -1,4 +1,7 @@
-/** Helpers and texts for the rules that count effects: those that find an effect doubled, missing or left over. */
+/**
+ * Has helpers and texts for the rules in `rules/` that count effects, and so find an effect duplicated, missing or left over. `countsOf(changes)` says how many
+ * resources are left `held`, and how many are applied (`stands`). Golden reports pin the texts.
+ */
 import { type Effect, formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { countsOf, stateOf } from '../history/counts.ts';
 import { countedEffectsOf } from '../history/writers.ts';
@@ -8,14 +11,16 @@ import type { RuleViolation } from './rule.ts';
 export const namesOf = (items: readonly { readonly name: string }[]): readonly string[] =>
   items.map(({ name }) => name);
 
-/** The counted effects that are not `optional`: a success must make them, and a failure must not leave them. */
+/** Returns the counted effects that are not `optional`: a success must make them, and a failure must not leave them. */
 export const requiredEffectsOf = (spec: Spec): readonly Effect[] =>
   countedEffectsOf(spec).filter(({ optional }) => optional !== true);
 
-/** The effect is counted in a server's own book or list. If it is missing there, the server has lost a write that it acknowledged. */
+/** Whether the effect is counted in a server's own book or list. If it is missing there, the server has lost a write that it acknowledged. */
 export const isRecordOfServer = ({ at }: Effect, spec: Spec): boolean => at === undefined && formOf(spec) !== 'script';
 
-/** Adds to the text where the violation is, if the effect's name does not tell: "in the books, …", or the order of a batch. */
+/**
+ * Makes a violation of an account. It adds to the text where the violation is, if the effect's name does not tell: "in the books, …", or the order of a batch.
+ */
 export function violationOf(account: Account, text: string): RuleViolation {
   const { effect, order } = account;
   const isBook = effect.place?.[0] === 'books';
@@ -30,7 +35,7 @@ export function violationOf(account: Account, text: string): RuleViolation {
   };
 }
 
-/** For an account that breaks SAGA-DOUBLE. If fewer than two resources are left, it is the undo that was doubled. */
+/** Words a violation of SAGA-DOUBLE. If fewer than two resources are left, it is the undo that was duplicated. */
 export function doubledText({ effect, changes }: Pick<Account, 'effect' | 'changes'>): string {
   const { held, stands } = countsOf(changes);
   if (held + stands < 2) return `${effect.name} was undone twice`;

@@ -24,7 +24,7 @@ import {
 interface Decisions {
   isCommit(operation: Operation): boolean;
   isAbort(operation: Operation): boolean;
-  /** The file calls them `commit` and `abort`. If they are only inferred, an action may do more than decide, such as refund. */
+  /** True if the file calls them `commit` and `abort`. If they are only inferred, an action may do more than decide, such as refund. */
   readonly areDeclared: boolean;
   /** The provider can undo the effect, and no other action asks for that. So an abort after the commit is a request for a refund. */
   readonly abortMayUndo: boolean;
@@ -35,7 +35,7 @@ export interface DecisionPair {
   readonly abort: Operation;
 }
 
-/** Undefined unless the file has a hold of this effect, and requests for both decisions. */
+/** Returns how a hold of this effect is decided. The result is undefined unless the file has such a hold, and requests for both decisions. */
 export const decisionsOn = (effect: string, spec: Spec): Decisions | undefined =>
   decisionsOfResource(effect, spec) ?? decisionsOfActions(effect, spec);
 
@@ -84,7 +84,7 @@ function decisionsOfActions(effect: string, spec: Spec): Decisions | undefined {
   };
 }
 
-/** The commit and the abort that were both acknowledged for this order, unless both can be true. */
+/** Returns the commit and the abort that were both acknowledged for this order, unless both responses can be true. EFFECT-EXCLUSIVE reports such a pair. */
 export function conflictOn(effect: string, order: Order, spec: Spec, history: History): DecisionPair | undefined {
   const decisions = decisionsOn(effect, spec);
   if (decisions === undefined) return undefined;

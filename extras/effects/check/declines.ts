@@ -1,4 +1,7 @@
-/** When someone other than the program has decided an order. The program then cannot keep what it has promised. */
+/**
+ * Finds out whether someone other than the program has decided an order: a provider has declined a call or let a hold expire, or a customer has to pay on a
+ * payment page. The program then cannot keep what it has promised, so `queued-jobs.ts` and `rules/promise.ts` excuse it.
+ */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
@@ -10,13 +13,16 @@ import type { History } from '../history/history.ts';
 export const isDeclined = ({ fault }: CallEvent): boolean =>
   fault === 'refused' || QUIRKS.some((quirk) => quirk === fault);
 
-/** The calls that are, or may be, for this order. */
+/** Returns the calls that are, or may be, for this order. A call's `subject` is the order that it names, and is empty if it names none. */
 function callsFor(order: string | null, { events, orders }: History): readonly CallEvent[] {
   const isAmbiguous = order === null || orders.some((each) => each.isAmbiguous);
   return callsIn(events).filter(({ subject }) => isAmbiguous || subject === order || subject === '');
 }
 
-/** A mock that refuses to capture what the program itself has voided has declined nothing. Of a real provider, that cannot be told. */
+/**
+ * Whether a provider has declined a call for the order, or has let a hold expire. A mock's refusal counts only if it was an injected fault, since a mock also
+ * refuses to capture what the program itself has voided. Of a real provider (`upstream`) the reason is not known, so every refusal counts.
+ */
 export function hasProviderDeclined(order: string | null, { services }: Spec, history: History): boolean {
   const isRefusedUpstream = ({ to, outcome }: CallEvent) =>
     outcome === 'refused' && services.some(({ name, upstream }) => name === to && upstream !== undefined);
@@ -27,6 +33,6 @@ export function hasProviderDeclined(order: string | null, { services }: Spec, hi
   );
 }
 
-/** The order has a payment page, on which the customer may pay late or never. */
+/** Whether the order has a payment page, on which the customer may pay late or never. */
 export const isLeftToCustomer = (order: string | null, history: History): boolean =>
   callsFor(order, history).some(({ isPage }) => isPage === true);

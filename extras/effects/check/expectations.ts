@@ -35,7 +35,7 @@ export function mayDoAnythingTo(effect: string, action: string, spec: Spec): boo
   return claims?.size === 0 && !leaves.includes(effect);
 }
 
-/** The amount that the file gives the operation's action. */
+/** Returns the amount that the file gives the operation's action, in its field `sum`. */
 export const amountOf = (operation: Operation, spec: Spec): number | undefined =>
   spec.actions.find(({ name }) => name === operation.name)?.sum;
 
@@ -108,7 +108,7 @@ function rulesOut(success: Operation, unclear: Operation, claimOfSuccess: State)
   return unclear.isPending === true && claimOfSuccess === 'gone' && precedes(unclear, success);
 }
 
-/** Something has happened after which the outcomes no longer tell the state of the effect. */
+/** Whether something has happened after which the outcomes no longer tell the state of the effect. */
 function isUnpredictable(effect: string, operations: readonly Operation[], spec: Spec): boolean {
   const isRelevant = ({ claims }: Operation) => Object.hasOwn(claims, effect);
   const successes = operations.filter((operation) => isRelevant(operation) && hasSucceeded(operation));

@@ -1,4 +1,8 @@
-/** An accepted job that is not done must leave a trace. This file says whether the harness has seen one, or could have overlooked one. */
+/**
+ * A program that gives up a job which it has accepted must leave a record of that, such as a row in the state "failed". This file tells `queued-jobs.ts` and
+ * `warnings.ts` whether the harness has seen such a record in the books, or could have overlooked a later retry. The *horizon* is the time that the harness
+ * lets pass at the end of a run.
+ */
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
@@ -15,12 +19,12 @@ export const HOW_TO_DECLARE_FAILED_JOBS =
 const recordsOf = ({ order }: Operation, history: History): readonly RecordReading[] =>
   snapshotAt('end', history)?.records.filter((record) => record.order === order) ?? [];
 
+/** Whether a record of the order has an item in a state that the file lists under `gone`. */
 export const isBookedAsFailed = (operation: Operation, history: History): boolean =>
   recordsOf(operation, history).some(({ revertedItems = 0 }) => revertedItems > 0);
 
 /**
- * Whether the books tell of the failure: they do not say "done", and they have a state under `gone`, or their table was written
- * after the error.
+ * Whether the books record the failure: they do not say "done", and they have a state under `gone`, or their table was written after the failed call `error`.
  */
 export function isFailureRecorded(error: CallEvent, operation: Operation, spec: Spec, history: History): boolean {
   const isBookedAsDone = recordsOf(operation, history).some(
@@ -35,7 +39,7 @@ export function isFailureRecorded(error: CallEvent, operation: Operation, spec: 
   );
 }
 
-/** The places at which a job that was given up may be kept. */
+/** Names the places at which a job that was given up may be kept, for the text of a warning. */
 export function storesOf({ installed, allow = [] }: Spec): readonly string[] {
   const servers = [...installed.map(({ name }) => name), ...allow.map((port) => `the server at ${port}`)];
   return servers.length > 0 ? servers : ['the data folder'];

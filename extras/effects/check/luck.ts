@@ -36,13 +36,17 @@ const COMMIT = 'commit';
 
 const sendingTimeOf = (event: Event): number => (event.type === 'call' ? sentAt(event) : timeOf(event));
 
+/** Returns the warnings for one account at a provider. `warnings.ts` calls it. */
 export function luckIn(account: Account, spec: Spec, history: History): readonly Remark[] {
   const { effect, events } = account;
   if (effect.atLeastOnce === true) return [];
   const takesKeys = spec.services.some(({ name, key }) => name === effect.at && key !== undefined);
   const ownEvents = new Set(events);
   const withWebhooks = history.events.filter((event) => ownEvents.has(event) || isWebhookAbout(account, event));
-  /** A call that the harness has held is recorded after its retry, although the program had given it up before. */
+  /**
+   * A call that the harness has delayed is recorded after its retry, although the program had given it up before. So the events are sorted by when they were
+   * sent.
+   */
   const asSent = withWebhooks.toSorted((a, b) => sendingTimeOf(a) - sendingTimeOf(b));
   const observations = [...observationsOf(asSent, takesKeys), ...reportedEndOf(account, spec, history)];
   const violated = violatedBySaga(PROPERTIES, [BEGIN, COMMIT], observations);
@@ -62,7 +66,7 @@ function isWebhookAbout({ effect, order }: Account, event: Event): boolean {
   return order.name === null || event.subject === order.name;
 }
 
-/** The end of the saga, if the program has reported an outcome. A program that has given its job up, or has merely ended, has reported none. */
+/** Returns the end of the saga, if the program has reported an outcome. A program that has given its job up, or has merely ended, has reported none. */
 function reportedEndOf({ expected, order }: Account, spec: Spec, history: History): readonly Observed[] {
   const hasMerelyEnded =
     expected === 'settled' && operationsFor(order, history).some(({ outcome }) => outcome === 'ended');
@@ -73,7 +77,7 @@ function reportedEndOf({ expected, order }: Account, spec: Spec, history: Histor
 
 function observationsOf(events: readonly Event[], takesKeys: boolean): readonly Observed[] {
   const knownIds = new Set<string>();
-  /** The steps and keys of the calls that have succeeded so far. */
+  /** This set has the step and key of each call that has succeeded so far. */
   const succeeded = new Set<string>();
   const keyOf = keysOfTries();
   return events.flatMap((event, index): readonly Observed[] => {
@@ -86,6 +90,7 @@ function observationsOf(events: readonly Event[], takesKeys: boolean): readonly 
     }
     if (event.type !== 'call') return created;
 
+    // `news` is set for a webhook, and says which effect it reports on.
     const { verb, news } = event;
     if (news?.isOfHold === true) return resolvedBy(event, BEGIN);
     if (news !== undefined || isRead(verb)) return [...resolvedBy(event, BEGIN), ...resolvedBy(event, COMMIT)];
@@ -107,7 +112,10 @@ function observationsOf(events: readonly Event[], takesKeys: boolean): readonly 
   });
 }
 
-/** A new key is right while every earlier try of the step was refused for good. The monitor gets such a key as that of the first try. */
+/**
+ * Returns a function that gives the key which the monitor sees for a try. A new key is right while every earlier try of the step was definitely refused, so the
+ * monitor gets such a key as that of the first try.
+ */
 function keysOfTries(): (call: CallEvent, step: string, key: string) => string {
   const [rightKeys, mayHaveActed] = [new Set<string>(), new Set<string>()];
   return ({ outcome }, step, key) => {

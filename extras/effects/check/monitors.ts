@@ -19,11 +19,12 @@ export type SagaRule = 'SAGA-DOUBLE' | 'SAGA-PHANTOM' | 'SAGA-SUCCESS' | 'SAGA-L
 /** An observation, and the step of the saga that it is about. */
 export type Observed = readonly [body: ObservationBody, step?: string];
 
-const JUDGEMENT = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
+/** These settings make the monitors use the reference reading of the rules, and treat the observations as a complete run. */
+const JUDGEMENT = { ...judgementFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
 /** In a saga, these observations come from the service that carries out a step, and all others from the coordinator. */
 const BY_CHILD = /\.(committed|answered|resolved)$/;
 
-/** Which of the properties a saga with these steps violates. */
+/** Returns those of the properties that a saga with these steps violates. */
 export function violatedBySaga(
   properties: readonly PropertyId[],
   steps: readonly string[],
@@ -44,6 +45,7 @@ const times = (count: number, body: ObservationBody): readonly Observed[] => Arr
 
 /** Whether the account violates the rule. What is left, a doubled undo, and undos of nothing are checked as separate sagas. */
 export function breaks(rule: SagaRule, { changes, expected }: Pick<Account, 'changes' | 'expected'>): boolean {
+  // These count the resources that are held, that are applied and that were undone again, and the undos of something that never happened.
   const { held, stands, undoneAgain, phantoms } = countsOf(changes);
   const committed = { type: 'step.committed' } as const;
   const reverted = { type: 'inverse.committed' } as const;
@@ -60,7 +62,7 @@ export function breaks(rule: SagaRule, { changes, expected }: Pick<Account, 'cha
   );
 }
 
-/** The outcome that the saga reports. It reports none if nothing was promised, or if a hold may rightly be left. */
+/** Returns the outcome that the saga reports. It reports none if nothing was promised, or if a hold may rightly be left. */
 function reportedEndOf(expected: Account['expected'], isApplied: boolean): readonly Observed[] {
   if (expected === 'open' || (expected === 'uncommitted' && !isApplied)) return [];
   const isSuccess = expected === 'stands' || expected === 'held' || (expected === 'settled' && isApplied);

@@ -1,7 +1,7 @@
 /**
- * When two customers meet with different actions, the file may not say enough to blame the program. A rental that is paid on its return
- * frees the bike, a request that names no customer may expire the holds of all, and a buyout ends the bids of others. Such a violation is
- * only a warning.
+ * Excuses violations that another customer's action may rightly have caused, for `check.ts` and `rules/oversold.ts`. When two customers send different actions
+ * concurrently (`meetsOtherAction`), the file may not say enough to blame the program. A rental that is paid on its return frees the bike, a request that names
+ * no customer may expire the holds of all, and a buyout ends the bids of others. Such a violation is only a warning.
  */
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { keptNamesOf } from '../../../conformance/harness/effects-file/spec.ts';
@@ -15,7 +15,10 @@ const actionOf = ({ name }: Operation, { actions }: Spec): Action | undefined =>
 
 const LOGIN_HEADER = /^(authorization|cookie)$/i;
 
-/** A login does not count, since a request for all orders needs one too. */
+/**
+ * Whether the action's requests name their customer: by the order, or by a value that was kept for that customer alone. A login does not count, since a request
+ * for all orders needs one too.
+ */
 function namesCustomer({ routes }: Action, spec: Spec): boolean {
   const stepsOfAll = spec.given.filter(({ once }) => once);
   const shared = stepsOfAll.flatMap((step) => step.routes.flatMap(({ keep = {} }) => Object.keys(keep)));
@@ -24,7 +27,7 @@ function namesCustomer({ routes }: Action, spec: Spec): boolean {
   return /:(order|id)\b/.test(text) || placeholdersIn(text).some((name) => personal.includes(name));
 }
 
-/** Why an action of another customer may rightly have changed the effect of the violation's order. Undefined if none may. */
+/** Returns why an action of another customer may rightly have changed the effect of the violation's order, or undefined if none may. */
 export function doubtByOtherCustomer({ order, name }: RuleViolation, input: RuleInput): string | undefined {
   if (order === undefined || name === null) return undefined;
   const { spec, history, accounts } = input;
@@ -45,7 +48,7 @@ export function doubtByOtherCustomer({ order, name }: RuleViolation, input: Rule
   return isOnlyHeld && taking !== undefined ? `${taking.name} of another customer may rightly end a hold` : undefined;
 }
 
-/** By the file, `later` keeps what `success` got: it `leaves` that effect, or it holds or makes the effect in the program's own books. */
+/** Whether, by the file, `later` keeps what `success` got: it `leaves` that effect, or it holds or makes the effect in the program's own books. */
 function keeps(later: Operation, success: Operation, spec: Spec): boolean {
   const { leaves = [] } = actionOf(later, spec) ?? {};
   const isBooked = (effect: string) => spec.books.some(({ name }) => name === effect);
@@ -55,7 +58,7 @@ function keeps(later: Operation, success: Operation, spec: Spec): boolean {
   return got.length === 0 ? leaves.length > 0 : got.some((effect) => leaves.includes(effect) || staysInBooks(effect));
 }
 
-/** The tested action, if it came between two customers' successes, and the file does not say whether it gives back what the first got. */
+/** Returns the tested action if it came between two customers' successes, and the file does not say whether it gives back what the first got. */
 export function doubtfulActionBetween(
   success: Operation,
   other: Operation,

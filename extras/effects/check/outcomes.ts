@@ -1,6 +1,6 @@
 /**
- * Corrects the outcomes of an order's operations to what they really promise. A success that only shows a payment page promises
- * less than it seems to, and a `pending` response whose job a worker must do promises more.
+ * Corrects the outcomes of an order's operations to what they really promise, before `accounts.ts` derives an expectation from them. A success that only shows
+ * a payment page promises less than it seems to, and becomes `unknown`. A `pending` response whose job a worker must do promises more, and becomes `ok`.
  */
 import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { callsIn } from '../../../conformance/harness/events/events.ts';
@@ -30,7 +30,7 @@ function isOutdatedEvent({ name, verb }: Operation, operations: readonly Operati
   return isEvent && operations.some((each) => each.verb === 'commit' && hasSucceeded(each));
 }
 
-/** The action has shown a payment page, and the customer has put off the payment, or the page may have expired. */
+/** Whether the action has shown a payment page, and the customer has put off the payment, or the page may have expired. */
 export function mayBeUnpaid({ isUnpaid, order, claims, began }: Operation, history: History): boolean {
   if (isUnpaid === true) return true;
   const isAction = began !== undefined;

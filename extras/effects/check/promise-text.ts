@@ -1,4 +1,8 @@
-/** Puts into words why a state is expected. The text completes a sentence such as "charge is missing although …". */
+/**
+ * Puts into words why a state is expected, for `accounts.ts`. The text completes a sentence such as "charge is missing although …". It depends on the form of
+ * the effects file: a script that is run, a resource with requests such as prepare and commit, or named actions. `success` and `refusal` are the operations
+ * that the expectation rests on. Golden reports pin the texts.
+ */
 import { type Effect, formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Expectation } from './expectations.ts';
 

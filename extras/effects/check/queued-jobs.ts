@@ -1,9 +1,8 @@
 /**
- * What a response promises if its work is left for later. A `pending` response or a 202 promises that the job is not lost, so the
- * checker demands its effects as after a success (`isPromisedJob`). There are two *excuses* for a missing effect (`excuseFor`):
- * the provider has declined the job, or the program has given up after errors.
- *
- * A job that is given up must not vanish (`vanished-jobs.ts`).
+ * Decides what a response promises if its work is left for later. A `pending` response or a 202 promises that the job is not lost, so `outcomes.ts` demands its
+ * effects as after a success (`isPromisedJob`). There are two *excuses* for a missing effect (`excuseFor`): the provider has declined the job, or the program
+ * has given up after errors. A job that is given up must leave a record, which this file calls a trace (`vanished-jobs.ts`). A call's `sort` is `call` or
+ * `read` if it goes to another service of the system.
  */
 
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';
@@ -22,7 +21,7 @@ const ACCEPTED = 202;
 export const isPromisedJob = (operation: Operation, spec: Spec, history: History): boolean =>
   demandOnPending(operation, spec, history) === 'its effects';
 
-/** What the checker can demand of an operation that is still `pending`. A kill, or a fault at a statement, is no reason to lose a job. */
+/** Returns what the checker can demand of an operation that is still `pending`. A kill, or a fault at a statement, is no reason to lose a job. */
 export function demandOnPending(
   operation: Operation,
   spec: Spec,
@@ -44,13 +43,13 @@ export function demandOnPending(
 
 const isFailedCallOfService = ({ sort, outcome }: CallEvent): boolean => sort === 'call' && outcome !== 'ok';
 
-/** A call to a provider or to another service has failed, and its caller was alive to see that. */
+/** Whether a call to a provider or to another service has failed, and its caller was alive to see that. */
 function isErrorSeenByProgram(call: CallEvent): boolean {
   if (isInternal(call)) return call.outcome !== 'ok' && (call.sort === 'call' || call.sort === 'read');
   return isOwnCall(call) && call.fault !== null && !faultNamed(call.fault).kills && isUnclear(call);
 }
 
-/** Nothing but the worker can have stopped the job: no time has passed, no provider has failed the server, and no saga was aborted. */
+/** Whether nothing but the worker can have stopped the job: no time has passed, no provider has failed the server, and no saga was aborted. */
 function isUpToWorker(operation: Operation, _spec: Spec, history: History): boolean {
   const calls = callsIn(history.events);
   const hasFaultOutsideJob = calls.some((call) => call.fault !== null && !call.isOfWorker && !isInternal(call));
@@ -59,7 +58,7 @@ function isUpToWorker(operation: Operation, _spec: Spec, history: History): bool
   return !history.hasClockJumped && !hasFaultOutsideJob && !mayHaveAbortedSaga;
 }
 
-/** The job was declined by a provider or by another service, waits for a customer, or has left its trace in the books. */
+/** Whether the job was declined by a provider or by another service, waits for a customer, or has left its trace in the books. */
 function mayHaveEndedRightly(operation: Operation, spec: Spec, history: History): boolean {
   const isClientLate = history.hasClockJumped && !history.events.some(isDelay);
   const isRefusedByService = callsIn(history.events).some(
@@ -86,7 +85,7 @@ function mayCompete(other: Operation, pending: Operation, spec: Spec): boolean {
   return !isRepeatOrPrerequisite;
 }
 
-/** Why the job of a successful operation may have ended without its effect; undefined if it must have it. */
+/** Returns why the job of a successful operation may have ended without its effect, or undefined if it must have the effect. */
 export function excuseFor(operation: Operation, spec: Spec, history: History): 'declined' | 'given up' | undefined {
   const calls = providerWritesOfJob(operation, spec, history);
   const isOnlyAccepted = promisesOnlyJob(operation, spec, history);
@@ -95,7 +94,7 @@ export function excuseFor(operation: Operation, spec: Spec, history: History): '
   const finalError = finalErrorIn(calls);
   if (finalError === undefined) return undefined;
   const { call, tries, wasRetriedInOutage } = finalError;
-  /** A program that has promised the effect itself may give up only in the long outage. */
+  /** A program that has promised the effect itself may give up only in the run whose outage was made longer than usual. */
   if (!isOnlyAccepted) return wasRetriedInOutage && history.hasLongOutage ? 'given up' : undefined;
   /** After `pending`, a program that records the failure may also give up at once. */
   const mayGiveUp = wasRetriedInOutage || operation.wasPending === true;
@@ -110,7 +109,7 @@ interface FinalError {
   readonly wasRetriedInOutage: boolean;
 }
 
-/** The last call with a fault, if it left the program alive and without a clear response, and the program never tried it again. */
+/** Returns the last call with a fault, if it left the program alive and without a clear response, and the program never tried it again. */
 function finalErrorIn(calls: readonly CallEvent[]): FinalError | undefined {
   const call = calls.findLast(({ fault }) => fault !== null);
   if (call?.fault == null || !isUnclear(call)) return undefined;
@@ -131,7 +130,10 @@ export function isQueued(history: History): boolean {
   return latest !== undefined && saysOnlyAccepted(latest, history);
 }
 
-/** A script or a command can only say that it has queued the job. A server says so by `pending`, or by the status 202. */
+/**
+ * Whether the response promises only a job, and not the effect itself. With a worker, a script or a command always does. A server says so by `pending`, or by
+ * the status 202.
+ */
 export function promisesOnlyJob(operation: Operation, spec: Spec, history: History): boolean {
   if (!hasWorker(spec)) return saysOnlyAccepted(operation, history);
   const isCommand = spec.actions.some(({ name, routes }) => name === operation.name && routes[0]?.run !== undefined);

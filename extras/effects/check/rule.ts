@@ -1,11 +1,14 @@
-/** What a rule is: a pure function from the history of a run to its violations. */
+/**
+ * Defines what each file in `rules/` implements. A rule is a pure function from the history of a run to its violations, and `check.ts` applies all of them.
+ * `Spec` is the parsed effects file.
+ */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import type { History, Operation, Order, Snapshot } from '../history/history.ts';
 import type { Account } from './accounts.ts';
 
-/** What a rule is given. The accounts are derived from the other two. */
+/** What a rule is given. The accounts are derived from the other two fields. */
 export interface RuleInput {
   readonly spec: Spec;
   readonly history: History;
@@ -21,9 +24,9 @@ export interface Rule {
   /** The cases that a file has for this rule. A report lists each as `RULE.name`, or as `RULE` for null. */
   cases(spec: Spec): readonly CaseName[];
   check(input: RuleInput): readonly RuleViolation[];
-  /** Absent if every run puts the rule to the test. */
+  /** This is absent if every run puts the rule to the test. */
   readonly situation?: Situation;
-  /** It says that a response is untrue, which a write after that response can still mend. */
+  /** True if a violation says that a response is untrue, which a write after that response can still repair. */
   readonly mayResolveLater?: true;
   /** The id of another rule. If one account breaks both, this one is reported, although it comes later in the list. */
   readonly reportedBefore?: string;
@@ -33,24 +36,24 @@ export interface Rule {
 export interface Situation {
   /** Why a case was not exercised: "no request was repeated with another payload". */
   readonly otherwise: string;
-  /** The faults that bring it about. */
+  /** The faults that bring the situation about. */
   readonly faults?: readonly FaultName[];
-  /** The cases for which it arose in this run. */
+  /** Returns the cases for which the situation arose in this run. */
   aroseFor(input: RuleInput): readonly CaseName[];
 }
 
 export interface RuleViolation {
   readonly name: CaseName;
-  /** What is wrong in the world: "charge took effect twice". */
+  /** What is wrong, in words: "charge took effect twice". */
   readonly text: string;
-  /** Equal for violations of one case that do the same harm. By default it is the text. */
+  /** A text that is equal for violations of one case that differ only in details, such as ids. The default is `text`. */
   readonly harmKind?: string;
   /** The order that is affected, if the violation is about one order. */
   readonly order?: Order | undefined;
   /** The account whose count is wrong, or the operation whose responses are. */
   readonly account?: Account;
   readonly operation?: Operation;
-  /** Of a sum: the services and stores whose terms have changed. */
+  /** Only for an invariant with a `sum`: the services and stores whose terms have changed. */
   readonly movedAt?: readonly string[];
   /** The cause, if the rule knows it, as a reason code of `advice/causes.ts` with its facts. Otherwise the advice looks for one. */
   readonly seen?: { readonly code: string; readonly facts: Readonly<Record<string, string | number>> };
@@ -58,6 +61,6 @@ export interface RuleViolation {
   readonly seenIn?: Snapshot | undefined;
   /** Why a right program could do this too. The violation is then only a warning. */
   readonly doubt?: string;
-  /** It cannot be a consequence of another violation, so it is always reported. */
+  /** True if the violation cannot be a consequence of another, so that it is always reported. */
   readonly isIndependent?: true;
 }

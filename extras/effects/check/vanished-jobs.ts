@@ -18,8 +18,8 @@ import { type History, type Operation, requestsOf } from '../history/history.ts'
 import { hasFoundNothing, hasWritten } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 
-/** What one kind of store shows of the job. */
-interface Fate {
+/** What one kind of store shows of the job: whether the job was removed from it, and whether it keeps a record of the job. */
+interface JobStatus {
   readonly isRemoved: boolean;
   readonly hasRecord: boolean;
 }
@@ -42,9 +42,9 @@ export function hasVanished(operation: Operation, spec: Spec, history: History):
   const isOfJob: IsOfJob = (call) => call.isOfWorker === true || followsError(call);
   const { hasRemovedOrder = false, hasOtherWrites = false } = history.folder ?? {};
   const writes = own.filter((call) => hasWritten(call, history.events));
-  const fates: readonly Fate[] = [
-    fateInStores(writes, isOfJob),
-    fateAtBrokers(own),
+  const statuses: readonly JobStatus[] = [
+    statusInStores(writes, isOfJob),
+    statusAtBrokers(own),
     { isRemoved: hasRemovedOrder, hasRecord: hasOtherWrites },
   ];
   /** Another service may have got the job, or a provider may have been asked to alert a person. */
@@ -53,7 +53,7 @@ export function hasVanished(operation: Operation, spec: Spec, history: History):
       ? isOfJob(call)
       : call.sort === undefined && !call.isStatement && !isRead(call.verb) && followsError(call);
   const isPassedOn = own.some((call) => call.outcome === 'ok' && mayPassJobOn(call));
-  return fates.some(({ isRemoved }) => isRemoved) && !fates.some(({ hasRecord }) => hasRecord) && !isPassedOn;
+  return statuses.some(({ isRemoved }) => isRemoved) && !statuses.some(({ hasRecord }) => hasRecord) && !isPassedOn;
 }
 
 interface Write extends PlainWrite {
@@ -62,7 +62,10 @@ interface Write extends PlainWrite {
 
 const isRemoval = ({ verb }: PlainWrite): boolean => verb === 'removes' || verb === 'clears';
 
-/** The plain writes of a statement, each with a collection that names its store too. A poll that has found nothing has none. */
+/**
+ * Returns the plain writes of a statement, which are those that the harness understands, such as a simple INSERT. Each has a collection (a table or a key) that
+ * names its store too. A poll that has found nothing has none.
+ */
 function plainWritesOf(call: CallEvent): readonly Write[] {
   const { plainWrites = [], databases = [] } = call.access ?? {};
   if (plainWrites.some(isRemoval) && hasFoundNothing(call)) return [];
@@ -85,8 +88,8 @@ function leaveNothing(writes: readonly Write[]): boolean {
   return items === 0 && writes.slice(-1).some(isRemoval);
 }
 
-/** A claim, or a count of tries, is no record if it has gone with the job. */
-function fateInStores(statements: readonly CallEvent[], isOfJob: IsOfJob): Fate {
+/** Looks for the job in databases and Redis. A worker's claim on the job, or a count of tries, is no record if it was removed with the job. */
+function statusInStores(statements: readonly CallEvent[], isOfJob: IsOfJob): JobStatus {
   const writes = statements.flatMap(plainWritesOf);
   const isEmptied = ({ collection }: Write) => leaveNothing(writes.filter((each) => each.collection === collection));
   const isQueueing = (write: Write) => write.verb === 'adds' && !isOfJob(write.call);
@@ -102,7 +105,7 @@ function fateInStores(statements: readonly CallEvent[], isOfJob: IsOfJob): Fate 
 }
 
 /** A message is gone if it was delivered, and its last delivery was acknowledged. A rejected one may be routed on by the broker's policy. */
-function fateAtBrokers(calls: readonly CallEvent[]): Fate {
+function statusAtBrokers(calls: readonly CallEvent[]): JobStatus {
   const messages = calls.filter(({ isRoutine, fault }) => isRoutine !== true && fault !== 'request-lost');
   const [publications, deliveries, receipts] = (['publish', 'deliver', 'ack'] as const).map((wanted) =>
     messages.filter(({ sort }) => sort === wanted),

@@ -1,4 +1,8 @@
-/** What a user should know about a run that breaks no rule. */
+/**
+ * Gives `check.ts` the warnings and notes about a run, which are worth knowing even if it violates no rule: it ended well only by luck, an accepted job was not
+ * done, the client could not learn an outcome, or effects could not be compared. `remark(id, text, details)` makes one, and its id decides whether it is a
+ * warning.
+ */
 
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { requestsFor } from '../../../conformance/harness/events/events.ts';
@@ -78,7 +82,7 @@ function isAskedForOnce({ isAtProvider, effect, order }: Account, history: Histo
 const requestText = ({ name, verb }: Pick<Operation, 'name' | 'verb'>): string =>
   verb === 'do' ? `the request for ${name}` : `the request to ${verb} ${name}`;
 
-/** So many requests without a clear outcome show that retries do not help. */
+/** This many requests without a clear outcome show that retries do not help. */
 const MANY_TRIES = 3;
 
 /** Warns of operations whose outcome the client could not learn. */
@@ -101,7 +105,7 @@ function unknownOutcomes(order: Order, { spec, history, accounts }: RuleInput): 
   return [noOutcome(retried.name, `${requestText(retried)} got no clear answer in any retry, ${consequence}`)];
 }
 
-/** For the end of a sentence: what the order has at its providers. */
+/** Returns the end of a sentence, which says what the order has at its providers. */
 function whatIsLeft(order: Order, accounts: readonly Account[]): string {
   const left = accounts
     .filter((account) => account.order === order && account.isAtProvider && stateOf(account.changes) !== 'gone')

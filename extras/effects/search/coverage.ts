@@ -1,7 +1,7 @@
 /**
- * Decides whether a case that no run has violated may count as passed. Two things must be true for that:
- * - The *writers* of its effect, the calls or statements that make it, got faults. If not, that is a `Gap`.
- * - The situation arose in which a wrong program would have broken its rule. If not, the case is `unexercised`.
+ * Decides for `result.ts` whether a case that no run has violated may count as passed. First, the *writers* of its effect, which are the calls or statements
+ * that make the effect, must have got faults. If they have not, the search has a `CoverageGap`. Second, the situation must have arisen in which a wrong program
+ * would have violated the rule. If it has not, the case is `unexercised`.
  */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -47,13 +47,13 @@ export function writersIn(
 /** Something that a pass would claim, and that was not tested. */
 export interface Gap {
   readonly effect: string;
-  /** Set if the gap keeps the effect's cases from passing. */
+  /** This is set if the gap keeps the effect's cases from passing. */
   readonly whyNotJudged?: string;
-  /** Set if it is the user's choice or beyond the harness. */
+  /** This line for "Not seen" is set instead if the gap is the user's choice, or is beyond the harness. */
   readonly note?: Unseen;
 }
 
-/** `nodes` begins with the run without faults. */
+/** Returns the gaps of a whole search. The first of `nodes` must be the root, which is the run without faults. */
 export function gapsIn(nodes: readonly Node<Run>[]): readonly Gap[] {
   const root = nodes[0]?.run;
   if (root === undefined) return [];
@@ -70,7 +70,7 @@ function gapFor(effect: string, isAtProvider: boolean, root: Run, nodes: readonl
   const note = (...line: Parameters<typeof unseen>): Gap => ({ effect, note: unseen(...line) });
   const what = isAtProvider ? effect : `the record of ${effect}`;
 
-  /** A provider that was never called has a warning of its own. */
+  /** A provider that was never called has a warning of its own, so it needs no gap. */
   if (inAnyRun.length === 0 && isAtProvider) return undefined;
   if (inAnyRun.length === 0) {
     const unless = hasSeenTransactions(root) ? ', unless they go to SQLite' : '';
@@ -89,11 +89,11 @@ function gapFor(effect: string, isAtProvider: boolean, root: Run, nodes: readonl
 const hasPlannedFaults = ({ point }: Writer, { points }: Run): boolean =>
   points.some(({ id, faults }) => id === point && faults.length > 0);
 
-/** Some run has injected a fault at this writer. If the writer's own faults are excluded, a concurrent request or a delay there counts. */
+/** Whether some run has injected a fault at this writer. If the writer's own faults are excluded, a concurrent request or a delay there counts. */
 function gotFault({ point, isExcluded }: Writer, nodes: readonly Node<Run>[]): boolean {
   if (point === undefined) return false;
   const { scope, place } = parsePoint(point);
-  /** The place is less exact than the id, since the commits of all transactions have the same place. So it is only a fallback. */
+  /** A point's place, such as `sql(COMMIT)`, is less exact than its id, since all commits have the same place. So the place is only a fallback. */
   const isAtSamePlace = (id: string) => parsePoint(id).scope === scope && parsePoint(id).place === place;
   const isAtWriter = (id: string) => id === point || (isExcluded && isAtSamePlace(id));
   const injectedIn = ({ schedule, run }: Node<Run>) => schedule.slice(0, run.struck.length);

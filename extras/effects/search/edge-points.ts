@@ -1,8 +1,7 @@
 /**
- * Leaves out the faults at calls between services that can show nothing new. The run has shown what each callee did while it handled
- * a call:
- * - A GET during which it only read from a store is a read, and keeps only its rival. Without a store, its writes would not be seen.
- * - If it sent a statement, a rival meets the call there, just as it would on the call's way.
+ * Removes the faults at calls between services that can show nothing new, before `summary.ts` stores the fault points of a run. The run has shown what each
+ * callee did while it handled a call. If the callee of a GET only read from a store, the GET is a read, and keeps only its rival; without a store, the callee's
+ * writes would not be seen. If the callee sent a statement, the call needs no rival, since the rival at that statement tests the same race.
  */
 
 import { isRead } from '../../../conformance/harness/effects-file/spec.ts';
@@ -13,6 +12,7 @@ import { BEFORE_COMMIT, parsePoint } from '../history/points.ts';
 import { isBookkeeping } from '../history/statements.ts';
 import { endOf, sentAt, timeOf } from '../history/time.ts';
 
+/** `access` is what an SQL statement does, `sort` is the kind of a call between services, and `verb` decides for a call to a provider. */
 const mayWrite = ({ access, sort, verb }: CallEvent): boolean => {
   if (access !== undefined) return access.kind === 'write';
   return sort === undefined ? !isRead(verb) : sort !== 'read';
@@ -30,6 +30,7 @@ export function withoutNeedlessFaults(points: readonly Point[], context: RunCont
     sentByCallee(call).some((inner) => inner.isStatement === true || leadsToStatement(inner));
 
   return points.map((point) => {
+    // `place` names the call, and `companion` the concurrent request that is sent there. `isAlone` means that no further fault follows this one.
     const { place, companion } = parsePoint(point.id);
     if (place === BEFORE_COMMIT) return { ...point, isAlone: true };
     const tries = calls.filter((call) => call.place === place && (call.sort === 'read' || call.sort === 'call'));

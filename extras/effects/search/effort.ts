@@ -15,7 +15,9 @@ export const effortOf = (spec: Spec): Effort => ({
   without: [...new Set(leftOut(spec))],
 });
 
-/** Raising a `harder` limit makes the test stricter, and raising a `laxer` one lets more programs pass. */
+/**
+ * Raising a `harder` limit makes the test stricter, and raising a `laxer` one lets more programs pass. `boundLimits` sorts them into `atLeast` and `atMost`.
+ */
 function boundsOf(spec: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
   const { limits, clock } = spec;
   const holdMs = clock === undefined ? {} : { holdMs: Math.min(msOf(clock), limits.holdMs ?? Infinity) };
@@ -28,7 +30,7 @@ function boundsOf(spec: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
 
 export const A_CLOCK = 'a clock';
 
-/** The checks and faults that the file asks for. */
+/** Lists the checks and faults that the file asks for. The gate compares these strings with a policy, so they must not be reworded. */
 function switchedOn(spec: Spec): string[] {
   const { clock, allOrNone = [], actions, server, books, always } = spec;
   return [
@@ -54,7 +56,7 @@ const partsOfSystem = ({ ownServices, installed }: Spec): readonly string[] => [
   ...installed.flatMap(({ name, has }) => (has?.includes('restart') ? `restarts of ${name}` : [])),
 ];
 
-/** The checks and faults that the file switches off. */
+/** Lists the checks and faults that the file switches off. The gate compares these strings too. */
 function leftOut({ without = [], effects, books, actions, installed, server, exemptPorts }: Spec): string[] {
   const faultsOfOneEffect = [...effects, ...actions].flatMap(({ name, without: faults = [] }) =>
     faults.map((fault) => `${name}: ${fault}`),

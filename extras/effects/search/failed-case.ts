@@ -1,4 +1,8 @@
-/** Makes the result of a case that has failed, such as `SAGA-DOUBLE.charge`: its shortest schedule, cause, fix and trace. */
+/**
+ * Makes the result of a case that has failed, such as `SAGA-DOUBLE.charge`, for `result.ts`: its shortest schedule, cause, fix and trace, and a list of other
+ * schedules that fail in another way. In a finding, `harm` is the text of the violation, and `harmKind` is equal for violations that differ only in details.
+ * The *mark* of a violation is the name by which the rows of the trace (`story`) say that they changed its effect.
+ */
 import { hash } from 'node:crypto';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
@@ -12,7 +16,7 @@ import { findingFor, type Run } from './run.ts';
 import { isRace, type Node } from './tree/tree.ts';
 import type { TreeFailure } from './tree/tree-search.ts';
 
-/** It names the file of a saved failure. Two rules that one schedule breaks share that file. */
+/** Returns the name for the file of a saved failure. Two rules that one schedule violates share that file. */
 export function failureIdOf({ schedule, run }: Node<Run>, target: string): string {
   const digest = hash('sha256', JSON.stringify([target, schedule]));
   return `${parseCaseId(run.broken[0] ?? ROLE).rule}-${digest.slice(0, 10)}`;
@@ -32,12 +36,12 @@ export function withoutConsequences(id: string, nodes: readonly Node<Run>[]): re
   return failing.filter((each) => !isExplainedByOther(each)).map(({ node }) => node);
 }
 
-function harmKindOf(id: string, { run }: Node<Run>): string | undefined {
+function violationKindOf(id: string, { run }: Node<Run>): string | undefined {
   const finding = findingFor(id, run);
   return finding?.harmKind ?? finding?.harm;
 }
 
-/** `announced`: the run of which `found:` has told the user. */
+/** `announced` is the run that the user was shown in a `found:` line during the search. */
 export function failedCase(
   failure: TreeFailure<Run>,
   target: string,
@@ -51,7 +55,7 @@ export function failedCase(
   /** A short trace is shown whole if the cause goes through its steps, or if its only fault is a kill. */
   const isRetoldByCause =
     reason?.facts.seen !== undefined || (schedule.length === 1 && run.story.some(({ kind }) => kind === 'crash'));
-  const withSameHarm = nodes.filter((node) => harmKindOf(id, node) === harmKindOf(id, failure));
+  const withSameViolation = nodes.filter((node) => violationKindOf(id, node) === violationKindOf(id, failure));
   const passes = besideNearest(failure, nodes);
   return {
     id,
@@ -72,16 +76,16 @@ export function failedCase(
       cause,
       faults: scheduleText(schedule),
       ...(passes !== undefined && { passes }),
-      schedules: Math.max(1, withSameHarm.length),
+      schedules: Math.max(1, withSameViolation.length),
       reproduced,
-      others: [...otherFixesFor(failure, withSameHarm), ...otherHarmsOf(failure, nodes, announced)],
+      others: [...otherFixesFor(failure, withSameViolation), ...otherViolationsOf(failure, nodes, announced)],
     },
   };
 }
 
 /**
- * Other schedules may do the same harm for a reason that needs another fix. One of them is listed for each such fix,
- * and in a system for each edge.
+ * Other schedules may cause the same violation for a reason that needs another fix. Lists one of them for each such fix, and in a system also one for each edge
+ * (a caller with its callee).
  */
 function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
   const shown = findingFor(failure.label, failure.run);
@@ -103,14 +107,14 @@ function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
   });
 }
 
-/** One schedule for each other harm that breaks the same case. The announced harm is listed also if only its words differ. */
-function otherHarmsOf(failure: TreeFailure<Run>, nodes: readonly Node<Run>[], announced: Node<Run> | undefined) {
+/** Lists one schedule for each other kind of violation of the same case. The announced violation is listed even if only its words differ. */
+function otherViolationsOf(failure: TreeFailure<Run>, nodes: readonly Node<Run>[], announced: Node<Run> | undefined) {
   const { label } = failure;
   const shown = findingFor(label, failure.run);
   const isAnnouncedShown = announced === undefined || findingFor(label, announced.run)?.harm === shown?.harm;
   const listed = isAnnouncedShown ? [] : [announced];
   for (const node of nodes.filter(({ run }) => run.broken.includes(label)))
-    if ([failure, ...listed].every((known) => harmKindOf(label, known) !== harmKindOf(label, node))) listed.push(node);
+    if ([failure, ...listed].every((known) => violationKindOf(label, known) !== violationKindOf(label, node))) listed.push(node);
   return listed.map(({ schedule, run }) => {
     const { harm = '', cause = '', fix = '', reason } = findingFor(label, run) ?? {};
     const seen = reason?.code.startsWith('edge/') ? String(reason.facts.seen) : cause;

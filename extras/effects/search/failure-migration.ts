@@ -1,13 +1,14 @@
 /**
- * The saved failure of an effects file of version 1 or 2 names a statement without its sender and its store: `pay/sql(COMMIT)#2` is the
- * second COMMIT of any sender. Its current id may be `pay/worker>database sql(COMMIT)#1`. Only a run shows who sends it, so such a schedule
- * is migrated when it is replayed. And the second worker of such a file was `another consumer`, where it is now `another replica`.
+ * Translates the point ids of old saved failures for `renumbering.ts`. With an effects file of version 1 or 2, an id names a statement without its sender and
+ * its store: `pay/sql(COMMIT)#2` is the second COMMIT of any sender. The current id may be `pay/worker>database sql(COMMIT)#1`, where `worker>database` is the
+ * *edge*. Only a run shows who sends the statement, so such a schedule is migrated when it is replayed. Old ids also say `another consumer` for a second
+ * worker, where current ones say `another replica`.
  */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { callOfPoint, edgeAt, numberOfPoint, parsePoint, statementAt, withoutEdge } from '../history/points.ts';
 import type { Run } from './run.ts';
 
-/** The id of a point without its number, as an older failure has it. */
+/** Returns the id of a point as an old failure has it, without the edge and the number. */
 function olderCallOf(id: string): string {
   const { place } = parsePoint(id);
   return callOfPoint(id).replace(place, () => withoutEdge(place));
@@ -20,7 +21,7 @@ function isOlderId(id: string): boolean {
 
 type Points = Pick<Run, 'points'>;
 
-/** The older number also counted polls, so one that is too high means the last such point. */
+/** Returns the current id of the point in the run. An old number also counted polls, so a number that is too high means the last such point. */
 function pointFor(id: string, { points }: Points): string | undefined {
   if (!isOlderId(id)) return points.find((point) => point.id === id)?.id;
   const alike = points.filter((point) => olderCallOf(point.id) === callOfPoint(id));

@@ -1,9 +1,9 @@
 /**
- * Searches the gaps before the client's steps (`history/gaps.ts`). The harness cannot tell whether a late change of the program is a
- * job, for which a client waits, or an expiry, before which it comes. So it tries both orders:
- * - The *base gap* of a request is the smallest at which it succeeds. All faults are tried there.
- * - Each later gap gets faults at the calls that no earlier one has, and single faults at its writes to providers. A refusal there is
- *   no failure, but a double is.
+ * Decides how long the client waits before each of its requests. That wait is a *gap* (`history/gaps.ts`), and is counted in *turns*, which are pieces of the
+ * program's background work. The harness cannot tell whether such work is a job, for which a client waits, or an expiry, before which a client comes. So it
+ * tries both orders. The *base gap* of a request is the smallest at which it succeeds, and all faults are tried there. Each later gap gets faults at the calls
+ * that no earlier gap has, and single faults at its writes to providers. A refusal at a later gap is no failure, but a duplicate effect is. `root.ts` and
+ * `runner.ts` call this file.
  */
 
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -15,15 +15,16 @@ import { isProviderWrite, parsePoint } from '../history/points.ts';
 import type { Part } from './job.ts';
 import type { LaterGap, Run } from './run.ts';
 
+/** Runs the program once. The result is undefined if the search was ended first. */
 export type Play = (part: Part) => Promise<Run | undefined>;
 
-/** A request that is refused is tried after each turn, up to so many. */
+/** A request that is refused is tried again after each turn, up to this many turns. */
 const MAX_TURNS = 8;
 const EVERY_GAP: readonly Gap[] = [...Array.from({ length: MAX_TURNS }, (_, index) => index + 1), 'last'];
 
 export const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
 
-/** The gaps that may help a request which is refused. A cancel may work only while the job that it cancels is pending. */
+/** Returns the gaps that may help a refused request. A cancel may work only while the job that it cancels has not begun, which is the gap `pending`. */
 function gapsToTry(name: string, spec: Spec): readonly Gap[] {
   if (formOf(spec) === 'resource') return EVERY_GAP;
   const action = spec.actions.find((each) => each.name === name);
@@ -32,13 +33,13 @@ function gapsToTry(name: string, spec: Spec): readonly Gap[] {
   return cancelsJob ? ['pending', ...EVERY_GAP] : EVERY_GAP;
 }
 
-/** The run without faults at its base gaps. If a request is refused at every gap, it is the run that got to it soonest. */
+/** Makes the run without faults at its base gaps. If a request is refused at every gap, it returns the first run in which that request was refused. */
 export async function playAtBaseGaps(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const run = await play(part);
-  return run && withRefusalOvercome(run, part, spec, play);
+  return run && retryAtLongerGaps(run, part, spec, play);
 }
 
-async function withRefusalOvercome(refused: Run, part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+async function retryAtLongerGaps(refused: Run, part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
   const { firstRefused: name } = refused;
   const { gaps = {} } = part;
   const mayGapHelp = doesNotWork(refused) && refused.isRefusedAtOnce !== true;
@@ -48,17 +49,17 @@ async function withRefusalOvercome(refused: Run, part: Part, spec: Spec, play: P
     const run = await play(later);
     if (run === undefined) return undefined;
     const isOvercome = run.unjudged === null && (!doesNotWork(run) || run.firstRefused !== name);
-    if (isOvercome) return withRefusalOvercome(run, later, spec, play);
+    if (isOvercome) return retryAtLongerGaps(run, later, spec, play);
     if (run.isGapTooLong === true) break;
   }
   return refused;
 }
 
-/** The actions that get a run of their own. */
+/** Returns the actions that get a run of their own. One with the gap `running` is sent only during another action. */
 export const testedActionsOf = ({ actions }: Spec, gaps: Gaps = {}): readonly Action[] =>
   actions.filter(({ name }) => gapBefore(name, gaps) !== 'running');
 
-/** The requests of an action's run whose gap varies: the action itself, and a buyer's return page after it. */
+/** Names the requests of an action's run whose gap varies: the action itself, and those that follow it, such as a buyer's return page. */
 function stepsOf(action: Action, { sentActions = [] }: Run): readonly string[] {
   const following = sentActions.slice(sentActions.indexOf(action.name) + 1);
   return [...(action.after.length > 0 ? [action.name] : []), ...following];
@@ -66,17 +67,17 @@ function stepsOf(action: Action, { sentActions = [] }: Run): readonly string[] {
 
 const gapsAfter = (base: Gap): readonly Gap[] => (typeof base === 'number' ? [base + 1, base + 2, 'last'] : []);
 
-/** A run at a later gap, and where that gap lies. */
-interface Tried {
+/** A run in which the request `step` of the action's run had a later gap than its base gap. */
+interface LaterGapRun {
   readonly action: Action;
   readonly step: string;
   readonly gaps: Gaps;
   readonly run: Run;
 }
 
-async function playLaterGaps(action: Action, step: string, root: Run, play: Play): Promise<readonly Tried[]> {
+async function runLaterGaps(action: Action, step: string, root: Run, play: Play): Promise<readonly LaterGapRun[]> {
   const base = gapBefore(step, root.gaps ?? {});
-  const tried: Tried[] = [];
+  const tried: LaterGapRun[] = [];
   for (const gap of gapsAfter(base)) {
     const gaps = { ...root.gaps, [step]: gap };
     const run = await play({ schedule: [], root, action, gaps, isClientLate: true });
@@ -88,7 +89,7 @@ async function playLaterGaps(action: Action, step: string, root: Run, play: Play
   return tried;
 }
 
-function lateViolationWarning({ step, run }: Tried): Remark {
+function lateViolationWarning({ step, run }: LaterGapRun): Remark {
   const text = [
     `${run.broken.join(', ')} failed when the client waited for the program's background work before ${step}.`,
     'The result does not count this, since a late action may rightly have no effect.',
@@ -97,7 +98,10 @@ function lateViolationWarning({ step, run }: Tried): Remark {
   return remark('fails-for-slow-client', text, { rules: run.harms.map(({ rule }) => rule) });
 }
 
-/** Adds the points that only a later gap has, or returns its run if that has a double. `runs` has the run of each action, in their order, and `root` is made of them. */
+/**
+ * Adds to the root the points that only a later gap has. If the run at a later gap has a duplicate effect, it returns that run instead. `runs` has the run of
+ * each action, in the order of `testedActionsOf`, and `root` was joined from them.
+ */
 export async function withLaterGaps(
   root: Run,
   runs: readonly Run[],
@@ -109,7 +113,7 @@ export async function withLaterGaps(
   const steps = testedActionsOf(spec, root.gaps).flatMap((action, index) =>
     stepsOf(action, runs[index] ?? root).map((step) => ({ action, step })),
   );
-  const allTried = (await pooled(steps, jobs, ({ action, step }) => playLaterGaps(action, step, root, play))).flat();
+  const allTried = (await pooled(steps, jobs, ({ action, step }) => runLaterGaps(action, step, root, play))).flat();
 
   const doubled = allTried.find(({ run }) => run.harms.some(({ rule }) => rule === 'SAGA-DOUBLE'));
   if (doubled !== undefined) return doubled.run;
@@ -145,7 +149,7 @@ export async function playAtItsGaps(part: Part, isReplay: boolean, play: Play): 
   const at = part.schedule[0]?.at ?? '';
   const reaching = part.root?.laterGaps?.filter(({ points }) => points.includes(at)) ?? [];
   const owner = reaching.find(({ ownPoints }) => ownPoints.includes(at));
-  const playAt = (later: LaterGap | undefined) =>
+  const runAt = (later: LaterGap | undefined) =>
     play(later === undefined ? part : { ...part, gaps: later.gaps, isClientLate: true });
   const isWrong = (run: Run | undefined) => run === undefined || run.broken.length > 0 || run.unjudged !== null;
 
@@ -153,10 +157,10 @@ export async function playAtItsGaps(part: Part, isReplay: boolean, play: Play): 
   const isAtWrite = part.schedule.length === 1 && companion === undefined && isProviderWrite(place);
   const others = reaching.filter((each) => each !== owner && (isReplay || (isAtWrite && each.isServedAfterTurn)));
 
-  let chosen = await playAt(owner);
+  let chosen = await runAt(owner);
   for (const later of others) {
     if (isWrong(chosen)) break;
-    const run = await playAt(later);
+    const run = await runAt(later);
     if (isWrong(run) || (run?.struck.length ?? 0) > (chosen?.struck.length ?? 0)) chosen = run;
   }
   return chosen;

@@ -1,6 +1,7 @@
 /**
- * The stores and brokers of a search. To start a database server or a broker is slow, so each job has one of each for the whole search.
- * A database at a `server` of the user's is shared by all jobs. Redis is started for each deployment.
+ * Starts and stops the databases, Redis servers and brokers that an effects file lists (`spec.installed`), for `runner.ts`. Starting a database server or a
+ * broker is slow, so each job keeps one of each for the whole search. A database on the user's own `server` is shared by all jobs. Redis is started anew for
+ * each deployment. `Followers` is a job's virtual clock with the processes that follow it, and a `Site` has the job's ports and network.
  */
 
 import type { Followers } from '../../../conformance/harness/clock/followers.ts';
@@ -22,9 +23,9 @@ import type { Site } from '../sandbox/site.ts';
 export interface ServersOfJob {
   /** Erlang ends if its clock goes back, so the clock of a job with a broker never does. */
   readonly mayResetClock: boolean;
-  /** Starts them ahead of the job's first run, which reports any error. */
+  /** Starts the servers ahead of the job's first run. It never rejects, since that run reports any error. */
   start(): Promise<void>;
-  /** For one deployment. `followers` is undefined if that runs in real time. */
+  /** Makes the stores and broker connections of one deployment. `followers` is undefined if the deployment runs in real time. */
   newStores(followers: Followers | undefined): readonly OpenableServer[];
 }
 
@@ -40,7 +41,7 @@ export class InstalledServers {
   private readonly databases: DatabaseServer[] = [];
   private readonly brokers: Broker[] = [];
 
-  /** `folder` is that of the search. */
+  /** `folder` is the temporary folder of the search. */
   constructor(spec: Spec, folder: string) {
     this.spec = spec;
     this.folder = folder;

@@ -1,7 +1,8 @@
 /**
- * A job is one of the slots in which a search runs schedules side by side (`--jobs`). It runs one schedule at a time. It owns a
- * *site*, the ports at which the harness listens, and a *deployment*: the program's folder, database and processes. The deployment
- * is either made anew for a run (`playFresh`), or kept from the last one (`playAgain`).
+ * A job is one of the slots in which `runner.ts` runs schedules side by side (`--jobs`). It runs one schedule at a time. It owns a *site*, the ports at which
+ * the harness listens, and a *deployment*: the program's folder, database and processes. The deployment is either made anew for a run (`runFresh`), or kept
+ * from the last one (`runReused`). The *supervisor* is a helper program that watches the system calls of the tested one, for `--power-loss` and for SQLite. The
+ * *fence* keeps a program whose clock has jumped from changing the user's files.
  */
 
 import type { Followers } from '../../../conformance/harness/clock/followers.ts';
@@ -33,11 +34,11 @@ import { lastErrorIn, summaryOf, traceOfPass } from './summary.ts';
 export type Part = {
   /** The run without faults, once that is known. */
   readonly root: Run | undefined;
-  /** With `--power-loss`: a failure is run again with less loss. */
+  /** With `--power-loss`, this says which unsynced writes to keep when a failure is run again with less loss. */
   readonly control?: Control;
-  /** This one run does without the clock. It needs a new process. */
+  /** True if this one run does without the virtual clock. It then needs a new process. */
   readonly isRealTime?: boolean;
-  /** It shows whether the program still works, and may be tried again whatever its result. */
+  /** True if the run only checks that a reused program still works. The deployment is then kept whatever the result, so that the check can be repeated. */
   readonly isControl?: boolean;
 } & Pick<
   RunOptions,
@@ -62,7 +63,7 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
   /** The deployment is kept after a run, so that the next one may reuse it. */
   readonly isKeeping: boolean;
   readonly signal: AbortSignal | undefined;
-  /** In place of the driver that the file's form asks for. */
+  /** Makes a driver to use in place of the one that the file's form asks for. */
   readonly open?: ((context: RunContext) => Driver) | undefined;
   /** With `--power-loss`, if it can run: the path of the supervisor. */
   readonly supervisor: string | undefined;
@@ -75,20 +76,20 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
   resetClock(): void;
   /** All later runs of the search are made in real time. */
   giveUpClock(why: string): void;
-  /** The processes that follow this job's clock. Undefined if it runs without one. */
+  /** Returns this job's virtual clock with the processes that follow it, or undefined if the job runs in real time. */
   followers(): Followers | undefined;
 }
 
 export class Job implements Activity {
   step = 'beginning a run';
-  /** The power cuts of its last run. */
+  /** The power cuts of the job's last run. */
   cuts: readonly Cut[] = [];
-  /** A run that passes has no trace, but the order after it may yet fail. */
+  /** Makes the trace of the last run. A run that passes stores no trace, but `reuse.ts` needs one if the order after it fails. */
   traceOfLastRun: () => Run['story'] = () => [];
   lastError: string | undefined;
   private readonly options: JobOptions;
   private deployment: Deployment | undefined;
-  /** That of its latest run. */
+  /** The watchdog of the job's latest run. */
   private watchdog: Watchdog | undefined;
 
   constructor(options: JobOptions) {
@@ -152,7 +153,7 @@ export class Job implements Activity {
     let keepsDeployment = false;
     signal?.addEventListener('abort', halt);
     try {
-      if (context.isFaultless) reportGapsOfFile(context);
+      if (context.isFaultless) reportWarningsOfFile(context);
       const recording = await context.run(open(context));
       if (context.isFaultless) reportBatches(spec, context.provider.things, context.lookups);
 
@@ -186,10 +187,10 @@ export class Job implements Activity {
   }
 }
 
-/** From here on, Linux hands out the ports that a program leaves to it. They differ from run to run. */
+/** Linux hands out ports from this number on to a program that lets it choose. Such ports differ from run to run. */
 const FIRST_EPHEMERAL_PORT = 32_768;
 
-/** What goes to such a port does not pass the harness. */
+/** Returns a line for "Not seen" for each port at which a service listens and which the file does not name. Calls to it bypass the harness. */
 function innerPortsOf({ deployment }: RunContext): readonly Unseen[] {
   const tested = deployment.instances.filter(({ service }) => service.hasFaults);
   return tested.flatMap(({ service, pids, host }) =>
@@ -202,8 +203,8 @@ function innerPortsOf({ deployment }: RunContext): readonly Unseen[] {
   );
 }
 
-/** Notes the warnings that follow from the file alone. `lookups` withdraws a warning if a run finds the name that it is about. */
-function reportGapsOfFile({ spec, lookups, site }: RunContext): void {
+/** Notes the warnings that follow from the file alone. `lookups` withdraws such a warning if a run finds the name that it is about. */
+function reportWarningsOfFile({ spec, lookups, site }: RunContext): void {
   reportIdleNames(spec, lookups);
   reportBlindSpots(spec, lookups);
   /** Every effect at a provider counts as never called, until a call is for it. */

@@ -1,4 +1,8 @@
-/** The part of a `Run` that follows from its history: the cases that it breaks and exercises, and why. No program is needed for that. */
+/**
+ * Computes the part of a `RunSummary` that follows from the run's history: the cases that it violates and exercises, the findings (`harms`) and the trace
+ * (`story`). `summary.ts` calls it after each run. It needs no running program, so tests also call it on recorded histories. `circumstances.scrubbed` removes
+ * secrets, and ids that differ from run to run, from a text.
+ */
 import { channel } from 'node:diagnostics_channel';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type Circumstances, explain } from '../advice/explanation.ts';
@@ -8,7 +12,7 @@ import type { History } from '../history/history.ts';
 import type { Run } from './run.ts';
 
 export interface RunCircumstances extends Circumstances {
-  /** The failures of a system are grouped by the edge of their last fault. */
+  /** The caller and callee of the last fault, such as `shop>bank`. The failures of a system are grouped by it. */
   readonly edge: string | undefined;
 }
 
@@ -20,11 +24,12 @@ export interface JudgedHistory {
   readonly judgement: Judgement;
 }
 
-/** Gets a `JudgedHistory` for each run that could be judged. The tests record histories through it, and judge them again later. */
+/** This channel gets a `JudgedHistory` for each run that could be checked. The tests record histories through it, and check them again later. */
 export const JUDGED_HISTORIES: ReturnType<typeof channel> = channel('composite-finality:effects:judged-history');
 
 export const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
 
+/** Keeps the first violation of each case, and sorts them with the worst rule first. */
 export function firstOfEachCase(violations: readonly Violation[]): readonly Violation[] {
   return violations
     .filter((violation) => violations.find((each) => idOf(each) === idOf(violation)) === violation)
@@ -56,6 +61,7 @@ export function explanationOf(
 ): Pick<Run, 'harms' | 'story'> {
   const { scrubbed, edge } = circumstances;
   const { findings, trace } = explain(spec, history, violations, circumstances);
+  // `seen` is what a replay has found out about the last change of the wrong record. `isTraceable` means that such a replay may help.
   const harms = findings.map(({ rule, effect, order, harm, harmKind, cause, fix, reason, isTraceable, seen }) => {
     const facts = Object.entries(reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]);
     return {

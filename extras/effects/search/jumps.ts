@@ -1,6 +1,7 @@
 /**
- * The fault `time-passes` makes the clock *jump*, and a schedule does not say how far. The search tries the longest jump. A failure is
- * confirmed with the shortest one that still causes it, so that the report can say "16 minutes pass" for a timeout of 15.
+ * Chooses for `runner.ts` how far the fault `time-passes` makes the clock *jump*, which a schedule does not say. The search tries the longest jump. A failure
+ * is confirmed with the shortest one that still causes it, so that the report can say "16 minutes pass" for a timeout of 15. `JUMPS` has the lengths to try, in
+ * ascending order.
  */
 
 import { DEFAULT_HORIZON_MS } from '../../../conformance/harness/effects-file/horizon.ts';
@@ -10,16 +11,17 @@ import { remark } from '../../../properties/results/remarks/index.ts';
 import { JUMPS } from '../clock/jump-lengths.ts';
 import type { Run } from './run.ts';
 
-type Play = (schedule: FaultSchedule) => Promise<Run | undefined>;
+type RunSchedule = (schedule: FaultSchedule) => Promise<Run | undefined>;
 
 export const withJump = (schedule: FaultSchedule, ms: number | undefined): FaultSchedule =>
   schedule.map((step) => (step.fault === 'time-passes' && ms !== undefined ? { ...step, ms } : step));
 
-/** So many shorter jumps are tried after the longest has passed. */
+/** At most this many shorter jumps are tried after the run with the longest has passed. */
 const MAX_SHORTER_JUMPS = 3;
 
 const fails = (run: Run | undefined): boolean => run !== undefined && run.broken.length > 0;
 
+/** Whether the schedule has a jump whose length is not chosen yet. */
 export const hasOpenJump = (schedule: FaultSchedule): boolean =>
   schedule.some(({ fault, ms }) => fault === 'time-passes' && ms === undefined);
 
@@ -27,7 +29,7 @@ export const hasOpenJump = (schedule: FaultSchedule): boolean =>
  * A long jump can hide a bug, because the caller gives up or a payment page expires on the way. `turnMs` says when that last
  * happened. So if a run passes, a jump that ends just before that moment is tried too.
  */
-export async function searchJumps(schedule: FaultSchedule, play: Play): Promise<Run | undefined> {
+export async function searchJumps(schedule: FaultSchedule, play: RunSchedule): Promise<Run | undefined> {
   const longest = await play(schedule);
   let run = longest;
   for (let tries = 0; tries < MAX_SHORTER_JUMPS && !fails(run); tries++) {
@@ -39,12 +41,15 @@ export async function searchJumps(schedule: FaultSchedule, play: Play): Promise<
   return run === undefined || fails(run) ? run : longest;
 }
 
-/** Finds the shortest jump that fails by `play`, and gives that to `confirm`. A jump of `failingMs` is known to fail. */
+/**
+ * Finds the shortest failing jump by cheap runs (`play`), and repeats it by `confirm`, which moves the clock in exact steps. A jump of `failingMs` is known to
+ * fail.
+ */
 export async function confirmShortestJump(
   schedule: FaultSchedule,
   failingMs: number,
-  play: Play,
-  confirm: Play,
+  play: RunSchedule,
+  confirm: RunSchedule,
 ): Promise<Run | undefined> {
   const lengths = [...JUMPS.filter((each) => each < failingMs), failingMs];
   let [low, high] = [0, lengths.length - 1];

@@ -1,7 +1,7 @@
 /**
- * A *level* of the search has all schedules with the same number of faults. Each level is a case of the result, such as
- * `single-faults` or `pairs`. It passes if its schedules were run, got their faults, and could be judged. Whether they broke
- * a rule is the matter of other cases.
+ * Gives `result.ts` the verdict on a *level* of the search, which has all schedules with the same number of faults. Each level is a case of the result, such as
+ * `single-faults` or `pairs`. It passes if its schedules were run, got their faults, and could be checked. Whether they violated a rule is the matter of other
+ * cases.
  */
 
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
@@ -16,25 +16,27 @@ export type Stop = { readonly why: string; readonly isBudget: boolean } | null;
 
 export const notJudged = (why: string): CheckVerdict => ({ verdict: 'could not run', fault: 'limit', why });
 
-/** The run never came to the point of one of its faults, and has neither failed nor met a problem. So it shows nothing. */
+/** Whether the run never came to the point of one of its faults, and has neither failed nor met a problem. Such a run shows nothing. */
 export const isUnreached = (node: Node<Run>): boolean => !isReached(node) && hasPassed(node.run);
 
 /**
- * The schedule's only fault is at a statement of the worker that makes no counted effect. If such a statement does not come again,
- * a timer had sent it, and the program is not taken to differ from run to run.
+ * Whether the schedule's only fault is at a statement of the worker that makes no counted effect. If such a statement does not come again, a timer had sent it,
+ * and the program is not taken to differ from run to run.
  */
 export const isOfWorkerTimer = ({ schedule }: Node<Run>, root: Run | undefined): boolean =>
   schedule.length === 1 && root?.workerStatements?.includes(schedule[0]?.at ?? '') === true;
 
-/** The schedule's only fault is at a port under `allow`. There timing decides which bytes form one exchange. */
+/**
+ * Whether the schedule's only fault is at a port under the file's `allow`. There timing decides which bytes form one message, so the point may not come again.
+ */
 export const isAtPort = ({ schedule }: Node<Run>): boolean =>
   schedule.length === 1 && exchangeAt(parsePoint(schedule[0]?.at ?? '').place) !== undefined;
 
-/** The schedule's only fault is at a transaction of SQLite. Those have no names, so one that does not come again may be a timer's. */
+/** Whether the schedule's only fault is at a transaction of SQLite. Transactions have no names, so one that does not come again may be a timer's. */
 export const isAtOneTransaction = ({ schedule }: Node<Run>): boolean =>
   schedule.length === 1 && isAtTransaction(schedule[0]?.at ?? '');
 
-/** The clock was given up after the schedule had been planned. "Not seen" says so. */
+/** Whether the schedule needs the virtual clock, which was given up after the schedule had been planned. "Not seen" reports that. */
 const lacksClock = ({ schedule, run }: Node<Run>): boolean =>
   run.whyRealTime !== undefined && schedule.some(({ fault }) => fault === 'time-passes');
 

@@ -8,9 +8,13 @@ import type { Control } from '../../../conformance/harness/power/supply.ts';
 import type { Job, Part } from './job.ts';
 import { hasPassed, type Run } from './run.ts';
 
+/** A `Control` says which unsynced writes a kill loses. With the empty one, it loses none. */
 const PLAIN_KILLS: Control = {};
 
-/** `run` must be the job's last one. `culprits` has the files whose loss has caused earlier failures. */
+/**
+ * Returns the run, with the lost file as the cause of its findings if that loss explains them. `run` must be the job's last one. `culprits` has the files whose
+ * loss has caused earlier failures.
+ */
 export async function withMissingSync(run: Run, job: Job, part: Part, culprits: Set<string>): Promise<Run> {
   const { cuts } = job;
   const hasLostData = cuts.some(({ losses }) => losses.length > 0);

@@ -1,6 +1,6 @@
 /**
- * Writes the line `Passes` of a report. It sets the failing run ("here") beside the most similar one that passes ("there"), and
- * names the writes and effects in which they differ: "charge took effect once there, and twice here".
+ * Writes the line `Passes` of a report for `failed-case.ts`. It compares the failing run ("here") with the most similar one that passes ("there"), and names
+ * the writes and effects in which they differ: "charge took effect once there, and twice here".
  */
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { parsePoint } from '../history/points.ts';
@@ -11,11 +11,11 @@ const MAX_DIFFERENCES = 3;
 
 const timesText = (count: number): string => ['never', 'once', 'twice'][count] ?? `${count} times`;
 const withoutLastFault = (schedule: FaultSchedule): string => scheduleText(schedule.slice(0, -1));
-/** The concurrent request that the last fault sends, if any. */
-const lastCompanionOf = (schedule: FaultSchedule): string | undefined =>
+/** Returns the name of the concurrent request that the last fault sends, if any. */
+const lastConcurrentRequestOf = (schedule: FaultSchedule): string | undefined =>
   parsePoint(schedule.at(-1)?.at ?? '').companion;
 
-/** Undefined if there is no such schedule, or nothing to tell about it. */
+/** Returns the line, or undefined if no similar schedule passes, or if that is the run without faults and nothing differs. */
 export function besideNearest(failing: Node<Run>, nodes: readonly Node<Run>[]): string | undefined {
   /** A run with faults has the writes of only one action. */
   const [action = '', here = []] = Object.entries(failing.run.deeds)[0] ?? [];
@@ -33,14 +33,14 @@ export function besideNearest(failing: Node<Run>, nodes: readonly Node<Run>[]): 
   return `${schedule}: ${differences.slice(0, MAX_DIFFERENCES).join('; ')}${more}`;
 }
 
-/** The nearest schedule sends the same concurrent request at another point. If none of those passes, it lacks the last fault. */
+/** Prefers a schedule that sends the same concurrent request at another point. If none of those passes, it takes the schedule without the last fault. */
 function nearestPassing(schedule: FaultSchedule, action: string, nodes: readonly Node<Run>[]): Node<Run> | undefined {
   const passing = nodes.filter((node) => isReached(node) && hasPassed(node.run) && action in node.run.deeds);
   const earlierFaults = withoutLastFault(schedule);
-  const companion = lastCompanionOf(schedule);
+  const companion = lastConcurrentRequestOf(schedule);
   const sendsSameRequest = (other: Node<Run>) =>
     companion !== undefined &&
-    lastCompanionOf(other.schedule) === companion &&
+    lastConcurrentRequestOf(other.schedule) === companion &&
     withoutLastFault(other.schedule) === earlierFaults;
   return passing.find(sendsSameRequest) ?? passing.find((other) => scheduleText(other.schedule) === earlierFaults);
 }

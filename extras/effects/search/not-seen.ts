@@ -1,4 +1,8 @@
-/** The lines under "Not seen": those of the plan, corrected by what the runs have shown, and those that the runs have added. */
+/**
+ * Gives `result.ts` the lines under "Not seen", which say what a pass does not cover. Before any run, `scope.ts` puts every line that may apply into the plan.
+ * This file drops those that the runs have refuted, and adds those that the runs have found. For example, `no-job` goes once a worker's job got a fault point.
+ * A line is a code with facts, and `history/unseen.ts` has the text of each code.
+ */
 
 import { MAX_IN_BACKGROUND, MAX_TRANSACTIONS } from '../drivers/sqlite-points.ts';
 import { exchangeAt, parsePoint } from '../history/points.ts';
@@ -10,7 +14,7 @@ import type { Run } from './run.ts';
 import { hasSeenTransactions } from './run.ts';
 import type { Node } from './tree/tree.ts';
 
-/** `nodes` begins with the run without faults. */
+/** The first of `nodes` must be the run without faults. */
 export function notSeenIn(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly Unseen[] {
   const planned = plannedUnseenOf(plan);
   const hasTimers = nodes.some(({ run }) => run.hasBackground);
@@ -49,7 +53,10 @@ function stillHolds({ code, facts }: Unseen, nodes: readonly Node<Run>[]): boole
   }
 }
 
-/** A plan has three lines for each port that may get faults, of which one applies. */
+/**
+ * A plan has three lines for each port that may get faults. Returns the one that applies: the port got no fault, or its messages were identified by their size,
+ * or by their order.
+ */
 function codeForPort(port: number, nodes: readonly Node<Run>[]): UnseenCode {
   const injected = nodes.flatMap(({ schedule, run }) => schedule.slice(0, run.struck.length));
   const exchanges = injected.map(({ at }) => exchangeAt(parsePoint(at).place)).filter((each) => each?.port === port);

@@ -1,6 +1,6 @@
 /**
- * The faults `down` and `deaf` are outages of a provider, and end after some tries or some time. A patient program just retries
- * until then, so its code for giving up never runs. Such a schedule is therefore run a second time, with a much longer outage.
+ * The faults `down` and `deaf` are outages of a provider, and end after some tries or some time. A program may just retry until then, so its code for giving up
+ * never runs. `runner.ts` therefore passes each schedule through this file, which runs such a one again with a much longer outage.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -33,7 +33,7 @@ export async function playOutlastingRetries(part: Part, spec: Spec, play: Play):
   return { ...usual, warnings: long.warnings, exercised: [...(usual.exercised ?? []), ...(long.exercised ?? [])] };
 }
 
-/** The outage was the schedule's only fault, the program passed by outlasting it, and the file's limits allow a longer one. */
+/** Whether the outage was the schedule's only fault, the program passed by outlasting it, and the file's limits allow a longer one. */
 function needsLongOutage(usual: Run, { schedule }: Part, spec: Spec): boolean {
   const [outage, ...otherFaults] = schedule;
   if (outage === undefined || otherFaults.length > 0) return false;

@@ -1,4 +1,8 @@
-/** The plans of releases up to 0.6 have only the texts of the lines under "Not seen". */
+/**
+ * Reads the lines under "Not seen" from a stored plan, as codes with facts. The plans of releases up to 0.6 have only the texts of these lines (`limitations`).
+ * Such a text is matched against the templates in `TEXTS`, in which each `{name}` captures a fact. So if a template is reworded, the old text gets the code
+ * `other`.
+ */
 import { CODES, TEXTS, type Unseen, unseen } from '../history/unseen.ts';
 import type { EffectsPlan } from './plan.ts';
 
@@ -6,6 +10,7 @@ export const plannedUnseenOf = (plan: EffectsPlan): readonly Unseen[] =>
   plan.unseen ?? plan.limitations.map(unseenOfText);
 
 export function unseenOfText(text: string): Unseen {
+  // A template that is only `{text}` would match every text.
   for (const code of CODES.filter((each) => TEXTS[each] !== '{text}')) {
     const pattern = TEXTS[code].replace(/[().]/g, '\\$&').replace(/\{(\w+)\}/g, '(?<$1>.*)');
     const match = new RegExp(`^${pattern}$`, 's').exec(text);

@@ -1,4 +1,7 @@
-/** Two stored formats: the *plan*, which says what a search is to do and is kept with its run, and the file of one saved failure. */
+/**
+ * Defines two stored formats. The *plan* says what a search is to do; it is kept in the record of the search, and all shards share it. A *saved failure* is a
+ * file with one failing schedule, which can be replayed. Files of earlier releases must stay readable, so a field keeps its name, and a new one is optional.
+ */
 import * as z from 'zod';
 import { injectionSchema } from '../../../conformance/harness/search/faults.ts';
 import { effortSchema } from '../../../properties/results/effort.ts';
@@ -13,12 +16,12 @@ const text = z.string().max(4_096);
 export const savedFailureSchema = z.strictObject({
   format: z.literal('composite-finality/effects-failure'),
   version: z.literal(1),
-  /** The effects file, as it was named. */
+  /** The path of the effects file, as the user gave it. */
   target: text,
   options: z.literal('--power-loss').optional(),
-  /** The ids of the cases that it violates. */
+  /** The ids of the cases that the failure violates. */
   breaks: z.array(text).max(64),
-  /** Its schedule. */
+  /** The schedule: each step is a fault with the id of its point. */
   steps: z.array(injectionSchema).max(16),
 });
 export type SavedFailure = z.infer<typeof savedFailureSchema>;
@@ -33,13 +36,13 @@ export const effectsPlanSchema = z.strictObject({
   subject: text,
   /** The ids of the cases that the file gives rise to. */
   cases: z.array(text).max(10_000),
-  /** The file is of a system, and names nothing by which a run could fail. So only the run without faults is made. */
+  /** True if the file describes several services, and names nothing by which a run could fail. Only the run without faults is then made. */
   lacksCheck: z.literal(true).optional(),
   /** Whether a server can hold and abort each of its resources. It is null for a script, and for an application with actions. */
   canPrepare: z.boolean().nullable(),
   /** What a pass says nothing about. A report lists it under "Not seen". */
   limitations: z.array(text).max(100),
-  /** The same as codes with facts. Read it by `plan-migration.ts`. */
+  /** The same lines as `limitations`, as codes with facts. Old plans lack the field, so read it through `plan-migration.ts`. */
   unseen: z.array(unseenSchema).max(100).optional(),
   effort: effortSchema.optional(),
   /** The program runs in a network namespace of its own. */

@@ -1,11 +1,9 @@
 /**
- * The player runs a schedule when the search asks for it. It owns what outlives a run: the jobs (one for each run that may go on at
- * the same time), their ports, clocks and database servers, and a temporary folder.
- *
- * One schedule may take several runs. From the outside in, it goes through `gap-search.ts`, `sequels.ts`, `outages.ts`, `jumps.ts`,
- * `missing-sync.ts` and `reuse.ts`, each of which may run it again, and ends at a `Job`.
- *
- * The search runs on the program as it is running, in coarse steps of the clock. A confirmation has a new start, and exact steps.
+ * `ScheduleRunner` runs a schedule when `search.ts` asks for it. It owns what outlives a run: the jobs (one for each run that may go on at the same time),
+ * their ports, virtual clocks and database servers, and a temporary folder. One schedule may take several runs. From the outside in, it goes through
+ * `gap-search.ts`, `sequels.ts`, `outages.ts`, `jumps.ts`, `missing-sync.ts` and `reuse.ts`, each of which may run it again, and ends at a `Job`. The search
+ * reuses the running program, and moves the clock in coarse steps (the `grain`). A confirmation has a new start, and exact steps. If the program cannot work
+ * under the virtual clock, the runner falls back to real time.
  */
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
@@ -42,7 +40,7 @@ import type { Purpose } from './tree/tree-search.ts';
 
 export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;
-  /** The folder of the file. */
+  /** The folder of the effects file. */
   readonly here: string;
   readonly isContained: boolean;
   /** Statements get only the faults that can make a difference. */
@@ -51,9 +49,9 @@ export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly mayReuse?: boolean;
   /** The transactions of SQLite are fault points, if the program turns out to use it. */
   readonly watchesSqlite?: boolean;
-  /** Set if it plays saved failures: the ids of their points. */
+  /** The ids of the points of the saved failures. It is set only in a replay. */
   readonly replayedPoints?: readonly string[] | undefined;
-  /** Set if the clock must not be used. */
+  /** Why the virtual clock must not be used, if so. */
   readonly whyRealTime?: string | undefined;
   /** How many runs may go on at the same time. */
   readonly jobs?: number;
@@ -62,8 +60,8 @@ export interface PlayerOptions extends Pick<JobOptions, 'open'> {
   readonly supervisor?: JobOptions['supervisor'];
 }
 
-/** A run that has failed, and what it was made of. */
-interface Suspect {
+/** A run that has failed, with the request that repeats it. */
+interface FailedRun {
   readonly part: Part;
   readonly run: Run;
 }
@@ -73,11 +71,12 @@ const hasPassedUnderClock = (run: Run): boolean => run.time !== undefined && has
 export class EffectsPlayer {
   private readonly options: PlayerOptions;
   private readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));
+  /** The janitor is a process that clears up if the harness is killed. */
   private readonly dismissJanitor = startJanitor(this.folder);
   private readonly sites: Site[] = [];
   private readonly idleJobs: Job[] = [];
   private readonly underway = new Set<Promise<unknown>>();
-  /** One for each run that is under way. */
+  /** Limits how many runs go on at once. Each takes one slot. */
   private readonly slots = new Slots(Infinity);
   /** The jobs that were set up during the run without faults, and have not been used yet. */
   private spareJobs: Promise<Job>[] | undefined;
@@ -85,10 +84,10 @@ export class EffectsPlayer {
   private readonly clocks: Followers[] = [];
   /** With `--power-loss`: the files whose loss has caused a failure. */
   private readonly culprits = new Set<string>();
-  /** For each schedule that has failed, which of its runs did. */
-  private readonly suspects = new Map<string, Suspect>();
-  /** The root is made of a run for each action and gap. If it has failed, this one is repeated first. */
-  private suspectOfRoot: Suspect | undefined;
+  /** For each schedule that has failed, by its text: which of its runs failed. */
+  private readonly failedRuns = new Map<string, FailedRun>();
+  /** The root is made of a run for each action and gap. If the root has failed, this is the run that failed, and it is repeated first. */
+  private failedRunOfRoot: FailedRun | undefined;
   /** Why the clock is not used, as far as the options, the file or the run without faults have shown that. */
   private knownWhyRealTime: string | undefined;
   private readonly processor = { isAlwaysBusy: false };
@@ -107,8 +106,8 @@ export class EffectsPlayer {
   }
 
   /**
-   * Runs one schedule, or the run without faults if there is no `root` yet. Undefined if the search was ended first.
-   * `traced`: a record to read at each step.
+   * Runs one schedule, or the run without faults if there is no `root` yet. The result is undefined if the search was ended first. `traced` names a book, list
+   * or invariant to read at each step (`tracing.ts`).
    */
   readonly play = async (
     schedule: FaultSchedule,
@@ -118,15 +117,15 @@ export class EffectsPlayer {
   ): Promise<Run | undefined> => {
     const { spec } = this.options;
     const isRoot = root === undefined && schedule.length === 0;
-    const playOnce = (isRealTime: boolean) =>
+    const runInMode = (isRealTime: boolean) =>
       isRoot
-        ? this.playWithoutFaults({ traced, isRealTime }, purpose)
-        : this.playSchedule({ schedule, root, traced, isRealTime }, purpose);
+        ? this.runWithoutFaults({ traced, isRealTime }, purpose)
+        : this.runSchedule({ schedule, root, traced, isRealTime }, purpose);
 
     this.sqlite?.follow(root);
     this.knownWhyRealTime ??= root?.whyRealTime ?? root?.unclocked;
     const whyRealTime = this.whyRealTime();
-    const run = await playOnce(false);
+    const run = await runInMode(false);
     if (run === undefined) return undefined;
     if (whyRealTime !== undefined)
       return { ...run, whyRealTime, ...(spec.written.clock && { unclocked: whyRealTime }) };
@@ -137,14 +136,15 @@ export class EffectsPlayer {
     /** Once a process is seen to ignore the clock, this schedule and all later ones are run without it. */
     if (this.whyRealTime() !== undefined) return this.play(schedule, root, purpose, traced);
     if (run.behindFence !== undefined) {
+      // The run has failed after the fence, which guards the user's files under the virtual clock, had ignored a change. Real time needs no fence.
       const needsClock = run.time?.jumpMs !== undefined;
-      return judgedWithoutFence(run, run.behindFence, needsClock ? undefined : await playOnce(true), isRoot);
+      return judgedWithoutFence(run, run.behindFence, needsClock ? undefined : await runInMode(true), isRoot);
     }
-    /** Exact steps are tried before real time is. */
+    /** A failure that is still to be confirmed is not run in real time yet, since the confirmation's exact steps may cure it. */
     const awaitsConfirmation = purpose !== 'confirm' && run.broken.length > 0;
     if (!isClockOptional || awaitsConfirmation || traced !== undefined || !mayWorkInRealTime(run, isRoot)) return run;
 
-    const chosen = betterOf(run, await playOnce(true), isRoot);
+    const chosen = betterOf(run, await runInMode(true), isRoot);
     if (isRoot) this.knownWhyRealTime ??= chosen.whyRealTime;
     return chosen;
   };
@@ -167,87 +167,87 @@ export class EffectsPlayer {
     this.removeAll();
   }
 
-  private async playWithoutFaults(options: Partial<Part>, purpose: Purpose): Promise<Run | undefined> {
+  private async runWithoutFaults(options: Partial<Part>, purpose: Purpose): Promise<Run | undefined> {
     if (purpose === 'confirm')
-      return this.confirmRoot(options, options.isRealTime === true ? undefined : this.suspectOfRoot);
+      return this.confirmRoot(options, options.isRealTime === true ? undefined : this.failedRunOfRoot);
 
-    const failed: Suspect[] = [];
-    const root = await this.playRootIn('coarse', options, (suspect) => failed.push(suspect));
+    const failed: FailedRun[] = [];
+    const root = await this.runRootIn('coarse', options, (failedRun) => failed.push(failedRun));
     const part = failed.find(({ run }) => run.harms === root?.harms)?.part;
-    /** A request counts as refused only if it is at every gap, so one run cannot confirm that. */
-    if (root !== undefined && part !== undefined && !doesNotWork(root)) this.suspectOfRoot = { part, run: root };
-    /** A failure for which a name in the file is blamed needs its confirmation too, and the search will not ask for it. */
+    /** A request counts as refused only if it is refused at every gap, so one run cannot confirm a refusal. */
+    if (root !== undefined && part !== undefined && !doesNotWork(root)) this.failedRunOfRoot = { part, run: root };
+    /** A failure that is blamed on a name in the effects file (`adapter`) needs a confirmation too, and the search will not ask for one. */
     return failed.length > 0 && root?.blame === 'adapter' ? this.confirmRoot(options) : root;
   }
 
-  private playRootIn(
+  private runRootIn(
     grain: Grain,
     options: Partial<Part>,
-    onFailureUnderClock?: (suspect: Suspect) => void,
+    onFailureUnderClock?: (failedRun: FailedRun) => void,
   ): Promise<Run | undefined> {
     const { spec, jobs = 1, replayedPoints } = this.options;
-    const playRootBy = (play: Play) => playRoot(spec, jobs, play, { replayedPoints });
+    const runRootBy = (play: Play) => playRoot(spec, jobs, play, { replayedPoints });
     const play: Play = async (part) => {
-      const run = await this.playOnJob({ ...part, ...options, grain }, grain === 'exact');
+      const run = await this.runOnJob({ ...part, ...options, grain }, grain === 'exact');
       if (run?.time !== undefined && run.broken.length > 0) onFailureUnderClock?.({ part, run });
       return run;
     };
-    return this.sqlite?.root(playRootBy, play) ?? playRootBy(play);
+    return this.sqlite?.root(runRootBy, play) ?? runRootBy(play);
   }
 
   /** Repeats the run that has failed, if it is known, and otherwise all runs without faults in exact steps. */
-  private async confirmRoot(options: Partial<Part>, suspect?: Suspect): Promise<Run | undefined> {
-    const playIn = (grain: Grain) => this.playRootIn(grain, options);
-    const again = await (suspect === undefined ? playIn('exact') : this.confirm({ ...suspect.part, ...options }));
+  private async confirmRoot(options: Partial<Part>, failedRun?: FailedRun): Promise<Run | undefined> {
+    const runIn = (grain: Grain) => this.runRootIn(grain, options);
+    const again = await (failedRun === undefined ? runIn('exact') : this.confirm({ ...failedRun.part, ...options }));
     if (again === undefined) return undefined;
-    if (suspect !== undefined && isDeepStrictEqual(again.broken, suspect.run.broken)) {
-      const { names, sqlite } = suspect.run;
+    if (failedRun !== undefined && isDeepStrictEqual(again.broken, failedRun.run.broken)) {
+      const { names, sqlite } = failedRun.run;
       return { ...again, names, ...(sqlite && { sqlite }) };
     }
 
-    /** Either chance or the coarse steps have made it fail. Those are given up only if they do so again. */
-    const coarse = hasPassedUnderClock(again) ? await playIn('coarse') : undefined;
+    /** If the repeat has passed, either chance or the coarse steps made the root fail. Coarse steps are given up only if the root fails in them again. */
+    const coarse = hasPassedUnderClock(again) ? await runIn('coarse') : undefined;
     if (hasPassed(coarse)) return coarse;
-    const exact = suspect === undefined ? again : await playIn('exact');
+    const exact = failedRun === undefined ? again : await runIn('exact');
     return exact !== undefined && hasPassedUnderClock(exact) ? { ...exact, grain: 'exact' } : exact;
   }
 
   /** A confirmation begins with the run that has failed. The other runs of the schedule follow only if that does not fail again. */
-  private async playSchedule(whole: Part, purpose: Purpose): Promise<Run | undefined> {
+  private async runSchedule(request: Part, purpose: Purpose): Promise<Run | undefined> {
     const { spec } = this.options;
-    const { scope } = parsePoint(whole.schedule[0]?.at ?? '');
+    const { scope } = parsePoint(request.schedule[0]?.at ?? '');
     const action = spec.actions.find(({ name }) => name === scope) ?? spec.actions[0];
-    const mayHaveSuspect = purpose === 'confirm' && whole.isRealTime !== true;
-    const suspect = mayHaveSuspect ? this.suspects.get(scheduleText(whole.schedule)) : undefined;
-    const again = suspect && (await this.confirm({ ...suspect.part, ...whole }, suspect.run));
-    if (again?.broken.some((id) => suspect?.run.broken.includes(id))) return again;
+    const mayKnowFailedRun = purpose === 'confirm' && request.isRealTime !== true;
+    const failedRun = mayKnowFailedRun ? this.failedRuns.get(scheduleText(request.schedule)) : undefined;
+    const again = failedRun && (await this.confirm({ ...failedRun.part, ...request }, failedRun.run));
+    if (again?.broken.some((id) => failedRun?.run.broken.includes(id))) return again;
 
-    const playPart: Play = async (part) => {
-      if (purpose === 'confirm') return isDeepStrictEqual(part, suspect?.part) ? again : this.confirm(part);
+    const runRequest: Play = async (part) => {
+      if (purpose === 'confirm') return isDeepStrictEqual(part, failedRun?.part) ? again : this.confirm(part);
       const run = await this.search(part, purpose === 'reach');
-      if (run !== undefined && run.broken.length > 0) this.suspects.set(scheduleText(part.schedule), { part, run });
+      if (run !== undefined && run.broken.length > 0) this.failedRuns.set(scheduleText(part.schedule), { part, run });
       return run;
     };
-    const playWithOutages: Play = (part) => playOutlastingRetries(part, spec, playPart);
-    return playAtItsGaps({ ...whole, action }, this.isReplay, (part) => playWithSequels(part, playWithOutages));
+    const runWithOutages: Play = (part) => playOutlastingRetries(part, spec, runRequest);
+    return playAtItsGaps({ ...request, action }, this.isReplay, (part) => playWithSequels(part, runWithOutages));
   }
 
   private search(part: Part, needsNewStart = false): Promise<Run | undefined> {
     if (hasOpenJump(part.schedule))
-      return searchJumps(part.schedule, (schedule) => this.playOnJob({ ...part, schedule }, needsNewStart));
+      return searchJumps(part.schedule, (schedule) => this.runOnJob({ ...part, schedule }, needsNewStart));
     /** The jump of a saved failure was measured in small steps. */
     const hasSavedJump = part.schedule.some(({ ms }) => ms !== undefined);
-    return this.playOnJob({ ...part, grain: part.root?.grain ?? (hasSavedJump ? 'medium' : 'coarse') }, needsNewStart);
+    return this.runOnJob({ ...part, grain: part.root?.grain ?? (hasSavedJump ? 'medium' : 'coarse') }, needsNewStart);
   }
 
-  /** `failed` is the run that is to be confirmed, unless a journal has supplied that. */
+  /** Repeats a run on a new start and in exact steps. `failed` is the run that is to be confirmed. It is absent if that run came from a journal. */
   private async confirm(part: Part, failed?: Run): Promise<Run | undefined> {
-    const playExactly = (schedule: FaultSchedule) => this.playOnJob({ ...part, schedule, grain: 'exact' }, true);
+    const runExactly = (schedule: FaultSchedule) => this.runOnJob({ ...part, schedule, grain: 'exact' }, true);
     const searched = hasOpenJump(part.schedule) ? (failed ?? (await this.search(part))) : undefined;
     const failingMs = hasPassed(searched) ? undefined : searched?.time?.jumpMs;
-    if (failingMs === undefined) return playExactly(part.schedule);
-    const play = (schedule: FaultSchedule) => this.playOnJob({ ...part, schedule }, false);
-    return confirmShortestJump(part.schedule, failingMs, play, playExactly);
+    if (failingMs === undefined) return runExactly(part.schedule);
+    const play = (schedule: FaultSchedule) => this.runOnJob({ ...part, schedule }, false);
+    return confirmShortestJump(part.schedule, failingMs, play, runExactly);
   }
 
   private get isReplay(): boolean {
@@ -263,27 +263,27 @@ export class EffectsPlayer {
     return this.whyRealTime() === undefined ? availableParallelism() : Infinity;
   }
 
-  private async playOnJob(part: Part, needsNewStart: boolean): Promise<Run | undefined> {
+  private async runOnJob(part: Part, needsNewStart: boolean): Promise<Run | undefined> {
     const { slots } = this;
     slots.limit = this.usefulJobs;
     if (!slots.tryTake()) await slots.wait();
-    const played = this.playOnFreeJob(part, needsNewStart);
-    this.underway.add(played);
-    return played.finally(() => {
-      this.underway.delete(played);
+    const running = this.runOnFreeJob(part, needsNewStart);
+    this.underway.add(running);
+    return running.finally(() => {
+      this.underway.delete(running);
       slots.free();
     });
   }
 
-  private async playOnFreeJob(part: Part, needsNewStart: boolean): Promise<Run | undefined> {
+  private async runOnFreeJob(part: Part, needsNewStart: boolean): Promise<Run | undefined> {
     if (this.options.signal?.aborted === true) return undefined;
     const job = this.idleJobs.pop() ?? (await (this.spareJobs?.shift() ?? this.newJob()));
     this.spareJobs ??= this.startSpareJobs();
-    const played = this.playOn(job, part, needsNewStart).finally(() => this.idleJobs.push(job));
-    return unlessStalled(played, job, stallTimeOf(this.options.spec));
+    const running = this.runOn(job, part, needsNewStart).finally(() => this.idleJobs.push(job));
+    return unlessStalled(running, job, stallTimeOf(this.options.spec));
   }
 
-  private async playOn(job: Job, part: Part, needsNewStart: boolean): Promise<Run | undefined> {
+  private async runOn(job: Job, part: Part, needsNewStart: boolean): Promise<Run | undefined> {
     const run =
       this.reuse === undefined || part.root === undefined || part.isRealTime === true
         ? await job.playFresh(part)

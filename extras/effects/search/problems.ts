@@ -1,6 +1,7 @@
 /**
- * Finds the *problem* that keeps a run from being judged. A violation is not held against the program if the harness, the effects
- * file or the setup may be to blame for it. The user is then told what to change.
+ * Finds the *problem* that keeps a run from being checked, for `summary.ts`. A violation is not held against the program if the harness, the effects file or
+ * the setup may be to blame for it. The user is then told what to change. The first argument of `CouldNotRun` says who is to blame: `adapter` is the effects
+ * file, and `target` the program. A *miss* is a name of the file that a run has looked for in vain; a decisive one forbids a pass.
  */
 
 import { whereOf } from '../../../conformance/harness/effects-file/items.ts';
@@ -12,7 +13,7 @@ import { doubtfulSuccess } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { type History, recordIn, snapshotAt } from '../history/history.ts';
 
-/** Of several problems, it returns the one that most likely explains the others. */
+/** Returns the problem of a run, if any. Of several, it returns the one that most likely explains the others. */
 export function problemOf(
   context: RunContext,
   history: History,
@@ -27,7 +28,7 @@ export function problemOf(
   return undefined;
 }
 
-/** The program has read something that the mock could not answer, so whatever it did next may follow from that. */
+/** Finds a read that the mock could not answer, since whatever the program did next may follow from it. A timer's read that the root also had is ignored. */
 function unknownRead({ provider, root }: RunContext): CouldNotRun | undefined {
   const suspects = [...provider.unknownReads].filter(
     ([read, isOfTimer]) => !(isOfTimer && root?.unknownTimerReads?.includes(read)),

@@ -1,6 +1,6 @@
 /**
- * Leaves out single faults at the SQL statements of an action that sends many, where they can show nothing new. `--all` turns this
- * off. The pruning of pairs is in `extras/effects/search/tree/tree.ts`.
+ * Leaves out single faults at the SQL statements of an action that sends many, where they can show nothing new. `search.ts` gives `prunedSingles` to the tree
+ * search, and `--all` turns it off. The pruning of pairs is in `tree/tree.ts`.
  */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import type { Point } from '../../../conformance/harness/search/injector.ts';
@@ -24,8 +24,8 @@ function seriesOf({ call }: Point): string {
 }
 
 /**
- * `root` is the run without faults. Faults at reads are moved to the end, because most races show just before a write, when all that
- * was read is stale.
+ * Returns the single-fault schedules to run. `root` is the run without faults. Faults at reads are moved to the end, because most races show just before a
+ * write, when all that was read is stale.
  */
 export function prunedSingles(schedules: readonly FaultSchedule[], root: Run): readonly FaultSchedule[] {
   const allSeries = longSeriesIn(root.points);

@@ -1,4 +1,7 @@
-/** When a search cannot use the clock, and runs in real time. Each reason completes the sentence "It ran in real time, since …". */
+/**
+ * Decides for `runner.ts` when a search cannot use the virtual clock, and runs in real time, and words the warnings about that. Each reason in this file
+ * completes the sentence "It ran in real time, since …". The *fence* ignores the program's changes to the user's files while the clock is ahead.
+ */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -11,11 +14,11 @@ const OWN_DATABASE = 'your own database server';
 const FOR_FENCE = 'the run without faults fails behind the fence';
 const FOR_ONE_SCHEDULE = 'a schedule works only in real time';
 
-/** The program relies on a server that the harness does not start. */
+/** Returns a reason if the program relies on a server that does not follow the virtual clock, such as one that the harness does not start. */
 export function whyClockCannotWork({ installed, server, services, allow = [] }: Spec): string | undefined {
   const nats = installed.find(({ kind }) => kind === 'nats');
-  const whyDeaf = nats && whyNatsIsDeaf();
-  if (whyDeaf) return `${nats.name} does not follow the clock: ${whyDeaf}. The nats-server of Debian would`;
+  const whyOffClock = nats && whyNatsIsDeaf();
+  if (whyOffClock) return `${nats.name} does not follow the clock: ${whyOffClock}. The nats-server of Debian would`;
   const external = services.find(({ upstream, sandbox }) => upstream !== undefined && sandbox === undefined);
   const outsider =
     (installed.find((each) => each.server)?.server && OWN_DATABASE) ??
@@ -35,7 +38,10 @@ export function mayWorkInRealTime({ harms, unjudged, blame, isProblemLate }: Run
   return isRoot && harms.length > 0 && !harms.some(({ rule }) => rule === 'SAGA-DOUBLE' || rule === 'EFFECT-INVARIANT');
 }
 
-/** The run in real time counts if it has passed, or if only it has a verdict. A remark then says what the clock has shown. */
+/**
+ * Chooses between two runs of one schedule. The run in real time counts if it has passed, or if only it has a verdict. A note then says what went wrong under
+ * the clock.
+ */
 export function betterOf(underClock: Run, real: Run | undefined, isRoot: boolean): Run {
   const { unjudged, harms } = underClock;
   const isBetter = hasPassed(real) || (unjudged !== null && real?.unjudged === null);
@@ -62,10 +68,7 @@ export function judgedWithoutFence(fenced: Run, warning: Remark, real: Run | und
   return { ...chosen, warnings: [...chosen.warnings, warning] };
 }
 
-/**
- * The warning of a search in which no time could pass. A single schedule that needs real time raises none, since a busy machine
- * can cause that.
- */
+/** Returns the warning of a search in which no time could pass. A single schedule that needs real time raises none, since a busy machine can cause that. */
 export function warningOfRealTime(runs: readonly Run[]): readonly Remark[] {
   const why = runs
     .map(({ whyRealTime }) => whyRealTime)

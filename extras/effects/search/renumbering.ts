@@ -1,7 +1,7 @@
 /**
- * A saved failure names a fault point by its place and its number, as in `pay/sql(COMMIT)#2`. A change of the program, or a release
- * that spares other calls, can give that number to another call. The replay would then pass although the bug is still there. So before
- * a replay passes, its faults are also tried at the other numbers of their places.
+ * Makes the replay of a saved failure robust, for `search.ts`. A saved failure names a fault point by its place and its number, as in `pay/sql(COMMIT)#2`. A
+ * change of the program, or a release that leaves other calls without faults, can give that number to another call. The replay would then pass although the bug
+ * is still there. So before a replay passes, its faults are also tried at the other numbers of their places.
  */
 
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
@@ -12,15 +12,18 @@ import type { SavedFailure } from './plan.ts';
 import type { EffectsPlayer } from './player.ts';
 import { hasPassed, type Run } from './run.ts';
 
-type Play = EffectsPlayer['play'];
+type RunSchedule = EffectsPlayer['play'];
 
-/** The combinations of numbers grow fast with the faults of a schedule, so only so many of the nearest are tried. */
+/** The combinations of numbers grow fast with the faults of a schedule, so only this many of the nearest are tried. */
 const MAX_RENUMBERINGS = 100;
 
 const distance = (one: FaultSchedule, other: FaultSchedule): number =>
   one.reduce((sum, { at }, index) => sum + Math.abs(numberOfPoint(at) - numberOfPoint(other[index]?.at ?? at)), 0);
 
-/** The schedules that have one fault at another point of its place. The first fault may cut a run short, so it is also moved within the root. */
+/**
+ * Returns the schedules that have one fault moved to another number of its place. The first fault may cut a run short, so it is also moved to points of the
+ * root.
+ */
 function neighboursOf(schedule: FaultSchedule, run: Run, root: Run): readonly FaultSchedule[] {
   return schedule.flatMap((step, index) =>
     [...run.points, ...(index === 0 ? root.points : [])]
@@ -31,8 +34,11 @@ function neighboursOf(schedule: FaultSchedule, run: Run, root: Run): readonly Fa
 
 const withRemark = (run: Run, added: Remark): Run => ({ ...run, warnings: [...run.warnings, added] });
 
-/** Only a violation of the saved cases counts at another number, since any other is a different bug. */
-async function playRenumbered(
+/**
+ * Runs the saved `steps`, and then their neighbours. At another number only a violation of the saved cases (`breaks`) counts, since any other is a different
+ * bug.
+ */
+async function runRenumbered(
   steps: FaultSchedule,
   breaks: readonly string[],
   root: Run,
@@ -70,14 +76,14 @@ async function playRenumbered(
   return unjudged ?? (waiting.length > 0 ? withRemark(asSaved, remark('faults-left-out', partial)) : asSaved);
 }
 
-/** Like `play`, and tries other numbers for the schedules of these saved failures. */
+/** Wraps `play`, so that it tries other numbers for the schedules of these saved failures. */
 export const withRenumbering =
-  (failures: readonly SavedFailure[], play: Play): Play =>
+  (failures: readonly SavedFailure[], play: RunSchedule): RunSchedule =>
   async (schedule, root, ...rest) => {
     const saved = failures.filter(({ steps }) => scheduleText(steps) === scheduleText(schedule));
     const breaks = saved.flatMap((each) => each.breaks);
     if (saved.length === 0 || root === undefined) return play(schedule, root, ...rest);
     const replay = (each: FaultSchedule) => play(each, root, ...rest);
     const current = await migratedSchedule(schedule, root, replay);
-    return breaks.length === 0 ? replay(current) : playRenumbered(current, breaks, root, replay);
+    return breaks.length === 0 ? replay(current) : runRenumbered(current, breaks, root, replay);
   };

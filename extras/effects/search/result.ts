@@ -53,19 +53,21 @@ export interface EffectsResult {
 const MAX_LISTED = 200;
 
 /** What the verdict on a case depends on, beside its own failure. */
-interface Searched {
+interface SearchFacts {
   readonly plan: EffectsPlan;
   readonly nodes: readonly Node<Run>[];
   /** The names in the file, such as a misspelt field, that no run has found. */
   readonly missed: readonly Miss[];
-  /** The effects whose calls got no faults. */
+  /** The effects whose writing calls got no faults. */
   readonly gaps: readonly Gap[];
   /** Why no case at all can be passed. */
   readonly blocker: CheckVerdict | undefined;
   readonly stop: Stop;
 }
 
-/** `whyNoPower`: why `--power-loss` cannot run here. `replayed`: the result of the plan's corpus. */
+/**
+ * `whyNoPower` says why `--power-loss` cannot run here. `replayed` is the result of the plan's corpus: the saved failures that were replayed before the search.
+ */
 export function resultOf(
   plan: EffectsPlan,
   tree: TreeResult<Run>,
@@ -86,9 +88,9 @@ export function resultOf(
   const requiredLevels = levelVerdicts.slice(0, 2);
   const incomplete = requiredLevels.find(({ verdict }) => verdict === 'could not run');
   const misnamed = missed[0]?.isDecisive === true ? notJudged(missed[0].text) : undefined;
-  const whyUnclocked = nodes.find(({ run }) => run.unclocked !== undefined)?.run.unclocked;
+  const whyWithoutClock = nodes.find(({ run }) => run.unclocked !== undefined)?.run.unclocked;
   const unclocked =
-    whyUnclocked === undefined ? undefined : notJudged(`it was run without "clock", since ${whyUnclocked}`);
+    whyWithoutClock === undefined ? undefined : notJudged(`it was run without "clock", since ${whyWithoutClock}`);
   const root = nodes[0]?.run;
   const unchecked = plan.lacksCheck === true && root !== undefined ? notJudged(whatToCheck(root)) : undefined;
   const blocker = incomplete ?? unchecked ?? misnamed ?? unclocked;
@@ -157,6 +159,7 @@ export function resultOf(
     ],
     coverage: { paths: [0, 0], states: [0, 0], transitions: [0, 0] },
     random: null,
+    // `oddities` and `unseen` are the stored texts of the warnings and notes, and of the lines under "Not seen".
     oddities: textsOf(remarks),
     ...remarksField(remarks),
     unseen: notSeen.map(unseenText),
@@ -180,7 +183,7 @@ function plainCase(id: string, title: string, verdict: CheckVerdict, kept: reado
   return { id, title, verdict, failed: [], kept, violated: [], schedule: [], hint: '' };
 }
 
-/** The verdict on a case that another case's failure has spoilt. It is no second failure, and no pass either. */
+/** Returns the verdict on a case that another case's failure has spoilt. It is no second failure, and no pass either. */
 const leftOutBy = ({ schedule, run }: Node<Run>, consequence: string): CheckVerdict => ({
   verdict: 'not applicable',
   why: `left out: the failure of ${run.broken[0]} with ${scheduleText(schedule)} ${consequence}`,
@@ -190,7 +193,7 @@ const leftOutBy = ({ schedule, run }: Node<Run>, consequence: string): CheckVerd
 /** The cases of the rules, the worst rule first. A replay has only those that its saved failures name, and those that fail. */
 function ruleCasesOf(
   { failures, unconfirmed, unrepeated, announced }: TreeResult<Run>,
-  searched: Searched,
+  searched: SearchFacts,
 ): readonly CaseResult[] {
   const { plan, nodes, stop } = searched;
   const asked = plan.only?.flatMap(({ breaks }) => breaks.filter((id) => plan.cases.includes(id))) ?? plan.cases;
@@ -222,7 +225,7 @@ function ruleCasesOf(
     });
 }
 
-function verdictWithoutFailure(id: string, { plan, nodes, missed, gaps, blocker }: Searched): CheckVerdict {
+function verdictWithoutFailure(id: string, { plan, nodes, missed, gaps, blocker }: SearchFacts): CheckVerdict {
   const { name } = parseCaseId(id);
   const breaking = nodes.find(({ run }) => run.alsoBroken.includes(id));
   if (breaking !== undefined) return leftOutBy(breaking, 'breaks this rule too');
@@ -260,13 +263,16 @@ function profileOf({ canPrepare }: EffectsPlan, isFullPass: boolean): Conformanc
   return canPrepare === true && isFullPass ? 'strict' : null;
 }
 
-/** A program that has not worked without faults may not have come as far as its store. */
+/**
+ * Makes a warning or note of a name that no run has found. An unused store is warned of only if the root has passed, since a failing program may not get that
+ * far.
+ */
 function remarkOnMiss({ text, isHint, store }: Miss, root: Run | undefined): Remark {
   if (store !== undefined && hasPassed(root)) return remark('store-not-used', text, { subject: store });
   return remark(isHint === true ? 'effects-file' : 'field-never-seen', text);
 }
 
-/** Each remark once, with the first schedule that gave it. The limit on their number spares the first warning of each id. */
+/** Returns each warning or note once, with the first schedule that gave it. The first warning of each id is listed even beyond `MAX_LISTED`. */
 function remarksOfRuns(nodes: readonly Node<Run>[]): readonly Remark[] {
   const all = distinctRemarks(nodes.flatMap(({ run }) => run.warnings));
   const isFirstOfItsId = (each: Remark): boolean => all.find(({ id }) => id === each.id) === each;
@@ -280,6 +286,7 @@ function remarksOfRuns(nodes: readonly Node<Run>[]): readonly Remark[] {
   });
 }
 
+/** This and the next two functions word a note about calls that did not get all their faults. */
 function idleCallsText(nodes: readonly Node<Run>[]): readonly string[] {
   const calls = new Set(nodes.flatMap(({ run }) => run.idle ?? []));
   const names = [...calls].sort().map((call) => `"${call}"`);
@@ -304,7 +311,7 @@ function portMessagesText(nodes: readonly Node<Run>[]): readonly string[] {
     : [`messages that come only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
 }
 
-/** Infinite unless the clock has left a loop of sleeps unfinished. */
+/** Returns how much time after a fault every run has covered. That is infinite unless the clock has left a loop of sleeps unfinished. */
 const coveredMsOf = (nodes: readonly Node<Run>[]): number =>
   nodes.reduce((least, { run }) => Math.min(least, run.coveredMs ?? Infinity), Infinity);
 

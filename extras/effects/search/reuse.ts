@@ -1,6 +1,6 @@
 /**
- * Runs many schedules on one running program. What that remembers of earlier ones could hide a failure, so a pass counts only if the
- * program has worked before and after it. A *control* shows that: one more order, without faults. If a system serves no such order
+ * Lets `runner.ts` run many schedules on one running program, which saves its start. What the program remembers of earlier schedules could hide a failure, so a
+ * pass counts only if the program has worked before and after it. A *control* shows that: one more order, without faults. If a system serves no such order
  * after a fault, that is the schedule's failure.
  */
 
@@ -17,7 +17,7 @@ import type { Job, Part } from './job.ts';
 import { hasPassed, type Run } from './run.ts';
 import { remarkOnSingleFailure } from './unconfirmed.ts';
 
-/** Reuse is given up once so many more attempts have been wasted than have succeeded. */
+/** Each successful reuse earns one credit, and each wasted attempt costs one. Reuse is given up when the credit is used up. */
 const INITIAL_CREDIT = 4;
 
 /** Whether the file allows one process to serve many schedules. */
@@ -60,16 +60,18 @@ function needsColdProcess({ schedule: [firstFault], action }: Part, root: Run, c
   return relevantCalls.some((call) => timesCalled(root, call) !== timesCalled(control, call));
 }
 
-/** The run without faults for this action. It need not wait for later calls unless the program works in the background. */
+/** Returns the request for a control of this action. It need not wait for later calls (`isHurried`) unless the program works in the background. */
 function controlFor(action: Action | undefined, { hasBackground, pollingTransactions, gaps, grain }: Run): Part {
-  const learnt = { isHurried: !hasBackground, pollingTransactions, gaps, ...(grain && { grain }) };
-  return { schedule: [], root: undefined, action, isControl: true, ...learnt };
+  const fromRoot = { isHurried: !hasBackground, pollingTransactions, gaps, ...(grain && { grain }) };
+  return { schedule: [], root: undefined, action, isControl: true, ...fromRoot };
 }
 
 const whatFailedIn = ({ unjudged, harms: [first] }: Run): string =>
   unjudged ?? (first?.rule === 'EFFECT-WORKS' ? first.cause : `${first?.harm}`);
 
-/** A later order may rightly be refused, as when the stock is gone. Any other harm is one that no new start will show. */
+/**
+ * Warns of a control that has failed. A later order may rightly be refused, as when the stock is gone. Any other violation is one that no new start will show.
+ */
 function warningsOfLaterOrder(control: Run | undefined): readonly Remark[] {
   if (control === undefined || control.broken.length === 0 || doesNotWork(control)) return [];
   const remedy = 'if it only cannot bear that its stores and providers are reset, give it "fresh": true';
@@ -79,7 +81,10 @@ function warningsOfLaterOrder(control: Run | undefined): readonly Remark[] {
 
 const asSecondOrder = (text: string): string => text.replaceAll('order-1', 'order-2');
 
-/** The run has passed, and the order after it has failed. */
+/**
+ * Turns a run that has passed into a failure, because the order after it has failed. The new trace joins both; `isTelling` marks the rows that a short report
+ * shows.
+ */
 function withFailedControl(run: Run, trace: readonly Row[], control: Run, lastError: string | undefined): Run {
   const seen = `${whatFailedIn(control)}${lastError === undefined ? '' : `. The last error was: ${lastError}`}`;
   const harm = 'after this fault, the next order fails';
@@ -112,20 +117,20 @@ export class Reuse {
     const mayReuse = !needsNewStart && !isFirstRace && this.credit > 0;
     if (this.credit > 0 && !this.controls.has(action)) {
       if (!job.isServing) await job.playFresh(control);
-      const laterOrder = await this.playControl(job, control, warnings);
+      const laterOrder = await this.runControl(job, control, warnings);
       if (!hasPassed(laterOrder)) this.credit--;
       warnings.push(...warningsOfLaterOrder(laterOrder));
-    } else if (mayReuse && !this.workingJobs.has(job)) await this.playControl(job, control, warnings);
+    } else if (mayReuse && !this.workingJobs.has(job)) await this.runControl(job, control, warnings);
 
     const isWorking = this.workingJobs.delete(job);
     const isUsable = mayReuse && isWorking && !needsColdProcess(part, root, this.controls.get(action) ?? root);
-    const reused = isUsable ? await this.playReused(job, part, root, warnings) : undefined;
-    const run = reused ?? (await this.playFresh(job, part, control, warnings));
+    const reused = isUsable ? await this.runOnUsedProcess(job, part, root, warnings) : undefined;
+    const run = reused ?? (await this.runOnNewProcess(job, part, control, warnings));
     return run && { ...run, warnings: [...run.warnings, ...warnings] };
   }
 
-  /** Undefined if the schedule needs a new start after all. */
-  private async playReused(job: Job, part: Part, root: Run, warnings: Remark[]): Promise<Run | undefined> {
+  /** Runs the schedule on the job's running program. The result is undefined if the schedule needs a new start after all. */
+  private async runOnUsedProcess(job: Job, part: Part, root: Run, warnings: Remark[]): Promise<Run | undefined> {
     const run = await job.playAgain(part);
     if (run === undefined) return void this.credit--;
     /** A run without faults shows which points there are, and nothing confirms it later. */
@@ -137,7 +142,7 @@ export class Reuse {
     return judged;
   }
 
-  private async playFresh(job: Job, part: Part, control: Part, warnings: Remark[]): Promise<Run | undefined> {
+  private async runOnNewProcess(job: Job, part: Part, control: Part, warnings: Remark[]): Promise<Run | undefined> {
     const run = await job.playFresh(part);
     const canServeAgain = this.controls.has(part.action);
     return run !== undefined && canServeAgain ? this.withNextOrder(run, job, part, control, warnings) : run;
@@ -152,7 +157,7 @@ export class Reuse {
     /** The harness itself may break a program by restoring its stores. */
     if (isConfirming && hasPassed(await job.playAgain({ ...control, grain: 'exact' }, { restores: false }))) return run;
 
-    const next = await this.playControl(job, control, warnings);
+    const next = await this.runControl(job, control, warnings);
     const staysDown = next !== undefined && !hasPassed(next) && next.blame !== 'harness' && run.struck.length > 0;
     if (!staysDown) return run;
     const failed = withFailedControl(run, traceOfLastRun(), next, job.lastError);
@@ -168,21 +173,21 @@ export class Reuse {
   }
 
   /**
-   * Such a run needs no control after it. If a program's state is in a database, the success of its action shows enough. In a system
-   * every edge of the control must have been used, and one that a fault has cut must have been used again.
+   * Whether the run needs no control after it. If a program's state is in a database, the success of its action shows enough. In a system, every edge (a caller
+   * with its callee) of the control must have been used, and an edge that a fault has cut must have been used again.
    */
   private hasShownItWorks({ points, struck }: Run, action: Action | undefined): boolean {
     const edgeOf = ({ id }: Point) => edgeAt(parsePoint(id).place);
     const edges = points.map(edgeOf);
-    const onlyHolds = (index: number) => parsePoint(points[index]?.id ?? '').companion !== undefined;
-    const isMended = (index: number) =>
-      edges[index] === undefined || onlyHolds(index) || edges.lastIndexOf(edges[index]) > index;
+    const onlyPauses = (index: number) => parsePoint(points[index]?.id ?? '').companion !== undefined;
+    const isUsedAgain = (index: number) =>
+      edges[index] === undefined || onlyPauses(index) || edges.lastIndexOf(edges[index]) > index;
     const usesAllEdges = this.controls.get(action)?.points.every((point) => edges.includes(edgeOf(point))) === true;
-    return usesAllEdges && struck.every(isMended);
+    return usesAllEdges && struck.every(isUsedAgain);
   }
 
   /** A pool may notice a broken connection only when it is used, so a control that fails gets a second try. */
-  private async playControl(job: Job, control: Part, warnings: Remark[]): Promise<Run | undefined> {
+  private async runControl(job: Job, control: Part, warnings: Remark[]): Promise<Run | undefined> {
     this.workingJobs.delete(job);
     const first = await job.playAgain(control);
     if (first === undefined) return undefined;
@@ -202,8 +207,8 @@ export class Reuse {
 }
 
 /**
- * The slow timers of an old process make calls that no schedule would meet again. So a point that the root does not have counts only
- * if a second run has it too.
+ * Whether the run has points that came by chance. The slow timers of an old process make calls that no schedule would meet again. So a point that the root does
+ * not have counts only if a second run has it too.
  */
 async function hasChancePoints(run: Run, job: Job, part: Part, root: Run): Promise<boolean> {
   if (pointsOnlyIn(run, root).length === 0) return false;

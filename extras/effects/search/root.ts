@@ -1,6 +1,7 @@
 /**
- * Makes the *root* of the search: the run without faults, whose calls are the points at which faults can be injected. If the file
- * has actions, each is run by itself, so that a schedule needs to run only one. Those runs are then joined into one root.
+ * Makes the *root* of the search for `runner.ts`: the run without faults, whose calls are the points at which faults can be injected. If the file has actions,
+ * each is run by itself, so that a schedule needs to run only one. Those runs are then joined into one root. A *gap* is how long the client waits before a
+ * request (`gap-search.ts`). `pooled(items, jobs, work)` runs that many items at once, and leaves out undefined results.
  */
 
 import { undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -25,7 +26,7 @@ interface RootOptions {
   readonly replayedPoints?: readonly string[] | undefined;
 }
 
-/** Undefined if the search was ended first. */
+/** Returns the root, or a run without faults that has failed. The result is undefined if the search was ended first. */
 export async function playRoot(
   spec: Spec,
   jobs: number,
@@ -35,25 +36,25 @@ export async function playRoot(
   const { gaps = {} } = options;
   /** A file without actions has one run. */
   const actions = spec.actions.length === 0 ? [undefined] : testedActionsOf(spec, gaps);
-  const playAll = (pollingTransactions: readonly string[]) =>
+  const runAllActions = (pollingTransactions: readonly string[]) =>
     pooled(actions, jobs, (action) =>
       playAtBaseGaps({ schedule: [], root: undefined, action, pollingTransactions, gaps }, spec, play),
     );
-  const firstRuns = await playAll([]);
+  const firstRuns = await runAllActions([]);
   /** A poller is recognized only at the end of a run, when its commits have been numbered as points. So the runs are made again. */
   const polls = pollingTransactionsOf(firstRuns);
   const hasPoints = firstRuns.some(({ points }) => points.length > 0);
-  const secondRuns = polls.length > 0 && hasPoints ? await playAll(polls) : firstRuns;
+  const secondRuns = polls.length > 0 && hasPoints ? await runAllActions(polls) : firstRuns;
   /** Only a second process shows that the usual response to a poll differs from one to the next, and that changes the numbers again. */
   const laterPolls = pollingTransactionsOf(secondRuns);
   const hasNewResponse = laterPolls.some((each) => hasResponses(each) && !polls.includes(each));
-  const runs = hasNewResponse ? await playAll(laterPolls) : secondRuns;
+  const runs = hasNewResponse ? await runAllActions(laterPolls) : secondRuns;
   if (runs.length < actions.length) return undefined;
 
   const failed = runs.find((run) => !hasPassed(run));
   if (failed !== undefined)
     return (await withCancelAsRival(failed, spec, jobs, play, options)) ?? excusedIfMisspelt(failed, runs, spec);
-  const atBaseGaps = joined(runs);
+  const atBaseGaps = joinRuns(runs);
   /** Only the jobs that have run an action are used, since any other would first have to start its own process. */
   const startedJobs = Math.min(jobs, actions.length);
   const root = atBaseGaps && (await withLaterGaps(atBaseGaps, runs, spec, startedJobs, play));
@@ -150,7 +151,7 @@ async function withPreparedRequests(
       .filter((request) => request.faults.length > 0 && needsPreparation(request, action, spec))
       .map((request): Pair => ({ action, request })),
   );
-  const prepared = await pooled(pairs.filter(isNeeded), jobs, (pair) => playPrepared(pair, root, spec, play));
+  const prepared = await pooled(pairs.filter(isNeeded), jobs, (pair) => runPrepared(pair, root, spec, play));
   const isReplaced = (point: Point) => prepared.some(({ pair }) => isPointOf(pair, point.id));
   return {
     ...root,
@@ -160,8 +161,11 @@ async function withPreparedRequests(
   };
 }
 
-/** Undefined if the run could not be judged. The pair then keeps the points that the root has for it. */
-async function playPrepared(pair: Pair, root: Run, spec: Spec, play: Play): Promise<Prepared | undefined> {
+/**
+ * Runs the action with the preparation for its concurrent request. The result is undefined if the run has no verdict, and the pair then keeps the root's
+ * points.
+ */
+async function runPrepared(pair: Pair, root: Run, spec: Spec, play: Play): Promise<Prepared | undefined> {
   const { action, request } = pair;
   /** The request may be a webhook that, as the root has shown, never comes. */
   const canBeSent = concurrentRequestsFor(action, spec, root).some(({ name }) => name === request.name);
@@ -185,8 +189,10 @@ function longestOfEach(records: readonly Readonly<Record<string, number>>[]): Re
   return Object.fromEntries(shortestFirst);
 }
 
-/** The runs of all actions, none of which has a violation, as one run. */
-function joined(runs: readonly Run[]): Run | undefined {
+/**
+ * Joins the runs of all actions, none of which has a violation, into one. A field of `RunSummary` that is not listed here is taken from the first run alone.
+ */
+function joinRuns(runs: readonly Run[]): Run | undefined {
   const [first] = runs;
   return (
     first && {

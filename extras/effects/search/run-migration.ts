@@ -1,9 +1,13 @@
-/** A run that release 0.4 has stored does not say which cases it exercised. There a fitting fault at the case's resource must do. */
+/**
+ * Tells `coverage.ts` whether a run has exercised a case, that is, whether the situation arose that the case's rule is about. A run that release 0.4 has stored
+ * lacks the field `exercised`. For such a run, it is enough that the schedule has a fitting fault at the case's resource.
+ */
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import { parsePoint } from '../history/points.ts';
 import type { Run } from './run.ts';
 import type { Node } from './tree/tree.ts';
 
+/** The scope of a point, which is the part of its id before the slash, begins with the name of the resource. */
 const resourceAt = (point: string): string | undefined => parsePoint(point).scope.split('.')[0];
 
 /** The case `id` is about the resource `name`, and needs one of these `faults`, if any are given. */

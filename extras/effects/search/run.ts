@@ -1,10 +1,8 @@
 /**
- * A `Run` is what the search keeps of one run, once its history has been checked. Beside the fields below, it has those that every
- * search needs (`Played` in `extras/effects/search/tree/tree.ts`):
- * - `points`: the moments at which a fault could be injected;
- * - `struck`: for each fault that was injected, the index of its point;
- * - `broken`: the ids of the cases that it has violated;
- * - `unjudged`: why it has no verdict, or null.
+ * A `RunSummary` is what the search keeps of one run, once its history has been checked. `summary.ts` makes it, and journals store it. Beside the fields below,
+ * it has those of `SearchedRun` in `tree/tree.ts`: `points` are the moments at which a fault could be injected, `struck` has the index of the point of each
+ * injected fault, `broken` has the ids of the violated cases, and `unjudged` says why the run has no verdict, or is null. In the comments below, "it" is the
+ * run. A *gap* is how long the client waits before a request, counted in *turns* of the program's background work.
  */
 
 import * as z from 'zod';
@@ -23,7 +21,7 @@ import { playedSchema } from './tree/tree.ts';
 
 /** A call or a statement that has made an effect. */
 const writerSchema = z.object({
-  /** As a report names it. */
+  /** The name of the call in a report. */
   call: z.string(),
   /** The id of its fault point, if it was one. */
   point: z.string().optional(),
@@ -48,7 +46,7 @@ export type LaterGap = z.infer<typeof laterGapSchema>;
 
 /** Journals store runs, so a field keeps its name, and a new one is optional. */
 export const runSchema = playedSchema.extend({
-  /** Its findings: each is a violation, whose text is `harm`, with its advice. */
+  /** The findings of the run. Each is a violation, whose text is `harm`, with its advice. */
   harms: z.array(
     z.object({
       rule: z.enum(RULES),
@@ -57,7 +55,7 @@ export const runSchema = playedSchema.extend({
       harm: z.string(),
       cause: z.string(),
       fix: z.string(),
-      /** Equal for the same harm. Absent if `harm` says no more than that. */
+      /** This text is equal for violations that differ only in details. It is absent if `harm` has no such details. */
       harmKind: z.string().optional(),
       /** A replay that reads the affected record at each step may add to the cause. */
       isTraceable: z.boolean().optional(),
@@ -80,7 +78,7 @@ export const runSchema = playedSchema.extend({
   idle: z.array(z.string()).optional(),
   /** The program called its services after it had answered. */
   hasBackground: z.boolean().default(false),
-  /** Only of the run without faults: the successes that its client got. */
+  /** Only of the run without faults: a signature of each successful response that its client got. */
   answers: z.array(z.string()).default([]),
   /** Only of the run without faults: the tables that each of its statements names. */
   tables: z.record(z.string(), z.object({ isRead: z.boolean(), names: z.array(z.string()) })).default({}),
@@ -96,7 +94,7 @@ export const runSchema = playedSchema.extend({
   sentActions: z.array(z.string()).optional(),
   acceptedActions: z.array(z.string()).optional(),
   firstRefused: z.string().optional(),
-  /** That was its very first request, before which no gap lies. */
+  /** True if `firstRefused` was the very first request, before which no gap lies. */
   isRefusedAtOnce: z.boolean().optional(),
   /** The invariants that were false until the worker's first poll, for longer than the repair time. */
   invariantsAwaitingPoll: z.array(z.string()).optional(),
@@ -108,16 +106,16 @@ export const runSchema = playedSchema.extend({
   hasPointInJob: z.boolean().optional(),
   /** A fault has left a request without a clear response, and time can pass before another try. */
   mayAskLater: z.boolean().optional(),
-  /** The variants in which the run would have taken another course. */
+  /** The other choices of the client, such as a retry before a webhook, with which the run would have taken another course (`sequels.ts`). */
   variants: z.array(z.enum(CLIENT_VARIANTS)).optional(),
-  /** The actions or verbs with which its order could go on. */
+  /** The actions or verbs with which its order could go on: after the background work that repairs a fault, and (early) before that work. */
   sequels: z.array(z.string()).optional(),
   earlySequels: z.array(z.string()).optional(),
   /** The program retried a call until its outage was over. */
   hasOutlastedOutage: z.boolean().optional(),
   /** Only under the clock: the length of its jump, and how far into that the caller gave up or a provider last changed. */
   time: z.object({ jumpMs: z.number().optional(), turnMs: z.number().optional() }).optional(),
-  /** Only of the run without faults, if that works in no larger steps of the clock, as when the program counts its sleeps. */
+  /** Only of the run without faults: it is set if the program works only in exact steps of the clock, as when it counts its sleeps. */
   grain: z.literal('exact').optional(),
   /** Why it was run without the clock that its file asks for. */
   unclocked: z.string().optional(),
@@ -125,7 +123,9 @@ export const runSchema = playedSchema.extend({
   unknownTimerReads: z.array(z.string()).optional(),
   /** What keeps it from being judged was done by a slow timer, such as a call that the file does not name. */
   isProblemLate: z.boolean().optional(),
-  /** Only of a run that has failed after the fence had ignored a change: the warning that shows both. */
+  /**
+   * Only of a run that has failed after the fence, which guards the user's files under the virtual clock, had ignored a change: the warning that shows both.
+   */
   behindFence: storedRemarkSchema.optional(),
   /** Why it was run in real time. */
   whyRealTime: z.string().optional(),
@@ -133,7 +133,7 @@ export const runSchema = playedSchema.extend({
   idleSleepsMs: z.array(z.number()).optional(),
   /** The clock has followed a new loop of sleeps only for so long after the fault. */
   coveredMs: z.number().optional(),
-  /** In real time, that is `limits.repairMs`. */
+  /** How much time passed at the end of the run. In real time, that is `limits.repairMs`. */
   horizonMs: z.number().optional(),
   /** Only of a program that has a database of SQLite in its folder. `whyNot` is only in the run without faults. */
   sqlite: z
@@ -153,13 +153,13 @@ export const runSchema = playedSchema.extend({
   /** Whose fault it is if the run has no verdict. */
   blame: z.enum(COULD_NOT_RUN_CAUSES).nullable(),
   warnings: z.array(storedRemarkSchema),
-  /** What it has met, and could not test. */
+  /** Lines for "Not seen": what the run has met, and could not test. */
   unseen: z.array(unseenSchema).optional(),
   /** The trace, only of a run that failed. */
   story: z.array(rowSchema),
   /** For each action, its changes at providers and its writes, in words. `nearest.ts` compares these between two runs. */
   deeds: z.record(z.string(), z.array(z.string())).default({}),
-  /** Only of a system: for each action, its lasting writes. */
+  /** Only of a system: for each action, the writes that took effect and were not rolled back. */
   lastingWrites: z.record(z.string(), z.array(lastingWriteSchema)).optional(),
   /** The writes that the idle program repeats, so that their number says nothing. */
   polled: z.array(z.string()).optional(),

@@ -1,4 +1,8 @@
-/** The part of a plan that follows from the effects file alone: the cases that it has, and what a pass says nothing about. */
+/**
+ * Derives the part of a plan that follows from the effects file (`Spec`) alone: its cases, and the lines under "Not seen", which say what a pass does not
+ * cover. `unseen(code, facts)` makes such a line, and `history/unseen.ts` has the text of each code. `isContained` means that the program runs in a network
+ * namespace of its own, and `cutsPower` that `--power-loss` was given.
+ */
 
 import { lengthText, msOf } from '../../../conformance/harness/effects-file/lengths.ts';
 import { longestMessageDelayOf, retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
@@ -51,7 +55,7 @@ function canPrepare({ server, effects }: Spec): boolean | null {
   return resources.every((resource) => routeOf(resource, 'abort') !== undefined);
 }
 
-/** `not-seen.ts` drops those that the runs refute. */
+/** Returns every line that may apply. After the search, `not-seen.ts` drops those that the runs have refuted. */
 function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonly Unseen[] {
   const { server, installed, actions, services, effects } = spec;
   const [database] = databasesOf(spec);
@@ -125,7 +129,10 @@ function limitsOfSystem(spec: Spec): readonly Unseen[] {
   ];
 }
 
-/** The harness takes a known id for a request that was deduplicated. Only a book shows whether the user's own service has done that. */
+/**
+ * A `sandbox` is a real service in place of a mock. If it returns a known id, the harness assumes that it has deduplicated the request. Only a book can show
+ * that.
+ */
 function limitsOfSandboxes({ services, effects, books }: Spec): readonly Unseen[] {
   return services
     .filter(({ sandbox }) => sandbox !== undefined)
@@ -176,7 +183,10 @@ function limitsOfClock(spec: Spec): readonly Unseen[] {
   return [unseen('long-timers', { clock }), unseen('long-waits', { wait, repeat })];
 }
 
-/** Without `database` the harness does not see the program's writes. `--power-loss` sees enough of them to inject kills. */
+/**
+ * Returns the facts for the line `between-writes`. Without `database` the harness does not see the program's writes. `--power-loss` sees enough of them to
+ * inject kills.
+ */
 function betweenWrites(spec: Spec, isContained: boolean, cutsPower: boolean): Unseen['facts'] {
   const [what, faults] = cutsPower ? ['races', 'rivals'] : ['races and kills', 'rivals and kills'];
   const ports = faultedPortsOf(spec, isContained).length > 0 ? ', and at the ports under "allow"' : '';

@@ -1,6 +1,7 @@
 /**
- * The entry of the search over one effects file. The tree search of `conformance/harness/search` chooses the schedules, and the player runs
- * them. Failures are then replayed to sharpen their causes (`tracing.ts`), and all runs become one result (`result.ts`).
+ * `searchEffects` is the entry of the search over one effects file, and `mergedEffects` merges the shards of one. The tree search of `tree/` chooses the
+ * schedules, and `runner.ts` runs them. Failures are then replayed to sharpen their causes (`tracing.ts`), and all runs become one result (`result.ts`). The
+ * *corpus* of a plan is the saved failures that are replayed first. A *journal* stores each run under a key, so that a merge need not repeat it.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -15,7 +16,7 @@ import { isOfResource } from '../history/points.ts';
 import { withoutConsequences } from './failed-case.ts';
 import type { Stop } from './levels.ts';
 import type { EffectsPlan } from './plan.ts';
-import { EffectsPlayer } from './player.ts';
+import { EffectsPlayer } from './runner.ts';
 import { prunedSingles } from './pruning.ts';
 import { BY_FLAG, FOR_POWER_LOSS } from './real-time.ts';
 import { withRenumbering } from './renumbering.ts';
@@ -29,22 +30,24 @@ import { searchTree, type TreeOptions } from './tree/tree-search.ts';
 
 export interface SearchOptions extends Required<DriverOptions> {
   readonly spec: Spec;
-  /** The folder of the file. */
+  /** The folder of the effects file. */
   readonly here: string;
   /** Ends the search. Its `reason` is a clause that says why. */
   readonly signal?: AbortSignal;
-  /** After so long the search ends, also in the middle of a run. */
+  /** The search ends after this time, even in the middle of a run. */
   readonly budgetMs: number | undefined;
-  /** No schedule begins once so many different failures are known. */
+  /** No schedule begins once this many different failures are known. */
   readonly maxFailures: number | undefined;
   /** True if whoever has ended the search will soon end the process. */
   readonly isUrgent?: () => boolean;
   readonly progress?: (text: string) => void;
-  /** Told of each different failure as soon as it is seen, before it is confirmed. */
+  /** Is called for each different failure as soon as it is seen, before it is confirmed. */
   readonly found?: (text: string) => void;
 }
 
-/** The client of a resource also sends a rival's request without a race, and that failure has the plainer report. */
+/**
+ * A `rival` at a resource is run and reported last. The resource's client also sends the same request without a race, and that failure has the plainer report.
+ */
 export const comesLast = ({ fault, at }: Injection): boolean => fault === 'rival' && isOfResource(at);
 
 /** What the tree search needs to know, both to run a plan and to merge its shards. */
@@ -62,10 +65,10 @@ function treeOptionsOf(plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> {
   };
 }
 
-/** For each job, so many schedules are run before the remaining time is estimated. */
+/** For each job, this many schedules are run before the remaining time is estimated. */
 const WARM_UP = 6;
 
-/** `times`: when each schedule ended. Only the later half counts, since the first ones start processes and databases. */
+/** Estimates the rest of a level. `times` says when each schedule ended. Only the later half counts, since the first ones start processes and databases. */
 export function secondsLeft(times: readonly number[], planned: number, jobs: number): number | undefined {
   if (times.length < Math.max(WARM_UP * jobs, Math.sqrt(planned))) return undefined;
   const later = times.slice(Math.floor(times.length / 2) - 1);
@@ -137,7 +140,7 @@ class Progress {
   };
 }
 
-/** The command has 5 s after SIGTERM. Only the user's own database server must be cleared up before the report, and gets so long. */
+/** The command has 5 s after SIGTERM. Only the user's own database server must be cleared up before the report, and that may take this long. */
 const CLEARING_MS = 2_000;
 
 /** The plan that replays the corpus of a search, if that has one. */
@@ -157,7 +160,7 @@ function withoutSelection({ without = [], unselected = [], ...spec }: Spec): Spe
   return { ...spec, isSelected: false, without: without.filter((fault) => !unselected.includes(fault)) };
 }
 
-/** Node ends a longer timer at once. */
+/** Node fires a timer at once if its delay is longer than this. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
@@ -184,7 +187,7 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
   const jobs = hasFixedPort && !plan.isContained ? 1 : options.jobs;
   const supervisor = plan.powerLoss === true ? supervisorFor(spec) : undefined;
   const needsNextOrder = plan.only?.some(({ breaks, steps }) => breaks.includes('EFFECT-WORKS') && steps.length > 0);
-  const player = new EffectsPlayer({
+  const runner = new EffectsPlayer({
     spec,
     here,
     isContained: plan.isContained,
@@ -205,7 +208,7 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
     if (signal?.aborted === true) resolve(undefined);
     signal?.addEventListener('abort', () => resolve(undefined));
   });
-  const play = withRenumbering(plan.only ?? [], (...run) => Promise.race([player.play(...run), ended]));
+  const play = withRenumbering(plan.only ?? [], (...run) => Promise.race([runner.play(...run), ended]));
   const isOutOfBudget = () => signal?.reason === BUDGET_USED_UP;
   const clearingMs = spec.installed.some(({ server }) => server !== undefined) ? CLEARING_MS : 0;
   const overdue = ended.then(() => sleep(clearingMs, undefined, { ref: false }));
@@ -221,11 +224,11 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
     );
     const whyNoPowerLoss = supervisor !== undefined && 'whyNot' in supervisor ? supervisor.whyNot : undefined;
     const { result, schedules } = resultOf(plan, tracedTree, stop, whyNoPowerLoss, replayed);
-    const serverChanges = (await unlessOverdue(player.takeServerChanges())) ?? [];
+    const serverChanges = (await unlessOverdue(runner.takeServerChanges())) ?? [];
     const remarks = [...serverChanges.map((text) => remark('database-server', text)), ...(result.remarks ?? [])];
     return { result: { ...result, oddities: textsOf(remarks), ...remarksField(remarks) }, schedules };
   } finally {
-    await unlessOverdue(player.close());
+    await unlessOverdue(runner.close());
   }
 }
 

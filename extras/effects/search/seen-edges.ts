@@ -1,11 +1,15 @@
-/** A system without a check is run only without faults. The report then shows its edges, and says what to write next. */
-import type { FaultSearchResult } from '../../../properties/results/result.ts';
+/**
+ * Helps a user whose effects file describes several services, but nothing to check yet. Such a system is run only without faults. `result.ts` then shows its
+ * *edges*, which are the pairs of caller and callee, and says what to write next. Both come from the ids of the fault points: in `pay/worker>database
+ * sql(COMMIT)#1`, the scope is `pay`, the place is `worker>database sql(COMMIT)`, and the edge is `worker>database`.
+ */
+import type { SearchResult } from '../../../properties/results/result.ts';
 import { edgeAt, parsePoint, statementAt } from '../history/points.ts';
 import type { Run } from './run.ts';
 
 type SeenEdge = NonNullable<FaultSearchResult['edges']>[number];
 
-/** For each action, its edges in the order of their first use. */
+/** Returns the edges of each action, in the order of their first use. `schedules` counts the single faults that could be tried there. */
 export function edgesIn({ points }: Run): SeenEdge[] {
   const edges = new Map<string, SeenEdge>();
   for (const { id, faults } of points) {

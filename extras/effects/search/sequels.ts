@@ -14,7 +14,7 @@ import type { Play } from './gap-search.ts';
 import type { Part } from './job.ts';
 import { hasPassed, type Run } from './run.ts';
 
-/** The first run that does not pass; otherwise the plain one, from whose points longer schedules grow. */
+/** Returns the first run that does not pass. If all pass, it returns the plain run, from whose points longer schedules grow. */
 export async function playWithSequels(part: Part, play: Play): Promise<Run | undefined> {
   const { schedule } = part;
   const plain = await play(part);
@@ -26,8 +26,8 @@ export async function playWithSequels(part: Part, play: Play): Promise<Run | und
     if (run === undefined || !hasPassed(run)) return run;
     variants.set(variant, run);
   }
-  /** After that fault keys and holds may have expired, and it has its own points for the requests that follow. */
-  if (schedule.some(({ fault }) => fault === 'time-passes')) return joined(plain, [plain, ...variants.values()]);
+  /** After `time-passes`, keys and holds may have expired, so no sequel is sent. That fault has its own points for the requests that follow. */
+  if (schedule.some(({ fault }) => fault === 'time-passes')) return joinRuns(plain, [plain, ...variants.values()]);
 
   const isPatient = plain.mayAskLater === true;
   const answered = isPatient ? await play({ ...part, isPatient }) : plain;
@@ -39,18 +39,18 @@ export async function playWithSequels(part: Part, play: Play): Promise<Run | und
   const sequels = new Set([answered, variants.get(variant)].flatMap((run) => run?.sequels ?? []));
   const late = [...sequels].map((sequel): Part => ({ ...part, sequel, isPatient, variant }));
   const early = (plain.earlySequels ?? []).map((sequel): Part => ({ ...part, sequel, isSequelEarly: true, variant }));
-  for (const goingOn of schedule.length === 1 ? [...late, ...early] : []) {
-    const first = await play(goingOn);
-    const needsPatience = !goingOn.isPatient && hasPassed(first) && first?.mayAskLater === true;
-    const run = needsPatience ? await play({ ...goingOn, isPatient: true }) : first;
+  for (const withSequel of schedule.length === 1 ? [...late, ...early] : []) {
+    const first = await play(withSequel);
+    const needsPatience = !withSequel.isPatient && hasPassed(first) && first?.mayAskLater === true;
+    const run = needsPatience ? await play({ ...withSequel, isPatient: true }) : first;
     if (run === undefined || !hasPassed(run)) return run;
     runs.push(run);
   }
-  return joined(plain, runs);
+  return joinRuns(plain, runs);
 }
 
-/** The plain run, with what these runs have shown. */
-function joined(plain: Run, runs: readonly Run[]): Run {
+/** Returns the plain run with the warnings of these runs, and with the cases that any of them has exercised. */
+function joinRuns(plain: Run, runs: readonly Run[]): Run {
   return {
     ...plain,
     coveredMs: [plain, ...runs].find(({ coveredMs }) => coveredMs !== undefined)?.coveredMs,

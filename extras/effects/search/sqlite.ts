@@ -1,6 +1,7 @@
 /**
- * No file says that its program uses SQLite, and the supervisor, which shows its transactions, slows every process down. So a run
- * without faults is first made without it, and is made again under it only if it has left a database in the program's folder.
+ * Finds out for `runner.ts` whether the program uses SQLite, which no effects file says. The *supervisor* is a helper program that watches the tested one, and
+ * makes its SQLite transactions fault points, but it slows every process down. So a run without faults is first made without the supervisor, and is made again
+ * under it only if the run has left a database in the program's folder.
  */
 
 import { allowed, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -13,28 +14,30 @@ const FAILS_UNDER_SUPERVISOR = 'the program works only without the supervisor';
 export const hasFaultsForSqlite = (spec: Spec): boolean =>
   allowed(['kill-before', 'kill-after', 'rival'], spec).length > 0;
 
-/** One for a search. Its jobs read the two fields. */
+/** A search has one instance. Its jobs read the two public fields in each run. */
 export class SqliteSupport {
   /** The path of the supervisor, while new processes are to run under it. */
   supervisor: string | undefined;
-  /** A run that is not watched must look for a database at its end. */
+  /** True while the root is made. A run without the supervisor must then look for a database at its end. */
   isLookedFor = false;
   /** Why the database that was found cannot be watched. */
   private whyNot: string | undefined;
 
-  /** `playRoot` makes the root, and uses the function that it is given for each of its runs. */
-  async root(playRoot: (play: Play) => Promise<Run | undefined>, play: Play): Promise<Run | undefined> {
+  /**
+   * Makes the root by `makeRoot`, which uses the function that it is given for each of its runs. If the root fails under the supervisor, it is tried without.
+   */
+  async root(makeRoot: (play: Play) => Promise<Run | undefined>, play: Play): Promise<Run | undefined> {
     this.isLookedFor = true;
-    const root = await playRoot((part) => play(part).then((run) => (this.beginsToWatch(run) ? play(part) : run)));
+    const root = await makeRoot((part) => play(part).then((run) => (this.beginsToWatch(run) ? play(part) : run)));
     this.isLookedFor = false;
-    if (root === undefined || this.supervisor === undefined || hasPassed(root)) return root && this.marked(root);
+    if (root === undefined || this.supervisor === undefined || hasPassed(root)) return root && this.withSqliteStatus(root);
     this.supervisor = undefined;
-    const unwatched = await playRoot(play);
+    const unwatched = await makeRoot(play);
     if (hasPassed(unwatched)) this.whyNot = FAILS_UNDER_SUPERVISOR;
-    return unwatched && this.marked(unwatched);
+    return unwatched && this.withSqliteStatus(unwatched);
   }
 
-  /** A root may come from a journal, and then it alone says that its points need the supervisor. */
+  /** Switches the supervisor on if the root has used it. This matters for a root that comes from a journal, for which `root` was never called. */
   follow(root: Run | undefined): void {
     if (root?.sqlite?.isWatched === true) this.watch();
   }
@@ -51,7 +54,7 @@ export class SqliteSupport {
     else this.whyNot = `the supervisor cannot run: ${supervisor.whyNot}`;
   }
 
-  private marked(root: Run): Run {
+  private withSqliteStatus(root: Run): Run {
     const { supervisor, whyNot } = this;
     if (supervisor !== undefined) return { ...root, sqlite: { ...root.sqlite, isWatched: true } };
     return whyNot === undefined ? root : { ...root, sqlite: { isWatched: false, whyNot } };

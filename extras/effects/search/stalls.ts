@@ -1,26 +1,27 @@
 /**
- * The watchdog limits the waits for the program. The harness also waits for helper processes, such as a database server or the keeper
- * of a namespace, both in and between runs. If one never answers, the search must end with an error, and not wait for ever.
+ * Keeps a search from hanging. A run's watchdog limits only the waits for the program. The harness also waits for helper processes, such as a database server
+ * or the process that holds a network namespace open, both in and between runs. If one never answers, the search must end with an error. So `runner.ts` wraps
+ * each run in `unlessStalled`.
  */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { preciseTime, within } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 
-/** More than a database server may take to be installed and started. */
-const PATIENCE_MS = 5 * 60_000;
+/** This is longer than a database server may take to be installed and started. */
+const HELPER_TIMEOUT_MS = 5 * 60_000;
 
-/** A program may compute for `limits.runMs` while the harness only waits for its rest. */
-export const stallTimeOf = ({ limits }: Spec): number => limits.runMs + PATIENCE_MS;
+/** Returns how long a job may be inactive. A program may compute for `limits.runMs` while the harness only waits for it to become idle. */
+export const stallTimeOf = ({ limits }: Spec): number => limits.runMs + HELPER_TIMEOUT_MS;
 
 export interface Activity {
-  /** What it does at present, as the error words it: "restoring the stores after a run". */
+  /** What the job does at present, as the error words it: "restoring the stores after a run". */
   readonly step: string;
   /** `time` is a value that `preciseTime` has returned. */
   wasActiveAfter(time: number): boolean;
 }
 
-/** The result of the work. It rejects once a whole `stallMs` has passed without activity, and the caller then ends what the work uses. */
+/** Returns the result of the work. It rejects once a whole `stallMs` has passed without activity, and the caller must then end what the work uses. */
 export async function unlessStalled<T>(work: Promise<T>, activity: Activity, stallMs: number): Promise<T> {
   const wrapped = work.then((value) => ({ value }));
   for (;;) {

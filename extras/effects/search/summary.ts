@@ -1,7 +1,7 @@
 /**
- * Turns a run that has just ended into the `Run` that the search keeps (`run.ts` describes its fields). The history is checked, the
- * violations are explained, and what later runs need to know about the program is noted, such as its fault points and its polls.
- * A *poll* is a read or a statement that the program repeats even while it is idle. It gets no faults.
+ * Turns a run that has just ended into the `RunSummary` that the search keeps (`run.ts` describes its fields). `job.ts` calls it. The history is checked, the
+ * violations are explained, and what later runs need to know about the program is noted, such as its fault points and its polls. A *poll* is a read or a
+ * statement that the program repeats even while it is idle, and gets no faults. A call with `isRoutine` is such a poll in a system of services.
  */
 
 import { createHash } from 'node:crypto';
@@ -49,13 +49,13 @@ function scrubberOf(context: RunContext): Scrub {
   return (text) => context.scrubbed(hideSecrets(text));
 }
 
-/** Only a violation has a trace, so one is made up. */
+/** Returns the trace of a run that has passed. Only a violation has a trace, so this makes a violation up. */
 export function traceOfPass(context: RunContext, history: History): Run['story'] {
   const madeUp: readonly Violation[] = [{ rule: 'EFFECT-WORKS', name: null, text: '' }];
   return explanationOf(context.spec, history, madeUp, circumstancesOf(context, madeUp)).story;
 }
 
-/** What a service has printed, or else the innermost error with which one has responded. */
+/** Returns the error that a service has printed, or else the last response with a status of 500 or more. */
 export function lastErrorIn(context: RunContext): string | undefined {
   const scrubbed = scrubberOf(context);
   const failed = callsIn(context.events).findLast(({ status = 0, text }) => status >= 500 && text);
@@ -125,6 +125,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
   };
 }
 
+/** Returns a warning if the run has failed after the fence, which guards the user's files under the virtual clock, had interfered. */
 function behindFenceIn(
   { deployment: { fence } }: RunContext,
   [first]: readonly Violation[],
@@ -145,7 +146,7 @@ function unseenIn(context: RunContext, scrubbed: Scrub): Unseen[] {
   }));
 }
 
-/** What the search of the gaps needs to know. */
+/** Returns which requests the client has sent, and which were accepted. `gap-search.ts` needs that. */
 function requestsOf({
   operations,
 }: History): Pick<Run, 'sentActions' | 'acceptedActions' | 'firstRefused' | 'isRefusedAtOnce'> {
@@ -161,7 +162,7 @@ function requestsOf({
   };
 }
 
-/** The fault points of the run. One has no faults if its call is a poll. */
+/** Returns the fault points of the run. A point has no faults if its call is a poll. */
 function pointsOf(context: RunContext): Run['points'] {
   const { points } = context.faults.injector;
   const needed = withoutNeedlessFaults(points, context);
@@ -171,7 +172,7 @@ function pointsOf(context: RunContext): Run['points'] {
   });
 }
 
-/** The routine of a system is no point at all. Of any other loop, the first round keeps its faults. */
+/** Whether the point is in a later round of a polling loop. The first round keeps its faults. The routine calls of a system are no points at all. */
 const isAtPoll = ({ id, call }: Point, { polls }: RunContext): boolean =>
   id !== `${call}#1` && polls.isRepeated(parsePoint(id).place);
 
@@ -338,6 +339,6 @@ function writesOf(
 
 /** The kinds of calls that the program has made while no request was open. Later runs need them to tell who made a call. */
 function backgroundKindsIn(history: History): readonly string[] {
-  const lanes = lanesOf(withoutQueries(history.events, history), [], history.asides);
-  return [...new Set([...lanes].flatMap(([call, { name }]) => (name === BACKGROUND ? kindOfCall(call) : [])))];
+  const origins = lanesOf(withoutQueries(history.events, history), [], history.asides);
+  return [...new Set([...origins].flatMap(([call, { name }]) => (name === BACKGROUND ? kindOfCall(call) : [])))];
 }

@@ -1,7 +1,7 @@
 /**
- * After the search, each failure whose guilty write is not known is *traced*: it is run once more, and the wrong book, list or
- * invariant is read at every step. `advice/last-change.ts` then says when it last changed. That adds a sentence to the cause and may
- * mark a step of the trace. It never changes a verdict.
+ * After the search, `search.ts` has each failure *traced* for which the write that caused it is not known: the failure is run once more, and the wrong book,
+ * list or invariant is read at every step. `advice/last-change.ts` then says when that record last changed. This adds a sentence to the cause, and may move a
+ * *mark*, which is the name of an effect in the `changed` of a row of the trace. It never changes a verdict.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { Driver, type DriverOptions } from '../../../conformance/harness/search/driver.ts';
@@ -10,11 +10,11 @@ import { withJump } from './jumps.ts';
 import { findingFor, type Run, runSchema } from './run.ts';
 import type { TreeResult } from './tree/tree-search.ts';
 
-type Play = (schedule: FaultSchedule, root: Run | undefined, record: string) => Promise<Run | undefined>;
+type RunTraced = (schedule: FaultSchedule, root: Run | undefined, record: string) => Promise<Run | undefined>;
 
 /**
- * What must be equal for two runs to have failed in the same way. That leaves out the texts, which may have ids and times of the
- * program's own, and the marks of the violations, which the replay may move.
+ * Returns what must be equal for two runs to have failed in the same way. It leaves out the texts, which may have ids and times of the program's own, and the
+ * marks of the violations, which the replay may move.
  */
 function courseOf({ broken, ending, harms, story }: Run): unknown {
   const isMarkOfViolation = (mark: string) => harms.some(({ effect }) => effect === mark);
@@ -27,7 +27,7 @@ function courseOf({ broken, ending, harms, story }: Run): unknown {
   return { broken, ending, reasonCodes: harms.map(({ reason }) => reason.code), steps };
 }
 
-export async function traced(tree: TreeResult<Run>, options: DriverOptions, play: Play): Promise<TreeResult<Run>> {
+export async function traced(tree: TreeResult<Run>, options: DriverOptions, play: RunTraced): Promise<TreeResult<Run>> {
   /** This driver runs the replays side by side, and keeps each in the journal, so that a merge of shards finds it there. */
   const driver = new Driver(options);
   const failures = await driver.each(tree.failures, async (failure) => {

@@ -1,4 +1,7 @@
-/** A failure that was seen, and was not confirmed, fails no case. But its case tells of it, and has its run. */
+/**
+ * Words the warnings about a failure that was seen once, and did not happen again when its schedule was repeated, or that there was no time to repeat. Such a
+ * failure fails no case, but `result.ts` shows it with its trace. `remark(id, text, details)` makes a warning or a note, depending on the id.
+ */
 
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -9,7 +12,7 @@ import { findingFor, type Run } from './run.ts';
 import type { Sighting } from './tree/confirmations.ts';
 import type { Node } from './tree/tree.ts';
 
-/** The report says already that it follows from another failure, or that the program works only in real time. */
+/** Whether the report says already that the violation follows from another failure, or that the program works only in real time. It then needs no warning. */
 export function isExplained({ label, schedule, run }: Sighting<Run>, nodes: readonly Node<Run>[]): boolean {
   const again = nodes.find((node) => node.schedule === schedule)?.run;
   const needsRealTime = schedule.length === 0 && again?.whyRealTime !== run.whyRealTime;
@@ -26,7 +29,7 @@ const RULES_AGAINST_SURPLUS: readonly RuleId[] = ['SAGA-DOUBLE', 'EFFECT-OVERSOL
 /** A timeout alone can break these rules, and they say nothing about money or stock. */
 const RULES_AGAINST_DELAY: readonly RuleId[] = ['EFFECT-ENDS', 'EFFECT-WORKS'];
 
-/** The remark on a run that has failed the case `label`, or has got no verdict, and has passed when it was repeated. */
+/** Returns the warning or note about a run that has failed the case `label`, or has got no verdict, and has passed when it was repeated. */
 export function remarkOnSingleFailure(label: string | undefined, text: string): Remark {
   const rule = label === undefined ? undefined : parseCaseId(label).rule;
   if (rule === undefined || RULES_AGAINST_DELAY.includes(rule)) return remark('late-once', text);

@@ -27,7 +27,7 @@ export const ACK: Rule = {
   reportedBefore: 'SAGA-LEAK',
 };
 
-/** An acknowledged `abort` or `undo` counts as a lost write only if a kill or a concurrent request can have wiped it out. */
+/** Whether an acknowledged `abort` or `undo` counts as a lost write. It does only if a kill or a concurrent request can have wiped it out. */
 function mayHaveLostUndo({ order }: Account, history: History): boolean {
   const { events, clientFault } = history;
   const isUndoAcknowledged = operationsFor(order, history).some((each) => isReverting(each.verb) && hasSucceeded(each));

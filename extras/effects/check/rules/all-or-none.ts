@@ -5,9 +5,9 @@
  * makes only once for the whole run has no such name, and is compared with every order. If the `same` of two effects names the
  * order by different values, the rule is skipped, with a warning.
  *
- * Beside `actions`, they are compared customer by customer.
+ * In a file with `actions`, the effects are compared customer by customer.
  *
- * The branches of an XA transaction are always held to this rule. A client's retry may mend their split, but no client must retry.
+ * The branches of an XA transaction are always held to this rule. A client's retry may repair their split, but a client need not retry.
  */
 import { formOf } from '../../../../conformance/harness/effects-file/spec.ts';
 import { splitOfXaIn } from '../../history/branches.ts';
@@ -48,7 +48,7 @@ export const ALL_OR_NONE: Rule = {
 const listedAccountsOf = ({ spec, accounts }: RuleInput): readonly Account[] =>
   accounts.filter(({ effect }) => spec.allOrNone?.includes(effect.name));
 
-/** The effects of `allOrNone` that share no order with any other, as when one `same` is an order's id and another its number. */
+/** Returns the effects of `allOrNone` that share no order with any other, as when one `same` is an order's id and another its number. */
 export function uncomparedEffectsOf(input: RuleInput): readonly string[] {
   const listed = listedAccountsOf(input);
   const areCompared = (one: Account, other: Account) => {

@@ -19,6 +19,7 @@ const isUnchecked = ({ amount, routes }: Effect): boolean =>
 const hasActionWithAmount = ({ name, amount }: Effect, { actions }: Spec): boolean =>
   amount !== undefined && actions.some(({ sum, claims }) => sum !== undefined && claims.has(name));
 
+/** A change with `isPart` is a partial refund, after which the effect is still applied. */
 const isRefund = ({ to, isPart }: Change): boolean => to === 'gone' || isPart === true;
 const verbOf = ({ to }: Change): string => (to === 'held' ? 'held' : 'taken');
 
@@ -57,7 +58,7 @@ function excessRefund({ effect, changes, order }: Account): RuleViolation | unde
 
 const totalOf = (changes: readonly Change[]): number => sumOf(changes.map(({ amount }) => amount));
 
-/** The refunds of the same resource, until it is held or charged again. */
+/** Returns the refunds of the same resource, until it is held or charged again. */
 function refundsOf(taken: Change, laterChanges: readonly Change[]): readonly Change[] {
   const ofResource = laterChanges.filter(({ id }) => id === taken.id);
   const takenAgain = ofResource.findIndex((change) => !isRefund(change));
@@ -97,8 +98,8 @@ function otherAmountThanAsked(account: Account, { spec, history }: RuleInput): R
 }
 
 /**
- * Every total that the operations can have come to. One without a clear outcome may count or not, and so may a repeat.
- * A successful refund of 300 and an unclear one of 200 give 300 and 500.
+ * Returns every total that the operations can have come to. One without a clear outcome may count or not, and so may a repeat. A successful refund of 300 and
+ * an unclear one of 200 give 300 and 500.
  */
 function possibleTotals(operations: readonly Operation[], spec: Spec): readonly number[] {
   let totals: readonly number[] = [0];

@@ -1,4 +1,7 @@
-/** EFFECT-BOOKS: the program's own book of an effect and the provider of that effect disagree, in their count or in the amount. */
+/**
+ * EFFECT-BOOKS: the program's own book of an effect and the provider of that effect disagree, in their count or in the amount. For example, the program's table
+ * has one paid order, and the provider has no charge for it. A book and an effect belong together if they have the same name.
+ */
 
 import type { Change } from '../../../../conformance/harness/events/events.ts';
 import { sumOf } from '../../../../conformance/harness/events/money.ts';
@@ -26,6 +29,7 @@ export const BOOKS: Rule = {
 };
 
 function comparablePairs({ accounts, history }: RuleInput): readonly Pair[] {
+  // If a provider has stored a 500 under a key, the program cannot learn the outcome, so its book cannot agree.
   if (hasStoredError(history.events)) return [];
   const books = accounts.filter(({ isAtProvider, order }) => !isAtProvider && !mayLag(order, history));
   return books.flatMap((book) => {

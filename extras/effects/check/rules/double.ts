@@ -1,8 +1,6 @@
 /**
- * SAGA-DOUBLE: an effect is there twice, or was undone twice.
- *
- * Under a clock, a second hold may have expired by the end of the run. It still blocked the customer's money meanwhile, so the
- * count is also checked at the moments before time made it disappear.
+ * SAGA-DOUBLE: an effect is there twice, or was undone twice. Under the virtual clock, a second hold may have expired by the end of the run. It still blocked
+ * the customer's money meanwhile, so the count is also checked at the moments before time made it disappear.
  */
 
 import { changesIn, type Event } from '../../../../conformance/harness/events/events.ts';
@@ -41,8 +39,8 @@ function earlierMomentsOf(account: Account, history: History): readonly Snapshot
 }
 
 /**
- * The moments just before the provider let a hold of this account expire, unless the program had renewed that hold. An expiry is
- * recorded as a note, followed by a late event with the change.
+ * Returns the moments just before the provider let a hold of this account expire, unless the program had renewed that hold. An expiry is recorded as an event
+ * of the type `note`, followed by one of the type `late` with the change.
  */
 function momentsBeforeExpiry(account: Account, { events }: History): readonly Snapshot[] {
   return events.flatMap((event, index) => {

@@ -1,4 +1,7 @@
-/** EFFECT-ENDS: the faults are over, and the program hangs, calls without end, or never reports an outcome. */
+/**
+ * EFFECT-ENDS: the faults are over, and the program hangs, calls without end, or never reports an outcome. `history.limit` is set if the harness had to end the
+ * run, because the limit on its time or on its calls was reached.
+ */
 import { formOf, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { requestsFor } from '../../../../conformance/harness/events/events.ts';
 import { lockedOutAt } from '../../history/calls.ts';
@@ -17,13 +20,16 @@ export const ENDS: Rule = {
   },
 };
 
-/** Without faults, such a script breaks EFFECT-WORKS instead. */
+/** Finds a script whose outcome stayed unknown. Without faults, such a script violates EFFECT-WORKS instead. */
 function scriptWithoutOutcome({ operations, isFaultless, limit }: History): readonly RuleViolation[] {
   if (isFaultless || !operations.some(({ outcome }) => outcome === 'unknown')) return [];
   return [{ name: null, text: limit?.kind === 'time' ? 'the program hangs' : 'the program never comes to an outcome' }];
 }
 
-/** A server may leave an outcome open for a while. With a lock that never expires and no `recover`, it does so for ever. */
+/**
+ * A server may leave an outcome open for a while. With a lock in Redis that never expires, and no `recover`, it does so for ever. `lockedOutAt` returns the
+ * command that met such a lock.
+ */
 function requestsLockedOut(spec: Spec, { operations, orders, events }: History): readonly RuleViolation[] {
   if (spec.recover !== undefined) return [];
   return operations.filter(isOpen).flatMap((operation) => {

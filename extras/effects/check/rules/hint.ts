@@ -1,4 +1,7 @@
-/** EFFECT-HINT: a tool of an MCP server states `idempotentHint`, and its repeat has an effect of its own. */
+/**
+ * EFFECT-HINT: a tool of an MCP (Model Context Protocol) server states `idempotentHint`, and a repeated call of it has an effect of its own. Clients retry such
+ * a tool without an idempotency key, so the hint must be true. The same account also violates SAGA-DOUBLE, but this rule is reported instead.
+ */
 import { formOf, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { requestsFor } from '../../../../conformance/harness/events/events.ts';
 import { type History, type Operation, operationsFor } from '../../history/history.ts';

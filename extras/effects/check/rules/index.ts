@@ -1,4 +1,7 @@
-/** The rules that programs are checked against, the worst first. */
+/**
+ * Lists the rules that programs are checked against, the worst first. The order matters: of violations that likely share a cause, `../check.ts` reports only
+ * the first. The ids are stored in records and saved failures, and must not contain a dot, which separates the rule from the name in the id of a case.
+ */
 import type { CaseName, Rule } from '../rule.ts';
 import { ACK } from './ack.ts';
 import { ALL_OR_NONE } from './all-or-none.ts';
@@ -46,7 +49,7 @@ export const EFFECTS_RULES: Readonly<Record<string, string>> = Object.fromEntrie
   RULES.filter((id) => !id.startsWith('SAGA-')).map((id) => [id, RULE[id].statement]),
 );
 
-/** The id of a case, which is also the label of its failures in the search: `SAGA-DOUBLE.charge`, `EFFECT-ENDS`. */
+/** Returns the id of a case, which is also the label of its failures in the search: `SAGA-DOUBLE.charge`, `EFFECT-ENDS`. */
 export const caseId = (rule: RuleId, name: CaseName): string => (name === null ? rule : `${rule}.${name}`);
 
 export function parseCaseId(id: string): { readonly rule: RuleId; readonly name: CaseName } {

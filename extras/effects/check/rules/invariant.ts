@@ -49,19 +49,22 @@ function isDue(invariant: Invariant, history: History): boolean {
   return wasReadAt('start') && isLastForEveryCustomer(unchangedAfter, history);
 }
 
-/** Ids and times differ from run to run, although the harm is the same. They are strings with digits, or are known by their names. */
+/**
+ * Removes ids and times, which differ from run to run although the violation is the same. They are strings with digits, or are known by the names of their
+ * fields.
+ */
 function withoutIds(value: unknown): unknown {
   if (typeof value === 'string') return isDecimal(value) ? value : value.replace(/[\w-]*\d[\w-]*/g, '');
   if (typeof value !== 'object' || value === null) return value;
-  const telling = Object.entries(value).filter(([name]) => !/(^id|_id|Id|^at|_at|At)$/.test(name));
-  return telling.map(([, each]) => withoutIds(each));
+  const stableFields = Object.entries(value).filter(([name]) => !/(^id|_id|Id|^at|_at|At)$/.test(name));
+  return stableFields.map(([, each]) => withoutIds(each));
 }
 
 const shown = (value: unknown): string => excerpt(oneLine(value));
 
 /**
- * It must hold at the end. Under a clock it must also hold before time passes, which might let a violation expire. One with
- * `eventually` is not read then.
+ * An invariant must hold at the end. Under the virtual clock it must also hold before time passes (the snapshot `idle`), since time might let a violation
+ * expire. One with `eventually` is not read then.
  */
 function violationOf(invariant: Invariant, history: History): RuleViolation | undefined {
   const { name, unchangedAfter: action } = invariant;
@@ -78,7 +81,7 @@ function violationOf(invariant: Invariant, history: History): RuleViolation | un
   return { ...violation, seen: { code: 'invariant/changed', facts: { action, before: shown(initial), now } } };
 }
 
-/** Undefined unless all its terms could be read in the end. */
+/** Returns the first and the last reading of a sum, or undefined unless all its terms could be read in the end. */
 function readingsOfSum({ name }: Invariant, history: History) {
   const readingAt = (moment: Snapshot['moment']) =>
     snapshotAt(moment, history)?.invariants.find((each) => each.name === name);
@@ -102,7 +105,7 @@ function violationOfSum(sum: Invariant, history: History): RuleViolation | undef
   };
 }
 
-/** Every other operation that was not refused has a clear outcome, and its customer has succeeded with this action after it. */
+/** Whether every other operation that was not refused has a clear outcome, and its customer has succeeded with this action after it. */
 function isLastForEveryCustomer(action: string, { operations }: History): boolean {
   const closings = operations.filter((operation) => operation.name === action && hasSucceeded(operation));
   const others = operations.filter((operation) => operation.name !== action && !wasRefused(operation));

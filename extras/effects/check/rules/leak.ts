@@ -1,6 +1,6 @@
 /**
- * SAGA-LEAK: an effect or a hold is left although the program said that nothing is. A prepared transaction that is left in the
- * database counts as such a hold.
+ * SAGA-LEAK: an effect or a hold is left although the program said that nothing is, as when a checkout reports failure and its charge stays. Three special
+ * cases count too: the rest of a partly captured hold, a hold whose request can never complete, and a prepared transaction that is left in the database.
  */
 
 import { type Action, isReverting, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
@@ -51,7 +51,7 @@ export const LEAK: Rule = {
   mayResolveLater: true,
 };
 
-/** A partial capture has kept the rest of a hold, and the program has neither taken nor released it. */
+/** Finds the rest of a hold that a partial capture has kept, and that the program has neither taken nor released. */
 function restLeft(account: Account, spec: Spec, history: History): RuleViolation | undefined {
   const { effect, expected, promise } = account;
   const isLeft = ({ to }: Change) => to === 'held' || (to === 'stands' && expected === 'gone');
@@ -70,8 +70,8 @@ function restLeft(account: Account, spec: Spec, history: History): RuleViolation
 }
 
 /**
- * The program has made a hold, another step of the same request was refused for good, and the client got no clear answer. Nothing can
- * complete that request, so the hold must go. After any further fault, the program may just have had no chance to release it.
+ * Finds a hold that must go because nothing can complete its request: another step of that request was definitely refused, and the client got no clear
+ * response. The refusal must be the only fault, since after a further one the program may just have had no chance to release the hold.
  */
 function strandedHold(account: Account, history: History): RuleViolation | undefined {
   const { effect, order, expected, changes, events } = account;
@@ -111,7 +111,7 @@ function mayBeLeft({ expected, events, isAtProvider }: Account, history: History
   return writes.some(isUnclear);
 }
 
-/** A client has asked for a hold, and has neither committed nor aborted it. A prepared transaction may rightly be that hold. */
+/** Whether a client has asked for a hold, and has neither committed nor aborted it. A prepared transaction may rightly be that hold. */
 function hasUndecidedHold({ operations }: History): boolean {
   const isHold = ({ claims }: Operation) => Object.values(claims).includes('held');
   const isDecision = (operation: Operation) =>

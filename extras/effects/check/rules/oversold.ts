@@ -43,7 +43,7 @@ export const OVERSOLD: Rule = {
   },
 };
 
-/** Two customers have succeeded, and neither can have given back what it got before the other came. */
+/** Whether two customers have succeeded, and neither can have given back what it got before the other came. */
 const areHeldTogether = (one: Operation, other: Operation, history: History): boolean =>
   one.order !== other.order && !mayBeGivenBack(one, other, history) && !mayBeGivenBack(other, one, history);
 

@@ -1,4 +1,7 @@
-/** EFFECT-PAYLOAD: a key came again with another payload, and the server responded with a success. */
+/**
+ * EFFECT-PAYLOAD: an idempotency key came again with another payload, and the server responded with a success. The client then believes that its new request
+ * was carried out. The fault `other-payload` sends such a request, with a number in its body changed, and marks it by `variation`.
+ */
 import type { CallEvent } from '../../../../conformance/harness/events/events.ts';
 import { namesOf } from '../counting.ts';
 import { keyedOperationsIn, keyedRequestsOf } from '../keys.ts';

@@ -1,4 +1,7 @@
-/** SAGA-PHANTOM: the program has undone something that never happened. Only an `unchecked` undo lets a provider accept that. */
+/**
+ * SAGA-PHANTOM: the program has undone something that never happened, as by refunding a charge whose request was lost. A provider normally refuses that. So the
+ * rule has a case only for an effect whose undo route is marked `unchecked` in the file, which makes the mock accept it.
+ */
 
 import { isCreating, routeOf } from '../../../../conformance/harness/effects-file/spec.ts';
 import { callsIn } from '../../../../conformance/harness/events/events.ts';

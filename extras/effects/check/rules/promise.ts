@@ -46,7 +46,10 @@ export const PROMISE: Rule = {
   statement: 'After a successful prepare, the commit is not refused.',
   cases: promisedEffectsOf,
   check({ spec, history }) {
-    /** A refusal without any fault is EFFECT-WORKS. A client that is merely late has waited for no stated time. */
+    /**
+     * A refusal without any fault violates EFFECT-WORKS instead. If the clock has jumped without a delay of stated length, the reservation may rightly have
+     * expired.
+     */
     const isClientLate = history.hasClockJumped && !history.events.some(isDelay);
     if (history.isFaultless || isClientLate) return [];
     return history.orders
@@ -105,7 +108,7 @@ function violationOf(reservation: Reservation, spec: Spec, history: History): Ru
   return { name: effect, text: `${effect} was reserved, and its commit is refused`, order, operation: commit, seen };
 }
 
-/** The request by which the program has turned the commit down. A 409 or a 500 leaves the outcome open, and needs more evidence. */
+/** Returns the request by which the program has turned the commit down. A 409 or a 500 leaves the outcome open, and needs more evidence. */
 function refusalOf(reservation: Reservation, spec: Spec, history: History): CallEvent | undefined {
   const { commit } = reservation;
   const answered = requestsOf(commit, history).filter(({ status }) => status !== undefined && status !== NOT_LOGGED_IN);
@@ -125,13 +128,13 @@ function isLost(reservation: Reservation, spec: Spec, history: History): boolean
   if (!showsHolds || record === undefined || stateOf(record.changes) !== 'gone') return false;
   /** The records are read at the end, so a request after the last try of the commit may have changed them too. */
   if (mayHaveBeenTakenAway(reservation, Infinity, spec, history)) return false;
-  /** If a fault explains the errors, the commit may be half done, or the reservation may have expired rightly in the horizon. */
+  /** If a fault explains the errors, the commit may be half done, or the reservation may rightly have expired in the time that passes at the end of a run. */
   if (callsIn(history.events).some(isFault))
     return record.revertedItems !== undefined && reservationLifetimeOf(spec) === Infinity;
   return history.events.some((event) => isDelay(event) || isCrash(event));
 }
 
-/** Every try got a 409, although the client has only waited between its two requests, so that no other work can be in progress. */
+/** Whether every try got a 409, although the client has only waited between its two requests, so that no other work can be in progress. */
 function isUnexplainedConflict(
   { effect, order, prepare }: Reservation,
   tries: readonly CallEvent[],
@@ -172,7 +175,7 @@ function mayHaveBeenTakenAway(
 const delayMsIn = (events: readonly Event[]): number =>
   events.reduce((sum, event) => sum + (event.type === 'note' ? (event.delayMs ?? 0) : 0), 0);
 
-/** On the program's clock, from the first event to the end of the last. */
+/** Returns the time on the program's clock from the first event to the end of the last. */
 function elapsedMsIn(events: readonly Event[]): number {
   const beganMs = events[0]?.clockMs ?? 0;
   return events.reduce((most, event) => Math.max(most, (event.clockMs ?? beganMs) + delayMsIn([event]) - beganMs), 0);

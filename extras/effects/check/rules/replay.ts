@@ -1,11 +1,14 @@
-/** EFFECT-REPLAY: a request was repeated under its key, and got another id than the first time. */
+/**
+ * EFFECT-REPLAY: a request was repeated under its idempotency key, and got another id than the first time. A client that has missed the first response needs
+ * the same result again. `operation.ids` has every id that a success returned, and a request with a `variation` differs on purpose from the first one.
+ */
 import type { CallEvent } from '../../../../conformance/harness/events/events.ts';
 import { endOf, timeOf } from '../../history/time.ts';
 import { namesOf } from '../counting.ts';
 import { keyedOperationsIn, keyedRequestsOf } from '../keys.ts';
 import type { Rule } from '../rule.ts';
 
-/** A request has succeeded, and an exact duplicate of it was sent concurrently or later. */
+/** Whether a request has succeeded, and an exact duplicate of it was sent concurrently or later. */
 function wasRepeatedAfterSuccess(requests: readonly CallEvent[]): boolean {
   const identical = requests.filter(({ variation }) => variation === undefined);
   const isRepeated = (success: CallEvent) =>

@@ -1,4 +1,7 @@
-/** SAGA-SUCCESS: the program reported success, and the effect is missing. In a server's own records that is EFFECT-ACK. */
+/**
+ * SAGA-SUCCESS: the program reported success, and the effect is missing, as when a checkout returns 200 and the provider has no charge. If the effect is
+ * missing in a server's own records, EFFECT-ACK reports that instead. `../monitors.ts` lets the saga monitor of the same name decide each account.
+ */
 import { property } from '../../../../properties/registry.ts';
 import { isRecordOfServer, missingText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
 import { breaks } from '../monitors.ts';

@@ -1,41 +1,41 @@
 /**
- * The rule by which a failure of the tree search counts. The search may play in a cheap way, as on a system that has served other
- * schedules. So the first schedule with each *cause* is played once more with all care, and that play stands in place of the first.
- * Later schedules with a confirmed cause are only counted.
+ * Decides for `tree-search.ts` which failures count. The search may run a schedule in a cheap way, as on a program that has served other schedules. So the
+ * first schedule with each *cause* is run again on a new start, and that confirming run replaces the first. Later schedules with a confirmed cause are only
+ * counted.
  */
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
 import { OrderedWork } from './ordered-work.ts';
 import { isReached, isTimed, type Node, type Played } from './tree.ts';
 
 export interface ConfirmationOptions<Run extends Played> {
-  /** What is wrong in this run, each in words that are equal for one cause. By default, its labels. */
+  /** Returns one string for each thing that is wrong in this run. Equal strings mean the same cause. The default is the run's labels. */
   readonly causesOf?: (run: Run) => readonly string[];
-  /** Told of a failure with a new cause, before it is confirmed. */
+  /** Is called for a failure with a new cause, before it is confirmed. */
   readonly seen?: (node: Node<Run>) => void;
 }
 
-/** A run that has broken this label. */
+/** A run that has violated the case `label`. */
 export interface Sighting<Run extends Played> extends Node<Run> {
   readonly label: string;
 }
 
 export interface Repeat<Run extends Played> extends Node<Run> {
-  /** How often its schedule was played in all. */
+  /** How often the schedule was run, the first run included. */
   readonly plays: number;
 }
 
-/** The harness decides neither who wins a free race, nor whether a call comes again. Such a failure gets so many chances to repeat. */
+/** The harness decides neither who wins a free race, nor whether a call comes again. Such a failure gets this many chances to repeat. */
 const MAX_TRIES = 3;
 
-/** `number` counts the careful plays of the schedule, from 1. */
+/** Makes a confirming run. `number` counts those of the schedule, from 1. */
 type Replay<Run extends Played> = (schedule: FaultSchedule, number: number) => Promise<Node<Run> | undefined>;
 
 export class Confirmations<Run extends Played> {
-  /** The careful plays that have failed. */
+  /** The confirming runs that have failed. */
   readonly confirmed: Repeat<Run>[] = [];
-  /** The first plays of which `seen` was told, in that order. */
+  /** The first runs for which `seen` was called, in that order. */
   readonly announced: Sighting<Run>[] = [];
-  /** What has failed once, and not in the careful play. */
+  /** The violations of first runs that their confirming runs did not have. */
   readonly unrepeated: Sighting<Run>[] = [];
   private readonly confirmedCauses = new Set<string>();
   private readonly replay: Replay<Run>;
@@ -53,16 +53,16 @@ export class Confirmations<Run extends Played> {
   }
 
   /**
-   * Takes the first play of a schedule as it begins, and returns the play that stands. A failure waits for the schedules that have begun
-   * before it, so the same ones are confirmed with any number of jobs.
+   * Takes the first run of a schedule as it begins, and returns the run that counts. A failure waits for the schedules that have begun before it, so the same
+   * ones are confirmed with any number of jobs.
    */
-  settle(firstPlay: Promise<Node<Run> | undefined>): Promise<Node<Run> | undefined> {
+  settle(firstRun: Promise<Node<Run> | undefined>): Promise<Node<Run> | undefined> {
     const isNew = (node: Node<Run> | undefined): node is Node<Run> => node !== undefined && this.hasNewCause(node);
     // An earlier schedule may have confirmed the same cause while this one has waited.
-    return this.work.add(firstPlay, isNew, async (node) => (isNew(node) ? this.confirm(node) : node));
+    return this.work.add(firstRun, isNew, async (node) => (isNew(node) ? this.confirm(node) : node));
   }
 
-  /** The careful play of a schedule that has failed. Undefined if the search was ended first. */
+  /** Makes the confirming run of a schedule that has failed. The result is undefined if the search was ended first. */
   async repeat(schedule: FaultSchedule): Promise<Repeat<Run> | undefined> {
     for (let number = 1; ; number++) {
       const again = await this.replay(schedule, number);

@@ -1,5 +1,9 @@
-/** Every shard of a tree search plays the schedules from which its own grow, so a merge has several runs of those. */
-import type { WorkJournal } from '../../../../sims/run/campaign/journal.ts';
+/**
+ * Merges the journals of shards for `search.ts`. A *shard* is the share of a search that one machine runs, and its journal stores each run under a key such as
+ * `play 0 of SCHEDULE`, which `tree-search.ts` makes. Every shard also runs the shorter schedules from which its own grow. So a merge has several runs of those
+ * schedules, and a failure in one shard must not be hidden by a pass in another.
+ */
+import type { Journal } from '../../../../sims/run/campaign/journal.ts';
 import { playedSchema } from './tree.ts';
 
 export interface Shard {
@@ -11,8 +15,8 @@ const hasFailed = (value: unknown): boolean => (playedSchema.safeParse(value).da
 const scheduleOf = (key: string): string => key.replace(/^play \w+ of /, '');
 
 /**
- * The journal of all shards, in which a run that has failed outranks the same play of a luckier shard. So do the other plays of its
- * schedule in its shard, since they have led to it.
+ * Wraps the journal of all shards, so that a run that has failed wins over a passing run with the same key. The other runs of its schedule in the same shard
+ * win too, since they have led to the failure.
  */
 export function withFailuresOf(shards: readonly Shard[], journal: WorkJournal): WorkJournal {
   const ofFailedSchedules = shards.flatMap(({ units }) => {

@@ -1,4 +1,8 @@
-/** The strategy that searches a tree of faults breadth first: no fault, every single fault, pairs, then seeded samples of three. */
+/**
+ * Searches the tree of schedules breadth first: no fault, every single fault, pairs, then seeded samples of three. `../search.ts` supplies `play`, which runs
+ * one schedule. Each failure is then shrunk and confirmed. The `Driver` runs work side by side, keeps each result in the journal, and knows which schedules
+ * belong to this shard, the share of the search that one machine runs.
+ */
 import { setImmediate } from 'node:timers/promises';
 import type * as z from 'zod';
 import { Driver, type DriverOptions } from '../../../../conformance/harness/search/driver.ts';
@@ -29,20 +33,20 @@ export interface TreePlan {
   readonly seed: string;
 }
 
-/** Why a schedule is played: for the first time, since its first play has missed a fault, or since that has failed. */
+/** Why a schedule is run: for the first time (`search`), because its first run has missed a fault (`reach`), or because that run has failed (`confirm`). */
 export type Purpose = 'search' | 'reach' | 'confirm';
 
 export interface TreeOptions<Run extends Played> extends TreePlan, DriverOptions, ConfirmationOptions<Run> {
-  /** `root` is the run without faults, once it is known. Undefined if the run was cut short, or cannot be had. */
+  /** Runs a schedule. `root` is the run without faults, once it is known. The result is undefined if the run was cut short, or cannot be had. */
   play(schedule: FaultSchedule, root: Run | undefined, purpose: Purpose): Promise<Run | undefined>;
   /** The single faults that pruning keeps; by default all. */
   readonly prunedSingles?: (schedules: readonly FaultSchedule[], root: Run) => readonly FaultSchedule[];
   readonly comesLast?: ComesLast;
   /** Reads a run back from the journal. */
   readonly runSchema: z.ZodType<Run>;
-  /** Of the schedules that break one rule, those that are worth showing; at least one. */
+  /** Chooses, of the schedules that violate one case, those that are worth showing. It must keep at least one. */
   readonly telling?: (label: string, failing: readonly Node<Run>[]) => readonly Node<Run>[];
-  /** Played in place of the tree, after the run without faults. */
+  /** These schedules are run in place of the tree, after the run without faults. */
   readonly only?: readonly FaultSchedule[];
   /** True once no further schedule should begin. What has failed is still shrunk and confirmed. */
   readonly isEnough?: () => boolean;
@@ -61,9 +65,9 @@ export interface Level<Run extends Played> {
 }
 
 export interface TreeFailure<Run extends Played> extends Sighting<Run> {
-  /** How many schedules of the search broke it. */
+  /** How many schedules of the search violated the case. */
   readonly count: number;
-  /** How many plays of this schedule broke it, and how many there were. */
+  /** How many runs of this schedule violated the case, and how many there were. */
   readonly reproduced: readonly [failed: number, played: number];
 }
 
@@ -73,9 +77,9 @@ export interface TreeResult<Run extends Played> {
   readonly failures: readonly TreeFailure<Run>[];
   /** One for each other label that a schedule has broken: the search was ended before it could be confirmed. */
   readonly unconfirmed: readonly Sighting<Run>[];
-  /** The first plays whose failure did not happen again. `levels` has the later plays in their place. */
+  /** The first runs whose failure did not happen again. `levels` has the later runs in their place. */
   readonly unrepeated: readonly Sighting<Run>[];
-  /** The first plays of which `seen` was told, in that order. */
+  /** The first runs for which `seen` was called, in that order. */
   readonly announced: readonly Sighting<Run>[];
 }
 
@@ -102,12 +106,12 @@ class TreeStrategy<Run extends Played> {
   }
 
   async explore(): Promise<readonly string[]> {
-    await this.playLevel(0, 1, [[]]);
+    await this.runLevel(0, 1, [[]]);
     if (this.root !== undefined) await this.grow(this.root);
     return this.firstSightings.map(({ label }) => label);
   }
 
-  /** The plainest schedule need not be the one that was met first. It is shown only if it is confirmed too. */
+  /** Chooses the schedule to report for a case. The simplest need not be the one that was met first, and is shown only if it is confirmed too. */
   async examine(label: string): Promise<TreeFailure<Run> | undefined> {
     const { confirmations, options } = this;
     const fails = ({ run }: Node<Run>) => run.broken.includes(label);
@@ -139,7 +143,7 @@ class TreeStrategy<Run extends Played> {
     const { depth, isPruned, samples, seed, only, prunedSingles, comesLast } = this.options;
     if (only !== undefined) {
       const given = only.filter((schedule) => schedule.length > 0);
-      if (given.length > 0) await this.playLevel(Math.max(...given.map(({ length }) => length)), given.length, given);
+      if (given.length > 0) await this.runLevel(Math.max(...given.map(({ length }) => length)), given.length, given);
       return;
     }
     let planned: readonly FaultSchedule[] = [];
@@ -154,28 +158,28 @@ class TreeStrategy<Run extends Played> {
           root,
           comesLast,
         );
-      await this.playLevel(faults, all.length, planned.filter(this.isMine));
+      await this.runLevel(faults, all.length, planned.filter(this.isMine));
     }
   }
 
-  /** Pairs are dealt out with all that grows from them. Every shard needs the single faults to know the pairs. */
+  /** Whether this shard runs the schedule. Each pair goes to one shard, with all that grows from it. Every shard needs the single faults to know the pairs. */
   private readonly isMine = (schedule: FaultSchedule): boolean => {
     const dealt = Math.min(this.options.depth, 2);
     return schedule.length < dealt || this.driver.isMine(lotOf('', schedule.slice(0, dealt)));
   };
 
-  private async playLevel(faults: number, possible: number, planned: readonly FaultSchedule[]): Promise<void> {
+  private async runLevel(faults: number, possible: number, planned: readonly FaultSchedule[]): Promise<void> {
     const { isEnough, played, comesLast, awaitsConfirmations } = this.options;
     let done = 0;
     const nodes = await this.driver.each(inTurns(planned, comesLast), async (schedule) => {
-      /** After a turn of the event loop, `played` has heard of the result. */
+      /** After a turn of the event loop, the callback `played` has got the confirmed result, so `isEnough` is up to date. */
       if (awaitsConfirmations === true) await this.confirmations.underway.then(() => setImmediate());
       if (faults > 0 && isEnough?.() === true) return undefined;
       const node = await this.confirmations.settle(this.reached(schedule));
       if (node !== undefined) played?.(node, ++done, planned.length);
       return node;
     });
-    /** What is reported and extended does not depend on the order of play. */
+    /** The nodes are sorted as planned, so that what is reported and extended does not depend on the order of the runs. */
     const places = new Map(planned.map((schedule, place) => [schedule, place]));
     const placeOf = ({ schedule }: Node<Run>) => places.get(schedule) ?? 0;
     this.levels.push({
@@ -197,7 +201,7 @@ class TreeStrategy<Run extends Played> {
   private async shortest(schedule: FaultSchedule, fails: (node: Node<Run>) => boolean): Promise<FaultSchedule> {
     let best = schedule;
     const stillFails = async (candidate: Schedule) => {
-      /** Shrinking brings in no other fault. */
+      /** The cast is safe, since shrinking only removes steps. */
       const node = await this.node(candidate.steps as FaultSchedule, 0);
       if (node === undefined || !fails(node)) return undefined;
       best = node.schedule;
@@ -210,6 +214,7 @@ class TreeStrategy<Run extends Played> {
 
   private async node(schedule: FaultSchedule, play: number | 'again'): Promise<Node<Run> | undefined> {
     const { options, driver, runs } = this;
+    // Journals store this key, and `shards.ts` parses it. Run 0 is the first, and higher numbers are confirmations.
     const key = `play ${play} of ${scheduleText(schedule)}`;
     const root = schedule.length === 0 ? undefined : this.root;
     const purposeOfRepeat = play === 'again' ? 'reach' : 'confirm';

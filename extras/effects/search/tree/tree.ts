@@ -1,6 +1,7 @@
 /**
- * The tree of fault schedules. A schedule grows only at calls that its own run made after its last fault, so the tree is
- * learnt from the program. Nothing here plays anything.
+ * Says which schedules the search tries, and in which order; `tree-search.ts` runs them. A schedule gets a further fault only at calls that its own run made
+ * after its last fault, so the tree is learnt from the program. A point's `id` is its `call` with a number, as in `pay/charge.do#1`. A point with `isAlone`
+ * ends a schedule: no further fault follows one that is injected there.
  */
 import * as z from 'zod';
 import {
@@ -15,20 +16,20 @@ import {
 import type { Point } from '../../../../conformance/harness/search/injector.ts';
 import { SeededChoices } from '../../../../sims/run/choices.ts';
 
-/** What the search needs to know of a run. A role adds what its report needs. */
+/** What the tree search needs to know of a run. `../run.ts` adds what the report needs. */
 export interface Played {
   readonly points: readonly Point[];
-  /** For each fault that struck, the index of its point. */
+  /** For each fault that was injected, the index of its point. */
   readonly struck: readonly number[];
-  /** Labels of what the run broke. Failures with one label are reported as one. */
+  /** The labels (ids) of the cases that the run violated. Failures with one label are reported as one. */
   readonly broken: readonly string[];
   /** Why the run has no verdict; null if it has one. */
   readonly unjudged: string | null;
-  /** How it ended. Equal in two runs that differ only in retries. */
+  /** How the run ended. This text is equal in two runs that differ only in retries. */
   readonly ending: string;
-  /** Every try and effect, without the faults. Equal in two runs that are expected to react alike to a further fault. */
+  /** A digest of every try and effect, without the faults. It is equal in two runs that are expected to react alike to a further fault. */
   readonly history: string;
-  /** If it is several runs in one, each of which a schedule plays alone: their shapes. */
+  /** If this run was joined from several, one for each action: the `shapeOf` each of them. */
   readonly shapes?: readonly string[] | undefined;
 }
 
@@ -71,6 +72,7 @@ const extended = ({ schedule }: Node, { id, faults }: Point): FaultSchedule[] =>
 export const childrenOf = (node: Node): readonly FaultSchedule[] =>
   canGrow(node) ? laterPoints(node).flatMap((point) => extended(node, point)) : [];
 
+/** Returns a text that is equal for two runs with the same calls and the same ending, apart from immediate retries. */
 export function shapeOf({ points, ending }: Played): string {
   const calls = points.filter(({ isAlone }) => !isAlone).map(({ call }) => call);
   return JSON.stringify([calls.filter((call, index) => call !== calls[index - 1]), ending]);
@@ -104,10 +106,10 @@ export function prunedChildren(level: readonly Node[], root: Played): readonly F
   });
 }
 
-/** Whether a fault is played and reported after all others. */
+/** Whether a fault is run and reported after all others. */
 export type ComesLast = (injection: Injection) => boolean;
 
-/** Calls that only a fault leads to come first, then the faults in the order of the vocabulary. */
+/** Sorts schedules by their last fault. Calls that only an earlier fault leads to come first, then the faults in the order of `FAULT_NAMES`. */
 export function likeliestFirst(
   schedules: readonly FaultSchedule[],
   root: Played,
@@ -138,21 +140,25 @@ const LEADING: readonly FaultName[] = [
   'restart',
   'webhook-late',
 ];
-/** A leading fault has so many turns for one of another fault. */
+/** In `inTurns`, a leading fault gets this many turns for each turn of another fault. */
 const LEAD = 3;
 const LAST_ROUND = Number.MAX_SAFE_INTEGER;
 
-/** The order of play for single faults. Kinds, actions and the edges of a system take turns, so that none with hundreds of points keeps the others waiting. */
+/**
+ * Returns the order in which single faults are run. Kinds of faults, actions and pairs of caller and callee take turns, so that none with hundreds of points
+ * keeps the others waiting.
+ */
 export function inTurns(schedules: readonly FaultSchedule[], comesLast?: ComesLast): readonly FaultSchedule[] {
   const turns = new Map<string, number>();
   return schedules
     .map((schedule) => {
       const [first, second] = schedule;
       if (first === undefined || second !== undefined) return { schedule, round: 0, rank: 0 };
+      // Of the id `pay/worker>database sql(COMMIT)#1`, the pattern takes `pay/worker>database`.
       const queue = `${first.fault} ${/^[^/ (]*\/([\w-]+>[\w-]+)?/.exec(first.at)?.[0] ?? ''}`;
       const turn = (turns.get(queue) ?? 0) + 1;
       turns.set(queue, turn);
-      /** It finds a race by luck. A search that ends at its first failure should end at the rival that forces it. */
+      /** `together` finds a race by luck. A search that ends at its first failure should end at the `rival` that forces the race. */
       if (first.fault === 'together') return { schedule, round: LAST_ROUND, rank: 0 };
       if (comesLast?.(first)) return { schedule, round: LAST_ROUND, rank: 0 };
       const rank = LEADING.indexOf(first.fault);
@@ -166,14 +172,14 @@ export const isRace = ({ fault }: Injection): boolean => faultNamed(fault).isCon
 export const isTimed = (step: Injection): boolean =>
   isRace(step) || step.fault === 'hang-up' || step.fault === 'kill-during';
 
-/** Of failing schedules, one that needs no luck comes before a free race that is no shorter. */
+/** Sorts failing schedules, so that one that needs no luck comes before a free race that is no shorter. */
 export function steadiestFirst<Run extends Played>(nodes: readonly Node<Run>[]): readonly Node<Run>[] {
   const first = nodes[0]?.schedule ?? [];
   const steady = nodes.filter(({ schedule }) => schedule.length <= first.length && !schedule.some(isTimed));
   return first.some(isRace) ? [...new Set([...steady, ...nodes])] : nodes;
 }
 
-/** A number that depends on the seed and the schedule alone, so that every machine deals and samples alike. */
+/** Returns a random number that depends on the seed and the schedule alone, so that every machine shards and samples alike. */
 export const lotOf = (seed: string, schedule: FaultSchedule): number =>
   new SeededChoices(`${seed}/${scheduleText(schedule)}`).pick(0, 2 ** 30);
 
@@ -184,8 +190,8 @@ const shuffled = (seed: string, schedules: readonly FaultSchedule[]): readonly F
     .map(({ schedule }) => schedule);
 
 /**
- * At most `count` children, spread evenly over the planned parents. A parent's share does not depend on the runs of the
- * others, so a machine that has played only some parents draws the same children for them.
+ * Draws at most `count` children, spread evenly over the planned parents. A parent's share does not depend on the runs of the others, so a machine that has run
+ * only some parents draws the same children for them.
  */
 export function sampledChildren(
   planned: readonly FaultSchedule[],
