@@ -1,7 +1,7 @@
 /**
  * A `FailureContext` is a failing run as seen from one finding. The patterns in `races.ts` and `sequences.ts` ask it which calls
  * matter, and have it put them into words. It says nothing that was not recorded. Two terms recur:
- * - An *origin* is one part of the program, such as the handler of one request (`history/lanes.ts`).
+ * - An *origin* is one part of the program, such as the handler of one request (`history/origins.ts`).
  * - The *affected record* is the book, list or invariant that the finding is about. A statement touches it if it names a table
  *   that occurs in the record's query.
  */

@@ -140,7 +140,10 @@ export function withoutQueries(events: readonly Event[], { asides }: History): r
   return events.filter((event) => event.type !== 'call' || !isOfQuery(event));
 }
 
-/** Leaves out idle events, except for the first time that a statement fails, and joins successive steps of the clock into one. Steps of less than a second are dropped. */
+/**
+ * Leaves out idle events, except for the first time that a statement fails, and joins successive steps of the clock into one. Steps of less than a second are
+ * dropped.
+ */
 export function withClockStepsJoined(events: readonly Event[]): readonly Event[] {
   const joined: Event[] = [];
   const errors: readonly Event[] = firstErrorsIn(events);

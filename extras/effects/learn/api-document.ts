@@ -1,4 +1,8 @@
-/** Reads an OpenAPI 3 or Swagger 2 document: its operations, and the fields of their requests and responses. */
+/**
+ * Reads an OpenAPI 3 or Swagger 2 document for `openapi.ts` and `id-makers.ts`: its operations, and the fields of their requests and responses. A `Node` is any
+ * object of the document. Fields come as pairs of a dotted name and an example (`leavesOf`), and `has(PATTERN)(operation)` tests the word that says what an
+ * operation does.
+ */
 
 import { filledText, isObject, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
 import { oneForEachAction } from './body-actions.ts';
@@ -7,7 +11,7 @@ import { has, type Node, type Operation, shapeOf } from './operations.ts';
 import { listOf, type Schemas } from './schemas.ts';
 import { HOLDS, LOGS_IN } from './words.ts';
 
-/** The servers of an operation replace those of its path, and those the document's. */
+/** Returns the path of the operation's server, such as `/api/v1`. The servers of an operation replace those of its path, and those the document's. */
 function baseOf(document: Node, ...inner: readonly Node[]): string {
   const [server] = [...inner, document].flatMap(({ servers }) => listOf(servers));
   const url = String(document.basePath ?? pointedAt(server, '/url') ?? '');
@@ -42,7 +46,7 @@ export class ApiDocument {
     });
   }
 
-  /** `/auth` may also authorize a card, and `/sessions` begin a checkout. */
+  /** Whether the operation is a login. Its name is not enough: `/auth` may also authorize a card, and `/sessions` begin a checkout. */
   logsIn(operation: Operation): boolean {
     if (!has(LOGS_IN)(operation)) return false;
     const fields = this.fieldsOf(operation)
@@ -51,14 +55,14 @@ export class ApiDocument {
     return /passw|secret/i.test(fields) || !(AMOUNT.test(fields) || /card|iban|\bpan\b/i.test(fields));
   }
 
-  /** The `/authorize` of OAuth holds nothing. */
+  /** Whether the operation is the `/authorize` of OAuth, which is named like a hold, and holds nothing. */
   grantsAccess(operation: Operation): boolean {
     if (!has(HOLDS)(operation)) return false;
     const names = [operation.path, ...this.fieldsOf(operation).map(([name]) => name)].join();
     return /oauth|oidc|openid|(response|grant).?type|redirect.?uri|\bscope\b/i.test(names);
   }
 
-  /** Those of its body, its form and its query, with their examples. */
+  /** Returns the fields of the operation's body, form and query, with their examples. */
   fieldsOf(operation: Operation): ReturnType<typeof leavesOf> {
     const named = operation.parameters.filter((each) => each.in === 'query' || each.in === 'formData');
     const examples = named.map(
@@ -67,6 +71,7 @@ export class ApiDocument {
     return [...leavesOf(this.schemas.sample(this.bodyOf(operation)[1], '', true)), ...examples];
   }
 
+  // Finds an operation. The names of the parameters in the path do not matter.
   at(method: string, path: string): Operation | undefined {
     return this.operations.find((each) => each.method === method && shapeOf(each.path) === shapeOf(path));
   }
@@ -81,6 +86,7 @@ export class ApiDocument {
     return this.schemas.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
   }
 
+  // Returns the status code and an example of the operation's successful response.
   successOf(operation: Operation): readonly [code: string, sample: unknown] {
     const responses = this.schemas.node(operation.node.responses);
     const code = Object.keys(responses).find((each) => each.startsWith('2')) ?? 'default';

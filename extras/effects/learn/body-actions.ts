@@ -1,4 +1,8 @@
-/** Splits an operation of an OpenAPI document that takes its action in its body, such as `{ "step": "CONFIRM" }`, into one for each action. */
+/**
+ * Splits an operation of an OpenAPI document that takes its action in its body, such as `{ "step": "CONFIRM" }`, into one operation for each action.
+ * `api-document.ts` calls it. Each resulting operation has a `Choice`: the field and the value that ask for its action, which come from an `enum` or `const` of
+ * the schema.
+ */
 import type { Choice, Node, Operation } from './operations.ts';
 import { listOf, type Schemas } from './schemas.ts';
 import { type Endpoint, isActionInBody, lastWord, MAKES, makesThing, NAMES_STATE } from './words.ts';
@@ -10,7 +14,7 @@ export function oneForEachAction(
   schemas: Schemas,
 ): readonly Operation[] {
   const { method, path } = operation;
-  /** An update names a thing that exists, so a new state is an action. */
+  /** A path that ends in a parameter updates a resource that exists. Its word is left empty, so that a new state counts as an action. */
   const endpoint = { method, last: path.endsWith('}') ? '' : lastWord(path), hasId: path.includes('{') };
   const all = choicesIn(media ?? {}, schemas);
   const actions = all.filter(({ field, value }) => isActionInBody(endpoint, field, value));
@@ -19,7 +23,7 @@ export function oneForEachAction(
   return [...makerAmong(others, endpoint), ...actions].map((choice) => ({ ...operation, choice }));
 }
 
-/** At most one: the action that makes what the others commit or undo, such as `sale` beside `refund`. */
+/** Returns at most one choice: the action that makes what the others commit or undo, such as `sale` beside `refund`. */
 function makerAmong(choices: readonly Choice[], { last }: Endpoint): readonly Choice[] {
   const verbs = choices.filter(({ field }) => !NAMES_STATE.test(field));
   const byValue = verbs.filter(({ value }) => MAKES.test(value));
@@ -27,7 +31,7 @@ function makerAmong(choices: readonly Choice[], { last }: Endpoint): readonly Ch
   return [...byValue, ...byPath].slice(0, 1);
 }
 
-/** Each word that the document lists for a field which a client may send. */
+/** Returns each value that the document lists for a field which a client may send. */
 function choicesIn(media: Node, schemas: Schemas): readonly Choice[] {
   const listedIn = (schema: Node, body: Node) =>
     [schema, ...listOf(schema.allOf).map((each) => schemas.node(each))]

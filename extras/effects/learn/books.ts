@@ -1,4 +1,8 @@
-/** Finds a read whose answers show whether an effect stands: the program's own record of it. */
+/**
+ * Drafts an entry of `books` for `server.ts`: a read whose responses show whether an effect is applied. For example, if `GET /orders/{id}` has the status "new"
+ * before `pay` and "paid" after it, the book is that request with `state: "/status"`, `stands: ["paid"]` and `gone: ["new"]`. `each` points at a list of items
+ * in the response.
+ */
 
 import type { WrittenList } from '../../../conformance/harness/effects-file/schema.ts';
 import { isObject, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
@@ -6,11 +10,11 @@ import type { Claims, Part } from './flow.ts';
 import type { Template } from './templates.ts';
 import { STANDS } from './words.ts';
 
-/** The answer to a read after some actions. */
+/** The response to a read, after the actions in `done`. */
 export interface Sample {
   readonly read: Template;
   readonly done: readonly Part[];
-  /** Undefined for a 404. */
+  /** The body of the response. It is undefined for a 404. */
   readonly json: unknown;
 }
 
@@ -23,12 +27,15 @@ const listsIn = (json: unknown, at = ''): readonly string[] =>
     ? [at]
     : Object.entries(isObject(json) ? json : {}).flatMap(([name, each]) => listsIn(each, `${at}/${name}`));
 
-/** It must count one item wherever the effect stands, and none elsewhere. A list of items is tried first, since it shows a double. */
-function bookIn(standing: readonly unknown[], others: readonly unknown[]): WrittenList | undefined {
-  for (const each of new Set([...listsIn(standing[0]), ''])) {
-    const items = standing.flatMap((json) => itemsAt(json, each));
+/**
+ * Derives a book from the responses at which the effect was `applied`, and the others. The book must count one item in the former, and none in the latter. A
+ * list of items is tried first, since it shows a duplicate.
+ */
+function bookIn(applied: readonly unknown[], others: readonly unknown[]): WrittenList | undefined {
+  for (const each of new Set([...listsIn(applied[0]), ''])) {
+    const items = applied.flatMap((json) => itemsAt(json, each));
     const states = leavesOf(items[0]).flatMap(([name]) => (STATE.test(name) ? `/${name.replaceAll('.', '/')}` : []));
-    if (items.length !== standing.length) continue;
+    if (items.length !== applied.length) continue;
     for (const state of states) {
       const wordsIn = (all: readonly unknown[]) =>
         [...new Set(all.map((item) => pointedAt(item, state)))].filter((word): word is string =>
@@ -45,20 +52,21 @@ function bookIn(standing: readonly unknown[], others: readonly unknown[]): Writt
   return undefined;
 }
 
+/** Returns the first read that can serve as the effect's book, or undefined if none can. */
 export function bookOf(effect: string, claims: Claims, samples: readonly Sample[]): WrittenList | undefined {
   const stands = ({ done }: Sample) =>
     done.flatMap((part) => claims.get(part.template)?.get(effect) ?? []).at(-1) === 'stands';
   const idOf = ({ read }: Sample) => JSON.stringify(read.written);
   for (const id of new Set(samples.map(idOf))) {
     const own = samples.filter((sample) => idOf(sample) === id);
-    const [standing, others] = [own.filter(stands), own.filter((sample) => !stands(sample))];
+    const [applied, others] = [own.filter(stands), own.filter((sample) => !stands(sample))];
     const book =
-      standing[0] &&
+      applied[0] &&
       bookIn(
-        standing.map(({ json }) => json),
+        applied.map(({ json }) => json),
         others.map(({ json }) => json),
       );
-    const { unknown: _, ...read } = standing[0]?.read.written ?? {};
+    const { unknown: _, ...read } = applied[0]?.read.written ?? {};
     if (book !== undefined) return { ...read, ...book };
   }
   return undefined;

@@ -1,12 +1,15 @@
-/** Chooses the few operations of an OpenAPI document that a first draft sends. */
+/**
+ * Chooses for `openapi.ts` the few operations of an OpenAPI document that a first draft sends. A document may have hundreds, so those are preferred whose names
+ * promise an effect, such as `POST /payments`. `has(PATTERN)` tests an operation's name against a pattern of `words.ts`.
+ */
 import { has, type Operation, parentOf } from './operations.ts';
 import { ABORTS, COMMITS, HOLDS, MAKES, UNDOES } from './words.ts';
 
 const MAX_ACTIONS = 6;
 
 /**
- * `writes` are the candidates, and `makerOf` returns the operation that makes the thing on which another one acts.
- * A hold is of no use without its commit and its abort, so these are chosen or left out together.
+ * `writes` are the candidates, and `makerOf` returns the operation that makes the resource on which another one acts. A hold is of no use without its commit
+ * and its abort (its *ends*), so these are chosen or left out together.
  */
 export function chosenOperations(
   writes: readonly Operation[],
@@ -30,10 +33,10 @@ export function chosenOperations(
   return ranked.length <= MAX_ACTIONS ? ranked : ranked.filter((each) => chosen.has(each));
 }
 
-/** The operations whose words promise an effect, the most telling first. If there is none, all of them. */
+/** Returns the operations whose words promise an effect, the likeliest first. If there is none, it returns all. */
 function rankedByWords(writes: readonly Operation[]): readonly Operation[] {
-  const telling = [MAKES, HOLDS, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => writes.filter(has(words)));
-  const posts = [...new Set(telling)].filter(({ method, choice }) => method === 'POST' || choice !== undefined);
+  const promising = [MAKES, HOLDS, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => writes.filter(has(words)));
+  const posts = [...new Set(promising)].filter(({ method, choice }) => method === 'POST' || choice !== undefined);
   const deletes = writes.filter(
     ({ method, path }) => method === 'DELETE' && posts.some((each) => each.path === parentOf(path)),
   );

@@ -1,4 +1,8 @@
-/** A file whose `client` is a script or a test: watches it once, and writes its requests as steps and actions. */
+/**
+ * Completes an effects file that has the field `client`, which is a script or a test of the user's. Before the search, `withClientPlayed` watches that client
+ * once, repeats its requests to prove that the harness can send them, and writes them as `given` steps and `actions`. Fields that the user has written win over
+ * derived ones.
+ */
 
 import { readSpec, withProblemsInSource } from '../../../conformance/harness/effects-file/reader/read.ts';
 import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -11,7 +15,7 @@ import { membersOf, type Runner, rehearsed, type Sketch, watched } from './sketc
 const REMEDY =
   'Name a fixed header under "headers" of the server, and a signature under its "sign". Or write "given" and "actions" in place of "client": finality learn --serve drafts them.';
 
-/** A refund that gives nothing back is a failure, and must not pass as an action that claims nothing. */
+/** Derives what each action claims from what it changed at the providers. A refund that gives nothing back is a failure, so it claims to undo all the same. */
 function claimsOf({ flow, changes }: Sketch, { effects, books }: Spec): Claims {
   if (effects.length === 0) return books.length === 1 ? claimsByWords(flow, books[0]?.name) : new Map();
   const seen = new Map(claimsBy(flow, changes));
@@ -29,7 +33,7 @@ function claimsOf({ flow, changes }: Sketch, { effects, books }: Spec): Claims {
   return seen;
 }
 
-/** The secrets that the client has sent are under `env` of the result. */
+/** Returns the completed file. The secrets that the client has sent are under `env` of the result. */
 export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed<Spec>> {
   const { written } = spec;
   if (written.client === undefined) return parsed(spec);
@@ -68,7 +72,7 @@ export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed
   return read.ok ? parsed({ ...read.value, source, client, clientNotes: notes }) : read;
 }
 
-/** A server's error may quote what it was sent. */
+/** Replaces the secrets in a text by `***`, since a server's error may quote what it was sent. */
 export const withoutValues = (text: string, secrets: Readonly<Record<string, string>>): string =>
   Object.values(secrets).reduce((now, secret) => now.replaceAll(placesOf(secret), '***'), text);
 

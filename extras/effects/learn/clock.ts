@@ -1,8 +1,12 @@
-/** A draft gets a clock if its program has been seen to follow one. */
+/**
+ * The last step of `finality learn`. It runs the draft once with `"clock": "2d"`, and keeps that field if the program follows the virtual clock and the run
+ * gets a verdict. If the run had to do without the clock, its `unclocked` says why, and the draft gets a line under `guessed`. A run's `unjudged` is null if it
+ * has a verdict.
+ */
 import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { type Place, played, problemsIn } from './learner.ts';
 
-/** `env`: the secrets that the draft leaves to its user. */
+/** `env` has the secrets that the draft leaves to its user. They are used for this run, and are not written into the result. */
 export async function withClock(place: Place, file: EffectsFile, env: EffectsFile['env'] = {}): Promise<EffectsFile> {
   const timed: EffectsFile = { ...file, clock: '2d' };
   if (problemsIn(timed).length > 0) return file;

@@ -1,4 +1,7 @@
-/** `finality learn compose.yml`. It reads files, lets Compose merge them, and starts no service. */
+/**
+ * The entry of `finality learn compose.yml`. It gives the pure code in `compose/` access to the disk, and to Docker Compose for merging a project of several
+ * files. It starts no service.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { devNull } from 'node:os';
@@ -33,13 +36,13 @@ const ON_DISK: Files = {
 };
 
 const COMPOSE_COMMANDS = [['docker', 'compose'], ['docker-compose']];
-/** With these, Compose needs no engine, and copies no `env_file`. One that is too old to promise that refuses them. */
+/** With these options, Compose needs no engine, and copies no `env_file`. A version that is too old to promise that refuses them. */
 const ONLY_MERGE = ['interpolate', 'env-resolution', 'path-resolution', 'normalize', 'consistency'].map(
   (step) => `--no-${step}`,
 );
 const MERGE_MS = 30_000;
 
-/** An error of Compose may quote a secret, so it is not passed on. */
+/** Runs `docker compose config`. An error of Compose may quote a secret, so it is not passed on. */
 const mergeByCompose: Merge = (paths) => {
   const { PATH, HOME, DOCKER_CONFIG } = process.env;
   const offline = { COMPOSE_EXPERIMENTAL_GIT_REMOTE: 'false', COMPOSE_EXPERIMENTAL_OCI_REMOTE: 'false' };
@@ -67,7 +70,7 @@ const mergeByCompose: Merge = (paths) => {
   return { whyNot: 'Install a recent Docker Compose, which needs no engine for this' };
 };
 
-/** It is told by its text or its name, so that a damaged one gets the errors of a Compose file. */
+/** Recognizes a Compose file by its text or its name, without parsing YAML, so that a damaged one gets the errors of a Compose file. */
 export function isComposeFile(path: string, bytes: Uint8Array): boolean {
   const decoded = textOf(bytes, LIMITS.yamlBytes);
   const text = decoded.ok ? decoded.value : '';

@@ -1,4 +1,8 @@
-/** Makes steps and actions of a client's requests, and says what each action does to the effects. */
+/**
+ * Sorts a client's requests, which `templates.ts` has generalized, into the *flow* of a draft: the steps of `given`, which only prepare, the actions, which get
+ * faults, and the reads. For example, a login and `POST /carts` become steps, and `POST /carts/{cart}/checkout` an action. It also works out which action comes
+ * after which, and what each *claims*: the state in which it leaves each effect. `sketch.ts` calls it.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { WrittenAction, WrittenStep } from '../../../conformance/harness/effects-file/flow-schema.ts';
 import type { Change, State } from '../../../conformance/harness/events/events.ts';
@@ -8,15 +12,16 @@ import { file } from './text-index.ts';
 import { Names, type Value } from './values.ts';
 import { ABORTS, COMMITS, HOLDS, LOGS_IN, MAKES, REGISTERS, UNDOES } from './words.ts';
 
-/** A request of the draft. It stands for all that the client sent to the same end, for whichever order. */
+/** A request of the draft. It stands for all recorded requests with the same purpose, for whichever order. */
 export interface Part {
   readonly name: string;
   readonly template: Template;
   readonly kind: 'step' | 'action' | 'read';
   /** All actions that must be done first, in their order. */
   readonly after: readonly Part[];
-  /** Of an action: the steps that can be taken only after another action, and that it needs. */
+  /** Only for an action: the steps that it needs, and that can be taken only after another action. */
   readonly steps: readonly Part[];
+  /** The values that later requests need from its response: for each name, where the response has the value. */
   readonly keep: Record<string, string>;
 }
 
@@ -31,17 +36,20 @@ export interface Flow {
   readonly notes: readonly string[];
 }
 
-const thingsOf = ({ uses }: Template) => [...uses].filter(({ isThing }) => isThing);
-const namedBy = (template: Template) => [...template.gives, ...thingsOf(template)];
-export const isAboutThing = ({ template }: Part): boolean => thingsOf(template).length > 0;
+const resourcesOf = ({ uses }: Template) => [...uses].filter(({ isThing }) => isThing);
+const namedBy = (template: Template) => [...template.gives, ...resourcesOf(template)];
+export const isAboutThing = ({ template }: Part): boolean => resourcesOf(template).length > 0;
 
-/** For each value, the index of the last write that sends it. */
+/** Returns, for each value, the index of the last write that sends it. */
 function lastWritesOf(templates: readonly Template[]): ReadonlyMap<Value, number> {
   const usesOf = ({ isWrite, isLookup, uses }: Template) => (isWrite && !isLookup ? [...uses] : []);
   return new Map(templates.flatMap((template, index) => usesOf(template).map((value) => [value, index] as const)));
 }
 
-/** Requests belong to one order if they name the same thing. One that names none belongs to all actions of its session. */
+/**
+ * Tracks which earlier requests a request depends on. Requests belong to one order if they name the same resource. One that names none belongs to all actions
+ * of its session.
+ */
 class Predecessors {
   private readonly byValue = new Map<Value, Set<Part>>();
   private session: number | undefined;
@@ -51,11 +59,11 @@ class Predecessors {
   of(template: Template, bySession: boolean): ReadonlySet<Part> {
     const naming = [...template.uses].flatMap((value) => [...(this.byValue.get(value) ?? [])]);
     if (!bySession || template.session !== this.session) return new Set(naming);
-    const ofSession = thingsOf(template).length === 0 ? this.actionsOfSession : this.namelessActionsOfSession;
+    const ofSession = resourcesOf(template).length === 0 ? this.actionsOfSession : this.namelessActionsOfSession;
     return new Set([...naming, ...ofSession]);
   }
 
-  /** What names the same thing as a read comes after the actions that this read came after. */
+  /** A request that names the same resource as a read comes after the actions that this read came after. */
   addRead(template: Template, earlierAction: Part): void {
     for (const value of namedBy(template)) this.link(value, earlierAction);
   }
@@ -78,7 +86,7 @@ class Predecessors {
   }
 }
 
-/** The last ones of these actions, which must be in their order: no other one of them comes after those. */
+/** Returns those of the actions that no other one of them comes after. The actions must be in their order. */
 function lastOf(actions: readonly Part[]): readonly Part[] {
   const covered = new Set<Part>();
   for (const part of actions.toReversed()) if (!covered.has(part)) for (const each of part.after) covered.add(each);
@@ -87,15 +95,18 @@ function lastOf(actions: readonly Part[]): readonly Part[] {
 
 const isHold = ({ word, isWrite, isLogin }: Template): boolean => isWrite && !isLogin && HOLDS.test(word);
 
-/** A write is a step only if it logs in, or makes what later requests name and nothing at a provider. So no fault is lost. */
+/**
+ * A write is a step only if it logs in, or if it makes something that later requests name and changes nothing at a provider. Any other write is an action, so
+ * that it gets faults.
+ */
 function kindOf(template: Template, changes: Changes, isNeeded: boolean): Part['kind'] {
   const { word, isWrite, gives, answer } = template;
   if (template.isNamed || (changes.get(template)?.length ?? Number(template.hasEffect)) > 0) return 'action';
   if (LOGS_IN.test(word) || (isWrite && REGISTERS.test(word))) return isWrite || gives.length > 0 ? 'step' : 'read';
   if (template.isLookup) return gives.length > 0 || isNeeded ? 'step' : 'read';
   if (!isWrite) return gives.length > 0 || (isNeeded && answer.headers?.['set-cookie'] !== undefined) ? 'step' : 'read';
-  const isTelling = isHold(template) || [MAKES, COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
-  return gives.length > 0 && !isTelling && isNeeded ? 'step' : 'action';
+  const isNamedLikeAction = isHold(template) || [MAKES, COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
+  return gives.length > 0 && !isNamedLikeAction && isNeeded ? 'step' : 'action';
 }
 
 const routeOf = ({ written, word }: Template): string => `${written.call} ${word}`;
@@ -109,7 +120,7 @@ export function flowOf(templates: readonly Template[], changes: Changes): Flow {
   const predecessors = new Predecessors();
   const lastWrites = lastWritesOf(templates);
   const actionNames = new Names();
-  const folded: string[] = [];
+  const merged: string[] = [];
   for (const [index, template] of templates.entries()) {
     if (template.isWrite && /log.?out|sign.?out/i.test(template.word)) continue;
     const isNeeded = template.isWrite
@@ -127,17 +138,17 @@ export function flowOf(templates: readonly Template[], changes: Changes): Flow {
     const keepsOther = (part: Part) =>
       Object.values(keep).some((source) => Object.values(part.keep).includes(String(source)));
     const sameRoute = kind === 'read' ? [] : (partsByRoute.get(routeOf(template)) ?? []);
-    const twin = sameRoute.find((part) => {
+    const sameAs = sameRoute.find((part) => {
       if (part.kind !== 'action') return keepsSame(part) || (isSame(part) && !keepsOther(part));
-      /** The same request again, or the same place in another order. */
+      /** The request is merged with an earlier action if it is the same request again, or has the same position in another order. */
       if (after.includes(part)) return isSame(part) || keepsSame(part) || MAKES.test(template.word);
       return after.length === part.after.length && after.every((each, place) => part.after[place] === each);
     });
-    if (twin !== undefined && !isSame(twin)) folded.push(twin.name);
-    const name = kind === 'action' && twin === undefined ? actionNames.take(template.word) : template.word;
+    if (sameAs !== undefined && !isSame(sameAs)) merged.push(sameAs.name);
+    const name = kind === 'action' && sameAs === undefined ? actionNames.take(template.word) : template.word;
     const steps = earlier.filter((each) => each.kind === 'step' && each.after.length > 0);
-    const part = twin ?? { name, template, kind, after, steps, keep };
-    if (twin === undefined) {
+    const part = sameAs ?? { name, template, kind, after, steps, keep };
+    if (sameAs === undefined) {
       places.set(part, parts.push(part));
       if (kind !== 'read') file(partsByRoute, routeOf(template), part);
     }
@@ -151,13 +162,13 @@ export function flowOf(templates: readonly Template[], changes: Changes): Flow {
     actions: parts.filter(({ kind }) => kind === 'action'),
     given: parts.filter(({ kind, after }) => kind === 'step' && after.length === 0),
     notes: [
-      ...(folded.length === 0 ? [] : [`left out: further requests with other values for ${someOf(folded)}`]),
+      ...(merged.length === 0 ? [] : [`left out: further requests with other values for ${someOf(merged)}`]),
       ...(lookUps.length === 0 ? [] : [`taken for look-ups, which get no faults: ${someOf(lookUps)}`]),
     ],
   };
 }
 
-/** The requests that lead from the start to an action's end. */
+/** Returns the requests that lead from the start to an action's end. */
 export const pathTo = ({ given }: Flow, action: Part): readonly Part[] => [
   ...given,
   ...[...action.after, action].flatMap((each) => [...each.steps, each]),
@@ -165,7 +176,7 @@ export const pathTo = ({ given }: Flow, action: Part): readonly Part[] => [
 
 export type Claims = ReadonlyMap<Template, ReadonlyMap<string, State>>;
 
-/** As the providers saw it. An action that gives back only a part claims nothing. */
+/** Derives the claims from what the providers saw. An action that gives back only a part claims nothing. */
 export const claimsBy = ({ actions }: Flow, changes: Changes): Claims =>
   new Map(
     actions.map((part) => {
@@ -174,7 +185,7 @@ export const claimsBy = ({ actions }: Flow, changes: Changes): Claims =>
     }),
   );
 
-/** As the words of the routes say. There is then one effect, by default with the name of the action that makes it. */
+/** Guesses the claims from the words of the routes. There is then one effect, by default with the name of the action that makes it. */
 export function claimsByWords({ actions }: Flow, effect: string | undefined): Claims {
   const undoes = ({ name }: Part) => UNDOES.test(name) || ABORTS.test(name);
   /** A hold begins the effect only if something decides it, and if it does not follow a payment as its confirmation. */

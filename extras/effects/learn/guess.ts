@@ -1,4 +1,9 @@
-/** Guesses the effects of a program from its requests, by the words and ids in their routes. */
+/**
+ * Guesses the `services` and `effects` of a draft from the requests that the program has sent to its providers, by the words and ids in their routes. For
+ * example, `POST /holds` and `POST /holds/7/capture` become one effect with a `prepare` and a `commit`. `learner.ts` calls it after each run. A *preset* is the
+ * built-in mock of a known provider, such as Stripe. An effect's `same` names the field that says which order a request is for. Each guess gets a line under
+ * `guessed`.
+ */
 
 import { PAYMENT_PRESETS } from '../../../conformance/harness/effects-file/provider-schema.ts';
 import type { PresetName, WrittenEffect, WrittenService } from '../../../conformance/harness/effects-file/schema.ts';
@@ -28,14 +33,14 @@ export interface Guessed {
   guessed: string[];
 }
 
-/** A segment with a digit is taken for an id, unless it is a version. */
+/** Returns the path with placeholders. A segment with a digit is taken for an id, unless it is a version. */
 function templateOf({ method, path }: Request, order: string): string {
   const segment = (text: string) =>
     text.includes(order) ? ':order' : /\d/.test(text) && !/^(v\d+|oauth2)$/.test(text) ? ':id' : text;
   return method === TOOL ? path : path.split('/').map(segment).join('/');
 }
 
-/** The preset that has this route for a payment. Others may have the same route, so the service must also have the preset's name. */
+/** Finds the preset that has this route for a payment. Others may have the same route, so the service must also have the preset's name. */
 function presetFor(at: string, request: Request): PresetName | undefined {
   const fits = (name: PresetName) => {
     const {
@@ -59,7 +64,8 @@ export function guessFrom(
   return draft.finished();
 }
 
-interface Sketch {
+/** An effect as far as it is known. `at` is its service, and `path` that of the request which begins it. */
+interface PartialEffect {
   readonly name: string;
   readonly at: string;
   readonly path: string;
@@ -71,7 +77,7 @@ interface Sketch {
 
 class Draft {
   private readonly services: Record<string, WrittenService>;
-  private readonly sketches: Sketch[] = [];
+  private readonly partialEffects: PartialEffect[] = [];
   private readonly known = new Set<string>();
   private readonly guessed: string[] = [];
   private readonly isServer: boolean;
@@ -99,7 +105,7 @@ class Draft {
     if (this.known.has(`${at} ${route}`)) return;
     this.known.add(`${at} ${route}`);
     this.addKey(service, request);
-    const own = this.sketches.filter((sketch) => sketch.at === at);
+    const own = this.partialEffects.filter((partial) => partial.at === at);
     const preset = presetFor(service.preset ?? at, request);
     const ends = preset && PRESETS[preset].kinds[0].routes.filter(({ verb }) => verb === 'commit' || verb === 'abort');
     if (ends?.some((each) => parametersOf(each, request) !== undefined)) this.capturing.add(at);
@@ -113,7 +119,7 @@ class Draft {
       return;
     }
     const word = lastWord(path);
-    const parent = own.findLast((sketch) => path === sketch.path || path.startsWith(`${sketch.path}/`));
+    const parent = own.findLast((partial) => path === partial.path || path.startsWith(`${partial.path}/`));
     if (request.method === 'GET' || request.method === 'HEAD' || READS.test(word)) {
       const verb = path.includes(':id') ? 'read' : 'list';
       if (parent !== undefined && parent.routes[verb] === undefined) parent.routes[verb] = route;
@@ -136,7 +142,7 @@ class Draft {
   }
 
   finished(): Guessed {
-    const effects = this.sketches.map((sketch) => [sketch.name, this.effectOf(sketch)] as const);
+    const effects = this.partialEffects.map((partial) => [partial.name, this.effectOf(partial)] as const);
     for (const [name, service] of Object.entries(this.services)) {
       if (service.preset !== undefined) delete service.key;
       else if (service.key === undefined) this.guessed.push(`${name} does not deduplicate: no request had a key`);
@@ -152,9 +158,9 @@ class Draft {
     return { services: this.services, effects: Object.fromEntries(effects), guessed: this.guessed };
   }
 
-  /** Those that are tried only where a file asks, and that a service with such effects may have. */
+  /** Returns the faults for the service's `has`: those that are tried only where a file asks, and that a service with such effects may have. */
   private faultsOf(at: string, { key, preset, upstream }: WrittenService): Quirk[] {
-    const own = upstream === undefined ? this.sketches.filter((sketch) => sketch.at === at) : [];
+    const own = upstream === undefined ? this.partialEffects.filter((partial) => partial.at === at) : [];
     const isPreset = preset !== undefined && own.length > 0;
     const payments = own.filter(({ isMoney }) => isMoney);
     const faults: readonly (readonly [Quirk, boolean])[] = [
@@ -189,7 +195,7 @@ class Draft {
     const word = preset === undefined ? lastWord(path) : PRESETS[preset].kinds[0].name;
     const name = freeName(
       word,
-      this.sketches.map((sketch) => sketch.name),
+      this.partialEffects.map((partial) => partial.name),
     );
     const leaves = leavesOf(fields).filter(([field]) => !/idempoten/i.test(field));
     const found =
@@ -198,7 +204,7 @@ class Draft {
     const service = this.services[at];
     if (preset !== undefined && service !== undefined) service.preset = preset;
     const amount = leaves.find(([field]) => /(^|\.)(amount|cents)$/i.test(field))?.[0];
-    this.sketches.push({
+    this.partialEffects.push({
       name,
       at,
       path,
@@ -217,7 +223,7 @@ class Draft {
     same,
     amount,
     routes: { do: first, commit, abort, undo, ...reads },
-  }: Sketch): WrittenEffect {
+  }: PartialEffect): WrittenEffect {
     const all =
       commit === undefined
         ? { do: first, undo: undo ?? abort, ...reads }

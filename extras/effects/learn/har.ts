@@ -1,4 +1,7 @@
-/** The exchanges of a HAR 1.2 file that are with the application itself. */
+/**
+ * Reads a HAR 1.2 file, which is a browser's recording of its requests, for `source.ts`. It keeps the exchanges with the application itself, and leaves out
+ * other hosts, static assets and analytics. Notes for the draft's `guessed` say what was left out.
+ */
 import type { IncomingHttpHeaders } from 'node:http';
 import * as z from 'zod';
 import { isObject, jsonIn } from '../../../conformance/io/values.ts';
@@ -6,16 +9,16 @@ import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { formOf } from '../drivers/client.ts';
 import { type Exchange, type Recording, someOf } from './exchange.ts';
 
-/** Recorders leave out much that the format demands, so only a request's method and URL are needed. No response counts as a success. */
+/** Recorders leave out much that the format demands, so only a request's method and URL are needed. An entry without a response counts as a success. */
 const text = z.string().catch('');
 const scalar = z.union([z.number().transform(String), z.boolean().transform(String), text]);
-/** Some write headers as one object, in which a repeated header has a list. */
+/** Some recorders write headers as one object, in which a repeated header has a list. */
 const asList = (all: unknown): unknown =>
   isObject(all) && !Array.isArray(all)
     ? Object.entries(all).flatMap(([name, values]) => [values].flat().map((value) => ({ name, value })))
     : all;
 const pairs = z.preprocess(asList, z.array(z.object({ name: text, value: scalar }))).catch([]);
-/** Some have parsed the `text` of a body, and some write a text in place of the whole body. */
+/** Some recorders have parsed the `text` of a body, and some write a text in place of the whole body. */
 const payload = z
   .preprocess(
     (body) => (typeof body === 'string' ? { text: body } : body),
@@ -56,7 +59,7 @@ const isAsset = (entry: Entry): boolean =>
   (!isWrite(entry) &&
     (ASSET_PATH.test(urlOf(entry).pathname) || ASSET_TYPE.test(entry.response.content?.mimeType ?? '')));
 
-/** The host that got the most writes; if a page was loaded first, then of that page's site. */
+/** Returns the host that got the most writes. If a page was loaded, the hosts of the first page's site are preferred. */
 function hostOf(entries: readonly Entry[]): string | undefined {
   const page = entries.find(({ response }) => response.content?.mimeType.includes('html'));
   const writes = entries.filter((entry) => isWrite(entry) && !isAsset(entry));
@@ -81,7 +84,7 @@ function textOf(part: Payload): string {
   return mimeType.includes('urlencoded') ? String(formOf(body)) : JSON.stringify(body);
 }
 
-/** There was a body, and the recorder has left it out or has put it into another file. */
+/** Whether there was a body, and the recorder has left it out or has put it into another file. */
 const isMissing = (part: Payload): boolean =>
   part !== undefined && (part.size > 0 || part._file !== '') && textOf(part) === '';
 

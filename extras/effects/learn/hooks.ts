@@ -1,4 +1,7 @@
-/** Finds the route at which a server takes webhooks, and gives it to a provider of the draft. */
+/**
+ * Finds the route at which the user's server takes webhooks, by sending empty requests to likely paths, and adds it as `webhook` to a provider of the draft.
+ * `server.ts` calls it. A *folder* here is the beginning of a path, such as `/api/v1`.
+ */
 
 import { PRESETS } from '../../../conformance/harness/mocks/presets/index.ts';
 import { HttpPort } from '../drivers/client.ts';
@@ -10,9 +13,9 @@ import { MAILS } from './words.ts';
 
 const MAX_FOLDERS = 12;
 /** A handler that throws at an empty event may never answer. */
-const PATIENCE_MS = 5_000;
+const PROBE_TIMEOUT_MS = 5_000;
 
-/** The ends of the paths at which servers take the webhooks of these providers. */
+/** Returns the usual ends of the paths at which servers take the webhooks of these providers. */
 export function usualHooks(names: readonly string[]): readonly string[] {
   const words = ['webhook', 'webhooks', 'hook', 'hooks'];
   const named = names.flatMap((name) =>
@@ -21,7 +24,7 @@ export function usualHooks(names: readonly string[]): readonly string[] {
   return [...named, ...words, 'webhooks/notifications'].map((path) => `/${path}`);
 }
 
-/** The paths to which the client has written, and those above them, as far as they have no id. The latest come first. */
+/** Returns the paths to which the client has written, and those above them, as far as they have no id. The latest come first. */
 export function foldersOf({ exchanges }: Recording): readonly string[] {
   const paths = exchanges.toReversed().flatMap(({ request: { method, url } }) => {
     const segments = method === 'GET' ? [] : (/^(\/(v\d+|[A-Za-z_-]+)(?=[/?]|$))*/.exec(url)?.[0].split('/') ?? []);
@@ -30,7 +33,7 @@ export function foldersOf({ exchanges }: Recording): readonly string[] {
   return [...new Set(paths)].slice(0, MAX_FOLDERS);
 }
 
-/** The first path that the server answers otherwise than one in the same folder which it cannot have. No answer counts too. */
+/** Returns the first path to which the server responds differently than to a made-up path in the same folder. No response counts as different too. */
 export async function probe(
   session: Session,
   folders: readonly string[],
@@ -41,19 +44,19 @@ export async function probe(
     await context.supervisor.ensureRunning();
     context.watchdog.watch(`the request POST ${path}`);
     const { answer, hangUp } = (await new HttpPort(context, server).prepare('POST', path, {}, {}))();
-    const timer = setTimeout(hangUp, PATIENCE_MS);
+    const timer = setTimeout(hangUp, PROBE_TIMEOUT_MS);
     return (await answer.finally(() => clearTimeout(timer))).status;
   };
   for (const folder of folders) {
     const unknown = [404, 405, await statusAt(`${folder}/no-such-route`)];
-    /** Every path there would take as long. */
+    /** If the made-up path got no response, every path in this folder would take as long. */
     if (unknown.includes(null)) continue;
     for (const end of ends) if (!unknown.includes(await statusAt(`${folder}${end}`))) return `${folder}${end}`;
   }
   return undefined;
 }
 
-/** The route belongs to the provider that it names, or else to the first that is no mailer. */
+/** Gives the route to the provider that it names, or else to the first that is no mailer. */
 export function withWebhook(
   providers: Guessed,
   path: string | undefined,

@@ -1,6 +1,7 @@
 /**
- * Finds the *maker* of an id in an OpenAPI document: the operation that a client must send first in order to get that id. For example,
- * `POST /carts` is the maker for `/carts/{id}/checkout`. The document does not say so, and so this is a guess from paths and field names.
+ * Finds the *maker* of an id in an OpenAPI document: the operation that a client must send first in order to get that id. For example, `POST /carts` is the
+ * maker for `/carts/{id}/checkout`. The document does not say so, and so this is a guess from paths and field names. `openapi.ts` uses it to put its made-up
+ * requests in order. `has(PATTERN)` tests an operation's word, and `isLater` whether a word commits, aborts or undoes.
  */
 
 import { leavesOf } from '../../../conformance/io/values.ts';
@@ -18,7 +19,7 @@ import {
 } from './operations.ts';
 import { HOLDS, lastWord, MAKES, nounOf, objectOf, REGISTERS, WEBHOOK } from './words.ts';
 
-/** A request names what an earlier one has made, outside its path. */
+/** The `later` request names, in a field outside its path, what the `earlier` one has made. */
 export interface Link extends IdFields {
   readonly earlier: Operation;
   readonly later: Operation;
@@ -39,14 +40,14 @@ export class IdMakers {
     this.api = api;
   }
 
-  /** The operation that makes the thing which `later` commits, aborts or deletes. */
+  /** Returns the operation that makes the resource which `later` commits, aborts or deletes. */
   makerOfSubject(later: Operation): Operation | undefined {
     const [name, pathBefore] = parametersInPath(later.path).at(-1) ?? [];
     if (name === undefined || pathBefore === undefined) return this.chainTo(later).find((each) => each !== later);
     return this.makerAt(pathBefore) ?? this.sourceOf(name)?.maker;
   }
 
-  /** The operation, after those that it must follow although its path does not say so. */
+  /** Returns the operation, after those that it must follow although its path does not say so. */
   chainTo(operation: Operation): readonly Operation[] {
     const steps = stepsBefore(
       operation,
@@ -58,7 +59,7 @@ export class IdMakers {
     return follows && !namesItsMaker ? [...steps, operation] : [operation];
   }
 
-  /** At most one: to the last of the steps whose response shows the id, or else to the first. */
+  /** Returns at most one link: to the last of the steps whose response shows the id, or else to the first. */
   linkOf(later: Operation, steps: readonly Operation[]): readonly Link[] {
     const clientsOwn = steps.slice(0, 1).flatMap((first) => this.api.fieldsOf(first));
     const links = steps.flatMap((earlier) => {
@@ -68,7 +69,7 @@ export class IdMakers {
     return [links.findLast(({ given }) => given !== undefined) ?? links[0] ?? []].flat();
   }
 
-  /** What makes the things of a collection. If the path is a verb, as `/capture_intent` is, that is one beside it. */
+  /** Returns the operation that makes the resources of a collection. If the path is a verb, as `/capture_intent` is, that is an operation beside it. */
   makerAt(path: string): Operation | undefined {
     const beside = this.api.operations.filter(
       (each) => each.method === 'POST' && parentOf(each.path) === parentOf(path) && !isLater(lastWord(each.path)),
@@ -109,7 +110,7 @@ export class IdMakers {
     return source;
   }
 
-  /** The fields of an operation's response from which the paths or the bodies of other operations take an id. */
+  /** Returns the fields of an operation's response from which the paths or the bodies of other operations take an id. */
   fieldsTakenFrom(maker: Operation): readonly string[] {
     this.idNames ??= this.namesOfAllIds();
     return this.idNames
@@ -119,7 +120,7 @@ export class IdMakers {
       .map(({ field }) => field);
   }
 
-  /** The ids that the paths and the bodies of the document take. A member of a nested object gets no id from a response. */
+  /** Names the ids that the paths and the bodies of the document take. A field of a nested object gets no id from a response. */
   private namesOfAllIds(): readonly string[] {
     const names = this.api.operations.flatMap((each) => [
       ...parametersInPath(each.path).map(([name]) => name),
@@ -128,6 +129,7 @@ export class IdMakers {
     return [...new Set(names)].filter((name) => !name.includes('.') && namesOneKindOfId(name));
   }
 
+  // Finds the maker by the name of a field: `cartId` comes from `POST /carts`.
   makerOfField(name: string, operation: Operation): Operation | undefined {
     const posts = this.api.operations.filter((each) => each !== operation && each.method === 'POST');
     const namesakes = posts.filter(({ path }) => !path.includes('{') && nounOf(lastWord(path)) === nounOf(name));

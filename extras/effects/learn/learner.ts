@@ -1,4 +1,8 @@
-/** Finds a program's providers. It runs against the draft so far, which refuses what it does not name, and the draft grows by that. */
+/**
+ * Finds out which providers a program calls, for `script.ts` and `server.ts`. The `Learner` runs the program against the draft so far, which refuses every call
+ * that it does not name. `guess.ts` adds the refused calls to the draft, and the program is run again, until the draft stops growing. In the result of a run,
+ * `harms` are the violations, and `unjudged` says why it has no verdict, or is null.
+ */
 
 import { specOf } from '../../../conformance/harness/effects-file/reader/defaults.ts';
 import { readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
@@ -18,7 +22,7 @@ export interface LearnOptions extends Place, Pick<EffectsFile, 'env' | 'passEnv'
   readonly command: readonly string[];
   /** Variables that get the base URL of a service. */
   readonly variables: readonly string[];
-  /** By the variable or host of a service. */
+  /** The URLs of real services that stand in for mocks, by the variable or host of each service. */
   readonly upstreams: Readonly<Record<string, string>>;
 }
 
@@ -36,28 +40,28 @@ const HOST = /^[a-z][a-z\d.-]*$/;
 export const commandOf = ({ command }: LearnOptions): string =>
   command.map((word) => (/^\{\w+\}$/.test(word) ? word : shellWord(word))).join(' ');
 
-/** The members of the file that the options give. */
+/** Returns the fields of the effects file that the options give. */
 export const settingsOf = ({ env, passEnv, allow }: LearnOptions): Pick<EffectsFile, 'env' | 'passEnv' | 'allow'> =>
   Object.fromEntries(
     Object.entries({ env, passEnv, allow }).filter(([, value]) => Object.keys(value ?? {}).length > 0),
   );
 
-/** What the reader has against a draft, for `guessed`. */
+/** Returns the errors that the parser of effects files finds in a draft, as lines for `guessed`. */
 export function problemsIn(file: EffectsFile): readonly string[] {
   const read = readSpec(file);
   return read.ok ? [] : read.problems.map(({ pointer, reason, remedy }) => `${pointer}: ${reason} ${remedy}`);
 }
 
-/** Undefined if it was interrupted. */
+/** Runs the program once under a draft. The result is undefined if the run was interrupted. */
 export function played(
   place: Place,
   file: EffectsFile,
   { schedule = [], root, ...rest }: Playing,
 ): Promise<Run | undefined> {
-  /** A draft is played to watch the program, and that must not happen twice because a run is tried again in real time. */
+  /** A draft is run to watch the program, and that must not happen twice because a run is tried again in real time. */
   const whyRealTime = file.clock === undefined ? 'a file is being drafted' : undefined;
-  const player = new EffectsPlayer({ ...place, ...rest, whyRealTime, spec: { ...specOf(file), isDraft: true } });
-  return player.play(schedule, root).finally(() => player.close());
+  const runner = new EffectsPlayer({ ...place, ...rest, whyRealTime, spec: { ...specOf(file), isDraft: true } });
+  return runner.play(schedule, root).finally(() => runner.close());
 }
 
 export class Learner {
@@ -78,8 +82,8 @@ export class Learner {
     return guessFrom(this.services, this.seen, this.isServer);
   }
 
-  /** Plays until the providers no longer change. */
-  async settled(draft: () => EffectsFile, playing: Playing = {}): Promise<Run | undefined> {
+  /** Runs the draft until the providers no longer change, and returns the last run. */
+  async settled(draft: () => EffectsFile, runOptions: Playing = {}): Promise<Run | undefined> {
     const watcher: Playing['watcher'] = {
       request: (service, raw, order) => this.seen.push({ service, raw, order }),
       unknownHost: (host) => {
@@ -89,12 +93,12 @@ export class Learner {
     };
     for (;;) {
       const before = JSON.stringify(this.providers);
-      const run = await played(this.options, draft(), { ...playing, watcher });
+      const run = await played(this.options, draft(), { ...runOptions, watcher });
       if (run === undefined || ++this.runs >= MAX_RUNS || JSON.stringify(this.providers) === before) return run;
     }
   }
 
-  /** Plays the draft, and then declines each call once, because undos show only after a refusal. `notes`: what went wrong. */
+  /** Runs the draft, and then declines each call once, because undos show only after a refusal. The `notes` of the result say what went wrong. */
   async declined(
     draft: () => EffectsFile,
   ): Promise<{ readonly root: Run | undefined; readonly notes: readonly string[] }> {

@@ -1,4 +1,7 @@
-/** Values for the numbers and texts of an OpenAPI document: one that suits the name if the schema allows it, else the sampler's. */
+/**
+ * Makes up a number or a string for a field of an OpenAPI document, for `schemas.ts`. It prefers a value that suits the field's name, such as 900 for `amount`
+ * or "EUR" for `currency`, if the schema allows that. Otherwise it asks the library `openapi-sampler`. `attempt` turns an exception into undefined.
+ */
 import { attempt } from '../../../conformance/io/launch/tree.ts';
 import { bundledLibrary } from '../../../conformance/io/libraries/bundled.ts';
 
@@ -6,7 +9,7 @@ type Schema = Readonly<Record<string, unknown>>;
 
 export const AMOUNT = /amount|price|cents/i;
 const MAX_LENGTH = 4_096;
-/** The sampler's dates are in the past, and its hosts exist. */
+/** These replace the sampler's values, whose dates are in the past, and whose hosts exist. */
 const BY_FORMAT = new Map<unknown, string>([
   ['email', 'ann@example.test'],
   ['uri', 'https://example.test/'],
@@ -14,7 +17,7 @@ const BY_FORMAT = new Map<unknown, string>([
   ['date-time', '2030-01-01T12:00:00Z'],
 ]);
 
-/** Undefined if the schema is damaged. */
+/** Returns the sampler's value, or undefined if the schema is damaged. */
 function sampled(schema: object): unknown {
   const { sample } = bundledLibrary('openapi-sampler');
   const options = { quiet: true, enablePatterns: true };
@@ -50,7 +53,7 @@ export function textFor({ format, pattern, minLength = 0, maxLength }: Schema, n
       attempt(() => new RegExp(String(pattern ?? '')).test(each)),
   );
   if (usual && (known !== undefined || (format ?? 'password') === 'password')) return usual;
-  /** The sampler knows no shorthand for a class. */
+  /** The sampler does not know the shorthands `\d` and `\w`, so they are replaced by digits. */
   const spelled =
     pattern &&
     String(pattern).replace(/\[[^\]]*\]|\\./g, (part) =>

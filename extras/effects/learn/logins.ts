@@ -1,15 +1,18 @@
-/** Which requests of a recording are logins, and which of its values are secret because of where they were sent. */
+/**
+ * Tells `templates.ts` which requests of a recording are logins, and which values are secret because of where they were sent. The fields of a login, the
+ * cookies and the tokens must not get into a draft. A request's *word* says what it does, and is usually the last word of its path.
+ */
 import { decoded } from '../../../model/lenient.ts';
 import type { Exchange } from './exchange.ts';
 import { LOGS_IN, MAKES } from './words.ts';
 
 export const PASSWORD = /pass(w|phrase|code|\d*$)|pwd|(^|[_-])pw\d*$/i;
-/** Who logs in, how, and where to go next. */
+/** These fields of a login are no secrets: they say who logs in, how, and where to go next. */
 const HARMLESS_FIELD =
   /^(user|login|identifier|(user|first|last|full|display)?.?name|e.?mail(.?address)?|(grant.?|response.?)?type|scope|role|remember.*|locale|lang(uage)?|next|(redirect|return).?(to|ur[il])?|submit|commit|action|method|jsonrpc)$/i;
-/** The later steps of a login. A `pre-auth` is of a card. */
-const PROVES = /(^|\/|(?<!\bpre)[_-])(o?auth2?|[2m]fa|t?otp|two.?factor|sso)([/_-]|$)/i;
-const SHOPS = new RegExp(`${MAKES.source}|cart|basket|order|item`, 'i');
+/** This matches the paths of the later steps of a login. A `pre-auth` is that of a card, and does not match. */
+const LOGIN_STEP = /(^|\/|(?<!\bpre)[_-])(o?auth2?|[2m]fa|t?otp|two.?factor|sso)([/_-]|$)/i;
+const SHOPPING = new RegExp(`${MAKES.source}|cart|basket|order|item`, 'i');
 
 export const isHarmless = (field: string, text: string): boolean =>
   HARMLESS_FIELD.test(field) || /^(true|false|on|off|[01])$/.test(text);
@@ -18,7 +21,7 @@ const tokenOf = ({ request }: Exchange) => request.headers.authorization?.replac
 const cookiesSetBy = ({ answer }: Exchange): readonly string[] =>
   [answer.headers?.['set-cookie'] ?? []].flat().map((line) => line.replace(/;.*/s, ''));
 
-/** The values of all cookies and of `Authorization`. A short one would be in other values by chance. */
+/** Returns the values of all cookies and of `Authorization`. Short ones are left out, since they would be in other values by chance. */
 export function credentialsIn(exchanges: readonly Exchange[]): readonly string[] {
   const pairs = exchanges.flatMap((each) => [
     ...(each.request.headers.cookie?.split(';') ?? []),
@@ -29,8 +32,8 @@ export function credentialsIn(exchanges: readonly Exchange[]): readonly string[]
 }
 
 /**
- * By its name, by a password, or by what it gets: a new cookie, or a token that is then sent. A first purchase may get those too.
- * A cookie that is renewed counts only at the first write, since some servers renew it at each.
+ * Recognizes a login by its name, by a password, or by what it gets: a new cookie, or one of the `tokens` that are sent later. A first purchase may get those
+ * too, so a request with a word of shopping is none. A cookie that is renewed counts only at the first write, since some servers renew it at each.
  */
 export function isLogin(
   exchange: Exchange,
@@ -41,7 +44,7 @@ export function isLogin(
 ): boolean {
   const { request, answer, hasEffect } = exchange;
   const [path = '', search] = request.url.split('?');
-  if (hasEffect === true || (SHOPS.test(word) && !LOGS_IN.test(word)) || /checkout.sessions?$/i.test(path))
+  if (hasEffect === true || (SHOPPING.test(word) && !LOGS_IN.test(word)) || /checkout.sessions?$/i.test(path))
     return false;
   const fields = `${search} ${request.body}`.match(/\b\w+(?="?\s*[:=])/g) ?? [];
   if (
@@ -55,7 +58,7 @@ export function isLogin(
   );
   return (
     isWrite &&
-    !SHOPS.test(path) &&
-    (getsCookie || PROVES.test(path) || tokens.some((each) => answer.text.includes(each) && !sent.includes(each)))
+    !SHOPPING.test(path) &&
+    (getsCookie || LOGIN_STEP.test(path) || tokens.some((each) => answer.text.includes(each) && !sent.includes(each)))
   );
 }

@@ -1,4 +1,8 @@
-/** Makes up the exchanges of a client that follows an OpenAPI 3 or Swagger 2 document: one order for each operation that matters. */
+/**
+ * Makes up a recording from an OpenAPI 3 or Swagger 2 document, for `source.ts`: the requests and responses of a client that logs in, and then makes one order
+ * for each chosen operation. Each made-up id appears in a response and in the later requests that need it, so `templates.ts` can treat the result like a real
+ * recording. `has(PATTERN)` tests an operation's word against a pattern of `words.ts`.
+ */
 
 import { isObject, leavesOf, pointedAt, withField } from '../../../conformance/io/values.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
@@ -46,7 +50,7 @@ export function openApiRecording(document: Node): Parsed<Recording> {
   });
 }
 
-/** Sends no request: it makes up each request with its response, and keeps the ids of the present order. */
+/** This client sends no request. It makes up each request with its response, and keeps the ids of the present order. */
 class MadeUpClient {
   readonly api: ApiDocument;
   readonly makers: IdMakers;
@@ -84,17 +88,20 @@ class MadeUpClient {
     this.isLoggedIn = true;
   }
 
-  /** What an operation undoes or commits is made first, by an operation on the same thing. Then that thing is read. */
+  /**
+   * Makes up one order that ends with this operation. What the operation undoes or commits is made first, by an operation on the same resource. Then that
+   * resource is read.
+   */
   order(operation: Operation): void {
     this.ids.clear();
     this.responses.clear();
     this.amount = Infinity;
     this.orderBegins = this.exchanges.length;
     const needsMaker = (has(UNDOES)(operation) || has(COMMITS)(operation)) && operation.path.includes('{');
-    const thingOf = ({ path }: Operation) =>
+    const resourceOf = ({ path }: Operation) =>
       (path.endsWith('}') ? this.makers.makerAt(parentOf(path))?.path : undefined) ?? parentOf(path);
     const siblings = this.api.operations.filter(
-      (each) => each !== operation && each.method === 'POST' && thingOf(each) === thingOf(operation),
+      (each) => each !== operation && each.method === 'POST' && resourceOf(each) === resourceOf(operation),
     );
     const makerWords = [MAKES, has(COMMITS)(operation) ? HOLDS : COMMITS, COMMITS];
     const [maker] = needsMaker ? makerWords.flatMap((words) => siblings.filter(has(words))) : [];
@@ -107,7 +114,7 @@ class MadeUpClient {
     if (read?.path.includes('{') === true) this.send(read);
   }
 
-  /** The id of the order's thing in a collection. A new thing gets its first item, as a cart does. */
+  /** Returns the id of the order's resource in a collection, and makes that resource if need be. A new one gets its first item, as a cart does. */
   private idIn(path: string): string | undefined {
     const maker = this.makers.makerAt(path);
     if (maker === undefined || this.ids.has(maker)) return maker && this.ids.get(maker);
@@ -119,7 +126,7 @@ class MadeUpClient {
     return id;
   }
 
-  /** The id of that name in the present order. Its maker is sent first, unless the order has done so. */
+  /** Returns the id of that name in the present order. Its maker is sent first, unless the order has done so. */
   private idFromResponse(name: string): string | undefined {
     const { maker, field } = this.makers.sourceOf(name) ?? {};
     if (maker === undefined || field === undefined) return undefined;
@@ -128,7 +135,7 @@ class MadeUpClient {
     return id === undefined ? undefined : String(id);
   }
 
-  /** Returns the id of what it makes. */
+  /** Makes up the request and the response of an operation, and returns the id of what it makes. */
   private send(operation: Operation): string {
     const { method, base, path, node, parameters } = operation;
     const id = `made-up-${this.exchanges.length}-${this.ids.size}`;
@@ -165,7 +172,7 @@ class MadeUpClient {
     const json =
       fields.length > 0
         ? Object.fromEntries(fields)
-        : media && this.bounded(withLinkedId(this.linked(this.sampleOfBody(operation, media), operation)), operation);
+        : media && this.withBoundedAmount(withLinkedId(this.withIds(this.sampleOfBody(operation, media), operation)), operation);
     const isForm = fields.length > 0 || /form/.test(type);
     const body = json === undefined ? '' : isForm ? String(formOf(json)) : JSON.stringify(json);
     const sentIn = (place: string) => [
@@ -204,8 +211,8 @@ class MadeUpClient {
     return value;
   }
 
-  /** The examples of two operations know nothing of each other, but a capture or a refund is for no more than was paid. */
-  private bounded(json: unknown, operation: Operation): unknown {
+  /** Lowers the amount of a capture or a refund to what was paid, since the examples of two operations know nothing of each other. */
+  private withBoundedAmount(json: unknown, operation: Operation): unknown {
     const [name, value] =
       leavesOf(json).find(
         ([each, is]) => AMOUNT.test(each) && !/\b\d+\b/.test(each) && is !== true && Number(is) > 0,
@@ -222,8 +229,8 @@ class MadeUpClient {
     return choice === undefined ? sample : withField(sample, [choice.field], choice.value);
   }
 
-  /** A member such as `cartId` names a thing that another operation makes. Nothing can be made before the login. */
-  private linked(json: unknown, operation: Operation): unknown {
+  /** Fills in the ids of a body. A field such as `cartId` names a resource that another operation makes. Nothing can be made before the login. */
+  private withIds(json: unknown, operation: Operation): unknown {
     if (!isObject(json) || Array.isArray(json) || this.isLoggingIn) return json;
     const isLinkedToEarlierStep = this.links.some(({ later }) => later === operation);
     return Object.fromEntries(
@@ -236,6 +243,7 @@ class MadeUpClient {
     );
   }
 
+  /** Makes up the response. For a write it has only ids, of which the main one is `id`, in the field from which a later request most likely takes it. */
   private answerOf(operation: Operation, id: string): Exchange['answer'] {
     const [code, sample] = this.api.successOf(operation);
     const below = this.api.operations
@@ -271,6 +279,7 @@ class MadeUpClient {
     return { status: Number(code) || 200, json, text: JSON.stringify(json) ?? '' };
   }
 
+  /** Returns the names and values that the operation's security scheme asks for in the place `wanted`, which is `header` or `query`. */
   private credentialsOf(
     { security = this.document.security }: Node,
     wanted: string,

@@ -1,4 +1,7 @@
-/** The operations of an OpenAPI document, and what their paths say about their order. */
+/**
+ * Defines an operation of an OpenAPI document, and guesses from paths what must be sent before it. An operation's *word*, usually the last word of its path, is
+ * matched against the patterns of `words.ts`: `has(COMMITS)` is true of `POST /payments/{id}/capture`. A `Node` is any object of the document.
+ */
 import { ABORTS, COMMITS, HOLDS, lastWord, MAKES, UNDOES } from './words.ts';
 
 export type Node = Readonly<Record<string, unknown>>;
@@ -6,7 +9,7 @@ export type Node = Readonly<Record<string, unknown>>;
 export interface Operation {
   readonly method: string;
   readonly path: string;
-  /** The path of its server. */
+  /** The path of the operation's server, such as `/api/v1`. */
   readonly base: string;
   readonly node: Node;
   readonly parameters: readonly Node[];
@@ -18,7 +21,7 @@ export interface Operation {
 export interface Choice {
   readonly field: string;
   readonly value: string;
-  /** It says what the action does. That is the value, unless the path says more, as `/bookings` does for `create`. */
+  /** The word that says what the action does. That is the value, unless the path says more, as `/bookings` does for `create`. */
   readonly word: string;
   /** The schema or the media type from which the rest of the body is made up. */
   readonly body: Node;
@@ -27,11 +30,11 @@ export interface Choice {
 export const parentOf = (path: string): string => path.replace(/\/[^/]*\/?$/, '');
 export const shapeOf = (path: string): string => path.replace(/\{[^}]*\}/g, '{}').replace(/\/$/, '');
 
-/** Each `{parameter}` of a path, with the part of the path before it. */
+/** Returns each `{parameter}` of a path, with the part of the path before it. */
 export const parametersInPath = (path: string): readonly (readonly [name: string, pathBefore: string])[] =>
   [...path.matchAll(/\{([^}]*)\}/g)].map((match) => [match[1] ?? '', path.slice(0, match.index)]);
 
-/** The word that says what an operation does. */
+/** Returns the word that says what an operation does. */
 export const actionOf = ({ choice, path }: Operation): string => choice?.word ?? lastWord(path);
 
 export const has =
@@ -39,10 +42,10 @@ export const has =
   (operation: Operation): boolean =>
     words.test(actionOf(operation));
 
-/** The word is that of a request which commits, aborts or undoes an earlier one. */
+/** Whether the word is that of a request which commits, aborts or undoes an earlier one. */
 export const isLater = (word: string): boolean => [COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
 
-/** What must be sent before an operation such as `POST /capture`, whose path has no parameter. It lies beside that, or above it. */
+/** Returns what must be sent before an operation such as `POST /capture`, whose path has no parameter. Those operations lie beside it, or above it. */
 export function stepsBefore(operation: Operation, all: readonly Operation[]): readonly Operation[] {
   if (!isLater(actionOf(operation)) || operation.path.includes('{')) return [];
   const folder = parentOf(operation.path);

@@ -1,4 +1,8 @@
-/** A browser's recording has the name and the address of whoever made it. A draft gets made-up ones of the same form. */
+/**
+ * Makes up replacements for personal data, for `templates.ts`. A browser's recording has the name and the address of whoever made it, and a draft is meant to
+ * be committed. So it gets made-up values of the same form, which the server should still accept. A field is recognized by its path as lower-case words:
+ * `billing.firstName` is "billing first name".
+ */
 import { wordsOfName } from './words.ts';
 
 /** A field inside one of these is about a person. */
@@ -6,7 +10,7 @@ const OF_PERSON =
   /\b(address(es)?|addr|shipping|billing|delivery|ship to|bill to|recipient|customer|contact|buyer|payer|guest|passenger|travell?er|holder|owner|person|profile|user)s?\b/;
 const EMAIL = /[\w.+-]{1,64}@(?!example\.test\b)[\w-]+(\.[\w-]+)*\.[A-Za-z]{2,}/g;
 
-/** Keeps the length, the punctuation and the country code. */
+/** Replaces each digit and letter, and keeps the length, the punctuation and the country code. */
 const blanked = (text: string): string =>
   text.replace(/^(\+\d\d)|(\d)|\p{L}/gu, (_, countryCode, digit) => countryCode ?? (digit ? '1' : 'A'));
 
@@ -48,7 +52,7 @@ const KINDS: readonly Kind[] = [
   },
 ];
 
-/** What stands in a draft for the value at this path of a request; undefined if the value is not personal. */
+/** Returns what stands in a draft for the value at this path of a request, or undefined if the value is not personal. */
 export function madeUpFor(path: string, text: string): string | undefined {
   const words = wordsOfName(path);
   const isOfPerson =

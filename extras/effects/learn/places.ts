@@ -1,4 +1,7 @@
-/** Where an answer has a value, in the words of `keep`. */
+/**
+ * Finds where a response has a value that a later request sends, so that `templates.ts` can write a `keep` for it. A place has the syntax of `keep`: `/data/id`
+ * is a JSON pointer, `header:location /carts/*` a pattern in a header, and `text:id=*` a pattern in the body, where `*` stands for the value.
+ */
 
 import { SOURCE } from '../../../conformance/harness/effects-file/flow-schema.ts';
 import { leavesOf } from '../../../conformance/io/values.ts';
@@ -6,7 +9,7 @@ import type { Answer } from '../drivers/client.ts';
 import { valueAt } from '../drivers/customer.ts';
 import { Substrings } from './text-index.ts';
 
-/** A text is found by the segment of a path before it, or else by what stands before it back to the last digit. */
+/** Returns patterns that find `text` in `whole`: by the segment of a path before it, or else by what stands before it back to the last digit. */
 function patternsIn(whole: string, text: string, secrets: Substrings): readonly string[] {
   return whole.split(text, 8).flatMap((before, index, parts) => {
     const open = secrets.within(before).reduce((now, secret) => now.split(secret).at(-1) ?? '', before);
@@ -16,14 +19,14 @@ function patternsIn(whole: string, text: string, secrets: Substrings): readonly 
   });
 }
 
-/** Every value of every later request is looked up here, so the answer is read only once. */
+/** The places of one response. Every value of every later request is looked up here, so the response is read only once. */
 export class Places {
   private readonly answer: Answer;
   private readonly secrets: Substrings;
   private readonly leaves = new Map<string, string[]>();
   private readonly headers: readonly (readonly [name: string, lines: string])[];
 
-  /** No pattern has a part of the `secrets` in it. */
+  /** No pattern will have a part of the `secrets` in it. */
   constructor(answer: Answer, secrets = new Substrings()) {
     this.secrets = secrets;
     this.answer = answer;
@@ -37,20 +40,23 @@ export class Places {
       .map(([name, value]) => [name, [value].flat().join('\n')]);
   }
 
-  /** All that `of` looks at. */
+  /** All the text that `of` looks at. */
   get searchedText(): string {
     return [this.answer.text, ...this.leaves.keys(), ...this.headers.map(([, lines]) => lines)].join('\n');
   }
 
-  /** A value that may be anywhere by chance is not looked for inside the texts of JSON, and a plain word in no text. */
-  of(text: string, isTelling: boolean): readonly string[] {
+  /**
+   * Returns the places that give exactly this text. Unless it `isDistinctive`, it may be anywhere by chance: it is then not looked for inside the strings of
+   * JSON, and without a digit in no header or text at all.
+   */
+  of(text: string, isDistinctive: boolean): readonly string[] {
     const { answer } = this;
-    const mayBePart = isTelling || /\d/.test(text);
+    const mayBePart = isDistinctive || /\d/.test(text);
     const inHeaders = (mayBePart ? this.headers : []).flatMap(([name, lines]) =>
       patternsIn(lines, text, this.secrets).map((pattern) => `header:${name} ${pattern}`.replace(/ \*$/, '')),
     );
     const inText =
-      isTelling || (mayBePart && answer.json === undefined) ? patternsIn(answer.text, text, this.secrets) : [];
+      isDistinctive || (mayBePart && answer.json === undefined) ? patternsIn(answer.text, text, this.secrets) : [];
     return [...(this.leaves.get(text) ?? []), ...inHeaders, ...inText.map((pattern) => `text:${pattern}`)].filter(
       (source) => SOURCE.test(source) && String(valueAt(source, answer)) === text,
     );

@@ -1,4 +1,8 @@
-/** The runs without faults from which a server's draft is made. */
+/**
+ * Has the two kinds of runs, both without faults, from which `sketch.ts` drafts the file of a server. `watch` runs the user's client through a proxy, and
+ * records its requests. `rehearse` lets the harness send the generalized requests itself, and notes what each changes at the providers, and what the reads then
+ * show. `driverOfWork` wraps either as the driver of a run.
+ */
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
@@ -34,7 +38,7 @@ import type { Template } from './templates.ts';
 
 export type Work = (session: Session) => Promise<void>;
 
-/** A draft has no records yet, and its plays send no action whose promises are awaited. */
+/** A draft has no books or lists yet, so these runs have nothing to read. */
 const NOTHING_TO_READ: SessionObserver = {
   recorded: () => EMPTY_RECORDING,
   read: async (moment) => ({ moment, eventCount: 0, records: [], invariants: [] }),
@@ -54,8 +58,8 @@ export const playOf =
     },
   });
 
-/** Records a request of the client. The function that is returned takes its status: a success leads the customer to pay. */
-function asked(context: RunContext, label: string): (status: number) => void {
+/** Records a request of the client. The function that is returned takes its status: a success leads the simulated customer to pay on a payment page. */
+function recordRequest(context: RunContext, label: string): (status: number) => void {
   const { incarnation } = context.deployment.front;
   const event: CallEvent = { ...BLANK_CALL, from: CLIENT, to: PROGRAM, label, subject: context.order, incarnation };
   context.record(event);
@@ -76,7 +80,7 @@ export async function watch({ context, deliveries }: Session, command: string): 
     const body = await buffer(incoming);
     await delivered;
     const [from, isAlone, turn] = [context.events.length, begun === exchanges.length, ++begun];
-    const answered = asked(context, `${method} ${url}`);
+    const answered = recordRequest(context, `${method} ${url}`);
     const socket = await network.connect(port);
     const reply = await new Promise<IncomingMessage>((resolve, reject) => {
       request({ method, path: url, headers, maxHeaderSize: MAX_HEADER_BYTES, createConnection: () => socket }, resolve)
@@ -91,6 +95,7 @@ export async function watch({ context, deliveries }: Session, command: string): 
     const { text } = bodyOf(reply.headers, Buffer.concat(parts));
     const answer = { status: reply.statusCode ?? null, headers: reply.headers, text, json: jsonIn(text) };
     answered(answer.status ?? 500);
+    // A change at a provider counts for this request only if no other request was open meanwhile.
     const hasEffect = isAlone && turn === begun && context.events.slice(from).flatMap(changesIn).length > 0;
     exchanges.push({ request: { method, url, headers, body }, answer, hasEffect });
     delivered = delivered.then(() => deliveries.flush()).catch(() => {});
@@ -99,12 +104,12 @@ export async function watch({ context, deliveries }: Session, command: string): 
   const http = createServer({ maxHeaderSize: MAX_HEADER_BYTES }, (...both) =>
     pass(...both).catch(() => both[1].destroy()),
   );
-  /** The client runs in the hub, and the server may have a host of its own. */
-  const door = (await context.deployment.site.topology.hub.listen(0)).on('connection', (socket) =>
+  /** The client runs in the hub, the network that all hosts reach, and the server may have a host of its own. */
+  const listener = (await context.deployment.site.topology.hub.listen(0)).on('connection', (socket) =>
     http.emit('connection', socket),
   );
   try {
-    const BASE_URL = `http://127.0.0.1:${(door.address() as AddressInfo).port}`;
+    const BASE_URL = `http://127.0.0.1:${(listener.address() as AddressInfo).port}`;
     context.watchdog.watch('the client', false);
     const client = context.start(command, { BASE_URL }, context.values);
     client.process.child.stdin?.end();
@@ -114,7 +119,7 @@ export async function watch({ context, deliveries }: Session, command: string): 
       throw new CouldNotRun('adapter', `the client ${text}, although no fault was injected: ${client.said}`);
     return exchanges;
   } finally {
-    door.close();
+    listener.close();
   }
 }
 
@@ -124,7 +129,10 @@ export interface Rehearsal {
   readonly signs: Map<Template, Signs>;
 }
 
-/** Sends the requests that are the file's `given`, which are these parts. Before and after each action it tries the reads. */
+/**
+ * Sends the requests of `path`, which must also be the file's `given`, in the same order. Before the first action and after each, it tries the reads. The
+ * results go into `found`.
+ */
 export async function rehearse(
   session: Session,
   path: readonly Part[],
@@ -150,7 +158,7 @@ export async function rehearse(
     const unkept = context.lookups.all.missed.find(({ id }) => id.includes('/keep/'));
     if (unkept !== undefined && !session.requests.canSend(order))
       throw new CouldNotRun('adapter', `${call} lacks a value of an earlier request, since ${unkept.text}`);
-    const answered = asked(context, call);
+    const answered = recordRequest(context, call);
     const { json } = await take(session, order).catch((error: unknown) => {
       if (!(error instanceof CouldNotRun)) throw error;
       throw new CouldNotRun('adapter', `${call} ${error instanceof Unprepared ? error.how : error.message}`);

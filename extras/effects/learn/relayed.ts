@@ -1,4 +1,8 @@
-/** A server that hands a provider's answer to its client claims only what that answer says. */
+/**
+ * Drafts `failed` and `pending` for an action whose server hands a provider's response on to its client. If Stripe's `{ "status": "processing" }` comes back
+ * with a 200, the server has claimed no success. So the action gets the response matchers of that provider's preset, whose `words` list the values for each
+ * meaning.
+ */
 
 import type { WrittenAction } from '../../../conformance/harness/effects-file/flow-schema.ts';
 import type { Service } from '../../../conformance/harness/effects-file/spec.ts';
@@ -8,7 +12,10 @@ import { fieldOf, jsonIn, leavesOf, pointedAt } from '../../../conformance/io/va
 
 export type Signs = Pick<WrittenAction, 'failed' | 'pending'>;
 
-/** There are none if the answer has any value of the server's own, since that may claim more. */
+/**
+ * Returns the matchers for the response `json`, given the `calls` that the server made meanwhile. There are none if the response has any value of the server's
+ * own, since that may claim more.
+ */
 export function relayedSigns(json: unknown, calls: readonly CallEvent[], services: readonly Service[]): Signs {
   const source = calls.findLast(({ text = '' }) => {
     const given = jsonIn(text);

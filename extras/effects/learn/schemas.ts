@@ -1,4 +1,7 @@
-/** The schemas of an OpenAPI document: follows its references, and makes up a value for a schema. */
+/**
+ * Follows the `$ref` references of an OpenAPI document, and makes up a value for a schema, from which `openapi.ts` builds requests and responses. An example,
+ * constant or default that the document states is preferred, and `leaves.ts` invents other numbers and strings. A `Node` is any object of the document.
+ */
 import { isObject, pointedAt } from '../../../conformance/io/values.ts';
 import { numberFor, textFor } from './leaves.ts';
 import type { Node } from './operations.ts';
@@ -6,7 +9,7 @@ import { ENVELOPE, STANDS } from './words.ts';
 
 const MAX_DEPTH = 5;
 const MAX_MEMBERS = 40;
-/** Of one sample. Schemas that refer to each other have more paths than anybody can follow. */
+/** One sample has at most this many objects, since schemas that refer to each other have more paths than anybody can follow. */
 const MAX_OBJECTS = 100;
 
 export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
@@ -24,7 +27,7 @@ export class Schemas {
     this.countOfRequests = countOfRequests;
   }
 
-  /** The content type of a body or a response, and the node with its schema and examples. */
+  /** Returns the content type of a body or a response, and the node with its schema and examples. */
   mediaOf(written: unknown): readonly [type: string, media: Node | undefined] {
     const node = this.node(written);
     const content = this.node(node.content);
@@ -32,7 +35,10 @@ export class Schemas {
     return type === undefined ? ['', node.schema === undefined ? undefined : node] : [type, this.node(content[type])];
   }
 
-  /** A value for a schema, a parameter or a media type. A request has only the members that it must have, if it names any. */
+  /**
+   * Makes up a value for a schema, a parameter or a media type. A request has only the fields that it must have, if it names any. `above` has the enclosing
+   * schemas.
+   */
   sample(written: unknown, name: string, isRequest: boolean, above: readonly Node[] = []): unknown {
     const node = this.node(written);
     if (above.length === 0) this.expanded.length = 0;
@@ -83,7 +89,7 @@ export class Schemas {
     return textFor(node, name);
   }
 
-  /** An envelope has a field such as `data`, or only one field, such as `hold`. */
+  /** Whether the schema only wraps a resource: it has a field such as `data`, or only one field, such as `hold`. */
   private isEnvelope({ properties }: Node): boolean {
     const fields = Object.keys(this.node(properties));
     return fields.length === 1 || fields.some((field) => ENVELOPE.test(field));

@@ -1,4 +1,7 @@
-/** Drafts the file of a program that calls services and exits. */
+/**
+ * `finality learn` for a script, which is a program that calls services and exits. The `Learner` runs it until all its providers are known, and declines each
+ * call once to find the undos. One more run shows whether the script makes the same calls each time. Whatever the user should check goes under `guessed`.
+ */
 
 import { FORMAT } from '../../../conformance/harness/effects-file/schema.ts';
 import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';

@@ -1,4 +1,8 @@
-/** Drafts the file of a server, from a recording or from a client that is watched. */
+/**
+ * `finality learn` for a server. It gets a recording, or makes one by watching a client. It then looks for the server's webhook route, repeats the requests to
+ * learn their effects (`sketch.ts`), declines each call once to find the undos, and writes the effects file. Without a command for the server nothing is run,
+ * and the effects are guessed from the words in the routes.
+ */
 
 import { PAYMENT_PRESETS } from '../../../conformance/harness/effects-file/provider-schema.ts';
 import { FORMAT } from '../../../conformance/harness/effects-file/schema.ts';
@@ -16,33 +20,34 @@ import { membersOf, type Runner, rehearsed, type Sketch, sketchOf, tried, watche
 import { MAILS } from './words.ts';
 
 export interface ServerOptions extends LearnOptions {
-  /** Without it nothing is run. */
+  /** How the server is started. Without it, nothing is run. */
   readonly serve: WrittenOwnService | undefined;
-  /** Without it, `command` is the client. */
+  /** The client's requests. Without a recording, `command` is run as the client. */
   readonly recording: Recording | undefined;
   /** The path at which the server takes webhooks. Without it, the usual ones are tried. */
   readonly webhook?: string | undefined;
 }
 
 const UNKNOWN_SERVER = { run: 'npm start', port: 'env:PORT' };
-/** No run is judged until the user has replaced it. */
+/** This stands in for a book that was not found. It fails, so no run gets a verdict until the user has replaced it. */
 const NO_BOOKS = {
   run: 'echo "write here how to count this effect: see docs/extras/effects/applications.md" >&2; exit 1',
 };
 
+/** Writes the file. What the actions claim comes from their changes at providers if there were any, and otherwise from their words. */
 function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: WrittenOwnService): EffectsFile {
   const { templates, flow, changes, samples, signs } = sketch;
-  const isProvided = [...changes.values()].flat().length > 0;
-  const claims = isProvided ? claimsBy(flow, changes) : claimsByWords(flow, Object.keys(effects)[0]);
+  const hasProviderChanges = [...changes.values()].flat().length > 0;
+  const claims = hasProviderChanges ? claimsBy(flow, changes) : claimsByWords(flow, Object.keys(effects)[0]);
   const claimed = [...new Set([...claims.values()].flatMap((each) => [...each.keys()]))];
   const found = claimed
-    .filter((name) => !MAILS.test(name) || !isProvided)
+    .filter((name) => !MAILS.test(name) || !hasProviderChanges)
     .slice(0, 1)
     .map((name) => [name, bookOf(name, claims, samples)] as const);
   const books = Object.fromEntries(
     found.flatMap(([name, book]) => (book === undefined && name in effects ? [] : [[name, book ?? NO_BOOKS]])),
   );
-  const spare = Object.keys(effects).filter(
+  const optionalEffects = Object.keys(effects).filter(
     (name) => !claimed.includes(name) || (MAILS.test(name) && claimed.length > 1),
   );
   const { serve: server, ...members } = membersOf(sketch, claims, {
@@ -54,7 +59,7 @@ function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: 
   );
   for (const { name, template } of relaying)
     members.actions[name] = { ...signs.get(template), ...members.actions[name] };
-  const said = Object.entries(members.actions).flatMap(([name, action]) =>
+  const claimTexts = Object.entries(members.actions).flatMap(([name, action]) =>
     (['holds', 'makes', 'undoes'] as const).flatMap((verb) =>
       action[verb] === undefined ? [] : `${name} ${verb} ${[action[verb]].flat().join(' and ')}`,
     ),
@@ -64,11 +69,11 @@ function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: 
     version: 3,
     guessed: [
       ...guessed,
-      ...(isProvided ? [] : [`by the words in their routes, ${said.join(', ')}`]),
+      ...(hasProviderChanges ? [] : [`by the words in their routes, ${claimTexts.join(', ')}`]),
       ...relaying.map(
         ({ name }) => `${name} answers with its provider's answer, and its clients heed the status there`,
       ),
-      ...spare.map((name) => `${name} is optional: it may be missing, but must not happen twice`),
+      ...optionalEffects.map((name) => `${name} is optional: it may be missing, but must not happen twice`),
       ...found.map(([name, book]) =>
         book === undefined
           ? `no read showed ${name}: say under "books" how to read the server's own record of it`
@@ -91,7 +96,7 @@ function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: 
     effects: Object.fromEntries(
       Object.entries(effects).map(([name, effect]) => [
         name,
-        spare.includes(name) ? { ...effect, optional: true } : effect,
+        optionalEffects.includes(name) ? { ...effect, optional: true } : effect,
       ]),
     ),
     ...members,
@@ -119,7 +124,7 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
   };
   const run: Runner = (members, open) => learner.settled(() => withSettings(members), { open });
   let isUp = false;
-  /** What such requests make the server call says nothing about its providers. */
+  /** The probes bypass the learner, since what such requests make the server call says nothing about its providers. */
   const lookForHook = (folders: readonly string[], ends: readonly string[]) =>
     tried(
       (members, open) => played(options, withSettings(members), { open }),

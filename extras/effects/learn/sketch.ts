@@ -1,4 +1,7 @@
-/** From a recording to the requests of a file, and the proof that the harness can send them in the client's place. */
+/**
+ * Turns a recording into a *sketch*, which has the steps and actions of a draft, for `server.ts` and `client.ts`. `templates.ts` generalizes the requests, and
+ * `flow.ts` sorts them. `rehearsed` also proves that the harness can send them in the client's place, and learns what each changes at the providers.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { isObject, leavesOf, placeholdersIn } from '../../../conformance/io/values.ts';
@@ -16,10 +19,10 @@ export interface Sketch extends Rehearsal {
   readonly doubts: readonly string[];
 }
 
-/** Does some work with the server, under a file that has these members too. */
+/** Runs the server once, under a file that has these fields too. `open` makes the driver of the run. */
 export type Runner = (members: Partial<EffectsFile>, open: ReturnType<typeof playOf>) => Promise<Run | undefined>;
 
-/** Why the work could not be done, if so. */
+/** Does the work in one run. Returns why it could not be done, or null if it could. */
 export const tried = async (run: Runner, members: Partial<EffectsFile>, work: Work): Promise<string | null> =>
   ((await run(members, playOf(work))) ?? { unjudged: 'it was interrupted' }).unjudged;
 
@@ -59,7 +62,7 @@ function doubtsAbout(flow: Flow): readonly string[] {
   ];
 }
 
-/** Without a server, the recording's own answers are all that is known. */
+/** Makes a sketch without running the server, so the recording's own responses are all that is known. */
 export function sketchOf(recording: Recording, own: OwnNames, file: Given): Sketch {
   const templates = templatesOf(recording, own, file);
   const flow = flowOf(templates.all, new Map());
@@ -71,7 +74,9 @@ export function sketchOf(recording: Recording, own: OwnNames, file: Given): Sket
   return { templates, flow, changes: new Map(), signs: new Map(), samples, doubts: doubtsAbout(flow) };
 }
 
-/** Sends each action, with all before it, to a new server. If one fails, fewer of the client's names are taken for its own. */
+/**
+ * Sends each action, with all before it, to a new server. If one fails, it tries again with fewer of the client's names replaced by `{order}` (`OWN_NAMES`).
+ */
 export async function rehearsed(run: Runner, recording: Recording, file: Given): Promise<Sketch> {
   const sketches: Sketch[] = [];
   for (const own of OWN_NAMES) {
@@ -99,7 +104,7 @@ export async function rehearsed(run: Runner, recording: Recording, file: Given):
   return sketches.reduce((best, each) => (each.changes.size > best.changes.size ? each : best));
 }
 
-/** The members of the file. A header that all actions have moves to the server, `serve`, where books and invariants get it too. */
+/** Returns the fields of the effects file. A header that all actions have moves to the server, `serve`, where books and invariants get it too. */
 export function membersOf(
   { templates: { key, keyForm }, flow }: Sketch,
   claims: Claims,

@@ -1,4 +1,7 @@
-/** Reads the file that `finality learn` is given. */
+/**
+ * Reads the file that `finality learn` is given, which is a HAR recording or an OpenAPI document, in JSON or YAML. It tells the two apart by their fields, and
+ * lets `har.ts` or `openapi.ts` make a recording. The file is parsed leniently first, and strictly only to get a good error message.
+ */
 import { createRequire } from 'node:module';
 import type * as Yaml from 'yaml';
 import { isObject, jsonIn, pointedAt } from '../../../conformance/io/values.ts';
@@ -11,7 +14,9 @@ import { openApiRecording } from './openapi.ts';
 
 const NAME = 'HAR file or OpenAPI document';
 
-/** These files are not ours, and have what our own reader refuses: the largest 64-bit integer, or a member named `constructor`. */
+/**
+ * Parses an OpenAPI document in YAML. Such files may have what the harness's strict parser refuses: the largest 64-bit integer, or a field named `constructor`.
+ */
 function leniently(text: string): unknown {
   const yaml: typeof Yaml = createRequire(import.meta.url)('yaml');
   if (!/\b(openapi|swagger)["']?\s*:/.test(text)) return undefined;
@@ -22,7 +27,7 @@ function leniently(text: string): unknown {
   }
 }
 
-/** `host`: the one of a HAR file whose requests count. */
+/** `host` chooses the host of a HAR file whose requests count. Without it, `har.ts` guesses one. */
 export function recordingIn(bytes: Uint8Array, host: string | undefined): Parsed<Recording> {
   const read = (value: unknown): Parsed<Recording> => {
     const entries = pointedAt(value, '/log/entries');

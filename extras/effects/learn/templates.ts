@@ -1,6 +1,7 @@
 /**
- * Turns recorded requests into ones that any customer can send. A value that an earlier answer gave is kept from there, the
- * client's name for its order becomes `{order}`, and a secret becomes a variable.
+ * Turns recorded requests into *templates*, which any customer can send, for `sketch.ts`. A value that an earlier response gave is kept from there, as the 17
+ * in `POST /carts/17/checkout` becomes `{cart}`. The client's name for its order becomes `{order}`, personal data is made up, and a secret becomes a variable.
+ * `scalar` decides that for each value, and no secret may get past it into a draft.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { WrittenAction } from '../../../conformance/harness/effects-file/flow-schema.ts';
@@ -18,34 +19,40 @@ import { isTelling, Names, Responses, type Value, Values } from './values.ts';
 import { isLookUp, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS, ROW_ID, WARES, wordOf } from './words.ts';
 
 export interface Template {
+  /** The request as the effects file has it. */
   readonly written: Pick<WrittenAction, 'call' | 'body' | 'form' | 'graphql' | 'headers' | 'unknown'>;
+  /** What the request does, usually the last word of its path. */
   readonly word: string;
   readonly isWrite: boolean;
-  /** It has the method of a write, and by its route only asks for something. */
+  /** True if the request has the method of a write, and by its route only asks for something. */
   readonly isLookup: boolean;
   readonly isLogin: boolean;
-  /** The file has an action of its name. */
+  /** True if the user's file has an action of this name. */
   readonly isNamed: boolean;
   readonly hasEffect: boolean;
   readonly answer: Answer;
   readonly places: Places;
-  /** Counts the sessions that the client has begun. */
+  /** The number of the client's session in which the request was sent. */
   readonly session: number;
   readonly hasKey: boolean;
-  /** Why the harness cannot send it as the client did. */
+  /** Why the harness cannot send the request as the client did. */
   readonly flaws: readonly string[];
+  /** The values that the request sends. `gives` has those that later requests take from its response. */
   readonly uses: ReadonlySet<Value>;
   readonly gives: Value[];
 }
 
 export interface Templates extends Pick<EffectsFile, 'key' | 'keyForm'> {
   readonly all: readonly Template[];
-  /** By the name of their variable. */
+  /** The values of the secrets, by the names of their variables. */
   readonly secrets: Readonly<Record<string, string>>;
   readonly notes: readonly string[];
 }
 
-/** The names that become `{order}`, beside those that surely are the client's own. The server may know the others already. */
+/**
+ * The choices of which names become `{order}`, beside those that surely are the client's own. They are tried in this order, since the server may accept only
+ * names that it knows already.
+ */
 export const OWN_NAMES = ['orders and users', 'orders', 'none'] as const;
 export type OwnNames = (typeof OWN_NAMES)[number];
 
@@ -60,7 +67,7 @@ function decoded(text: string): string {
 export type Given = Pick<EffectsFile, 'actions'> & { readonly serve?: WrittenOwnService };
 
 export function templatesOf(recording: Recording, own: OwnNames, file: Given): Templates {
-  /** A transfer names two accounts, which must then stay two. */
+  /** A first pass finds the origins of which one request uses two values. A transfer names two accounts, which must then stay two. */
   const apart = new Generalizer(recording, own, file, []).all.flatMap(({ uses }) =>
     [...uses].map(({ origin }) => origin).filter((origin, index, all) => all.indexOf(origin) < index),
   );
@@ -87,7 +94,7 @@ class Generalizer {
   private readonly variableNames = new Names();
   /** The fields whose values were made up. Undefined if the recording has no personal data. */
   private readonly personalFields: string[] | undefined;
-  /** What the client has sent as it is. An answer that has it only echoes it. */
+  /** The values that the client has sent as they are. A response that has such a value only echoes it. */
   private readonly literals = new Set<string>();
   private readonly credentialIndex: Substrings;
   private readonly order: string | undefined;
@@ -95,8 +102,8 @@ class Generalizer {
   private readonly server: WrittenOwnService;
   private readonly named: readonly string[];
   private hasWritten = false;
-  /** Of the request that is being turned. */
-  private now = {
+  /** What is known so far of the request that is being generalized. */
+  private current = {
     word: '',
     isLogin: false,
     hasPassword: false,
@@ -123,7 +130,7 @@ class Generalizer {
       this.notes.push(`personal data was replaced by made-up values: ${someOf(this.personalFields)}`);
   }
 
-  /** Returns the word of a write that has failed. */
+  /** Adds the template of an exchange that has succeeded. Returns the word of a write that has failed. */
   private add(exchange: Exchange): string | undefined {
     const { request, answer, isFirst, hasEffect = false } = exchange;
     const { method, url, headers } = request;
@@ -147,7 +154,7 @@ class Generalizer {
     const logsIn = isLogin(exchange, word, writes, this.credentialIndex.within(answer.text), !this.hasWritten);
     this.hasWritten ||= isWrite;
     const hasPassword = /passw|pwd|\bpw\b/i.test(request.body.toString());
-    this.now = { word, isLogin: logsIn, hasPassword, uses: new Set(), flaws: [], hasKey: false };
+    this.current = { word, isLogin: logsIn, hasPassword, uses: new Set(), flaws: [], hasKey: false };
     const encoded = (value: unknown) =>
       String(value).replace(/\{[\w.-]+\}|[^\w@:,]/gu, (part) => (/^\{./.test(part) ? part : encodeURIComponent(part)));
     const segments = path.split(/(\/|;[\w.-]+=)/).map((each, index, all) => {
@@ -171,7 +178,7 @@ class Generalizer {
     const places = new Places(answer, this.credentialIndex);
     const isLookup = method === 'POST' && writes && answer.status !== CREATED && isLookUp(word);
     const template = {
-      ...this.now,
+      ...this.current,
       written,
       isWrite,
       isLookup,
@@ -188,17 +195,17 @@ class Generalizer {
   }
 
   private payloadOf({ headers, body }: RawRequest, json: unknown): Template['written'] {
-    if (json !== undefined || body.length === 0) return json === undefined ? {} : { body: this.tree(json, '') };
+    if (json !== undefined || body.length === 0) return json === undefined ? {} : { body: this.generalized(json, '') };
     const pairs = /urlencoded/.test(headers['content-type'] ?? '') ? [...new URLSearchParams(body.toString())] : [];
     const form = Object.fromEntries(pairs);
-    if (pairs.length === 0) this.now.flaws.push('its body is neither JSON nor a URL-encoded form');
-    else if (Object.keys(form).length < pairs.length) this.now.flaws.push('its form has a field twice');
-    return { form: Object(this.tree(form, '')) };
+    if (pairs.length === 0) this.current.flaws.push('its body is neither JSON nor a URL-encoded form');
+    else if (Object.keys(form).length < pairs.length) this.current.flaws.push('its form has a field twice');
+    return { form: Object(this.generalized(form, '')) };
   }
 
   /** No placeholder is filled in under `graphql`, so a query with a value in its text is sent as a plain body. */
   private graphqlOf(query: string, json: unknown): Template['written'] {
-    const variables = this.tree(pointedAt(json, '/variables') ?? undefined, '');
+    const variables = this.generalized(pointedAt(json, '/variables') ?? undefined, '');
     const spaced = query.replace(/\{(\w+)\}/g, '{ $1 }');
     let field = '';
     const text = spaced.replace(
@@ -232,38 +239,42 @@ class Generalizer {
     return own.length === 0 ? {} : { headers: Object.fromEntries(own) };
   }
 
-  /** What looks like an id here, and is from no answer, may be a key. If it differs between requests, the client has computed it. */
+  /**
+   * Returns the template of a header. A value that looks like an id, and is from no response, may be an API key. If it differs between requests, the client has
+   * computed it.
+   */
   private headerOf(name: string, value: string): string {
     const [, scheme = '', rest = ''] = /^((?:Bearer|Basic|Token) )?(.*)$/is.exec(value) ?? [];
-    const plain = String(this.scalar(rest, name, this.now.isLogin && !/version|agent|requested-with/.test(name)));
+    const plain = String(this.scalar(rest, name, this.current.isLogin && !/version|agent|requested-with/.test(name)));
     const template =
       plain === rest && isTelling(rest) && !/version|agent/.test(name) ? this.use(this.secret(rest, name)) : plain;
     const before = this.all.findLast(({ written }) => written.headers?.[name])?.written.headers?.[name];
     const isComputed =
       (before?.startsWith('{env.') === true && before !== template) || (DIGEST.test(rest) && !name.endsWith('key'));
     if (isComputed && scheme === '' && template.startsWith('{env.') && !SIGNATURE.test(name))
-      this.now.flaws.push(`its ${name} looks like a signature`);
+      this.current.flaws.push(`its ${name} looks like a signature`);
     return `${scheme}${template.replace(/[^ -~]/gu, '')}`;
   }
 
-  /** The harness sends keys of its own, in the form that the client's have. */
+  /** Whether the place has the idempotency key, which is then noted. The harness sends keys of its own, in the form that the client's have. */
   private isKey(place: string, value: unknown): boolean {
     if (!/idempoten/i.test(place) || (this.key ?? place) !== place) return false;
     this.key = place;
     this.keyForm = UUID.test(String(value)) ? 'uuid' : /^".*"$/.test(String(value)) ? 'quoted' : undefined;
-    this.now.hasKey = true;
+    this.current.hasKey = true;
     return true;
   }
 
-  private tree(value: unknown, path: string): unknown {
-    if (Array.isArray(value)) return value.map((each) => this.tree(each, path));
+  /** Applies `scalar` to each value of a JSON body, and removes the idempotency key. */
+  private generalized(value: unknown, path: string): unknown {
+    if (Array.isArray(value)) return value.map((each) => this.generalized(each, path));
     if (typeof value === 'string' || typeof value === 'number') {
       const names = path.split(/[.[\]]+/).filter(Boolean);
       const field = names.findLast((name) => PASSWORD.test(name)) ?? names.at(-1) ?? '';
       return this.scalar(
         value,
         field === 'number' && path.includes('card') ? 'card_number' : field,
-        this.now.isLogin,
+        this.current.isLogin,
         path,
       );
     }
@@ -274,12 +285,12 @@ class Generalizer {
     return Object.fromEntries(
       members
         .filter(([, at, each]) => !this.isKey(`body:${at}`, each))
-        .map(([name, at, each]) => [name, this.tree(each, at)]),
+        .map(([name, at, each]) => [name, this.generalized(each, at)]),
     );
   }
 
-  /** The `field` of a segment of the path is a slash and the segment before it. */
-  private scalar(value: string | number, field: string, isOfLogin = this.now.isLogin, path = field): string | number {
+  /** Returns a value, or the placeholder that replaces it. The `field` of a segment of the path is a slash and the segment before it. */
+  private scalar(value: string | number, field: string, isOfLogin = this.current.isLogin, path = field): string | number {
     const text = String(value);
     if (text === '') return text;
     const isName = field.startsWith('/') || ID.test(field) || ORDER.test(nounOf(field));
@@ -290,7 +301,7 @@ class Generalizer {
     if (found !== undefined) return keepsType ? Number(found.placeholder) || 0 : this.use(found);
     const parts = this.values.within(text);
     const rest = parts.reduce((now, each) => now.replaceAll(each.text, () => this.use(each)), text);
-    if (SIGNATURE.test(field)) this.now.flaws.push(`its ${field} looks like a signature`);
+    if (SIGNATURE.test(field)) this.current.flaws.push(`its ${field} looks like a signature`);
     const isNamed = !field.startsWith('/') && [SECRET, PASSWORD, SIGNATURE].some((words) => words.test(field));
     const isRowId = ROW_ID.test(text) && ((ID.test(field) && /ids?$/i.test(field)) || WARES.test(field));
     const isCredential =
@@ -302,11 +313,14 @@ class Generalizer {
   }
 
   private use(value: Value): string {
-    this.now.uses.add(value);
+    this.current.uses.add(value);
     return value.placeholder;
   }
 
-  /** A short value, such as a row number, counts only where the words around it speak of the same kind of thing. */
+  /**
+   * Finds an earlier response that gave the text, and keeps the value from there. A short value, such as a row number, counts only where the words around it
+   * speak of the same kind of resource.
+   */
   private kept(text: string, field: string, isName: boolean): Value | undefined {
     const isSure = isTelling(text) ? !this.literals.has(text) : SECRET.test(field) && text.length > 3;
     if (!isSure && (!isName || isTelling(text))) return undefined;
@@ -332,8 +346,9 @@ class Generalizer {
     return undefined;
   }
 
+  /** Recognizes a name that the client has chosen for its order or its user, and bases it on `{order}`. A new user's password is made up. */
   private own(value: string | number, field: string): Value | undefined {
-    const [text, noun, { word }] = [String(value), nounOf(field.replace('/', '')), this.now];
+    const [text, noun, { word }] = [String(value), nounOf(field.replace('/', '')), this.current];
     const isRegistering = REGISTERS.test(word);
     if (PASSWORD.test(field) && isRegistering)
       return this.values.add(text, 'password', () => ({ placeholder: MADE_UP_PASSWORD, isThing: false }));
@@ -342,7 +357,7 @@ class Generalizer {
     const isPerson =
       PERSON.test(noun) &&
       !field.startsWith('/') &&
-      (isRegistering || (this.ownNames === 'orders and users' && !this.now.hasPassword));
+      (isRegistering || (this.ownNames === 'orders and users' && !this.current.hasPassword));
     if (typeof value === 'number' || this.literals.has(text) || !(isGiven || isOrder || isPerson)) return undefined;
     const origin = `own ${isPerson ? word : ''} ${noun}`;
     const count = this.values.countOf(origin);
@@ -357,11 +372,11 @@ class Generalizer {
     return this.values.add(text, origin, () => ({ placeholder, isThing: !isPerson }));
   }
 
-  /** A login needs the real value, which so becomes a variable. */
+  /** Replaces personal data by a made-up value. A login needs the real value, so there it becomes a variable. */
   private personal(text: string, field: string, path: string): Value | undefined {
     const placeholder = this.personalFields && madeUpFor(field.startsWith('/') ? '' : path, text);
     if (placeholder === undefined || SECRET.test(field) || PASSWORD.test(field)) return undefined;
-    if (this.now.isLogin && !REGISTERS.test(this.now.word)) return this.secret(text, field);
+    if (this.current.isLogin && !REGISTERS.test(this.current.word)) return this.secret(text, field);
     if (placeholder.length > 20 && HIDDEN.test(text)) return this.secret(text, field);
     this.personalFields?.push(field.replace(/^\//, ''));
     return this.values.add(text, `personal ${placeholder}`, () => ({ placeholder, isThing: false }));

@@ -1,4 +1,7 @@
-/** Two indexes over texts, so that the time for a recording grows only with its size. */
+/**
+ * Has two indexes over texts. `templates.ts` and `values.ts` look up every value of a recording in all earlier ones, and with these indexes the time for that
+ * grows only with the size of the recording.
+ */
 
 /** Adds the item to the list under the key. */
 export function file<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
@@ -21,7 +24,7 @@ export class Substrings {
     this.lengths.add(text.length);
   }
 
-  /** In the order in which they were added. */
+  /** Returns the texts that occur in `whole`, in the order in which they were added. */
   within(whole: string): readonly string[] {
     const { ranks, lengths } = this;
     /** A native search for each text is faster until there are many of them. */
@@ -48,7 +51,7 @@ export class WordIndex<Item> {
     for (const word of new Set(wordsIn(text))) file(this.itemsByWord, word, item);
   }
 
-  /** The items that have the rarest word of the text, in the order in which they were added. */
+  /** Returns the items that have the rarest word of the text, in the order in which they were added. */
   candidatesFor(text: string): readonly Item[] {
     const lists = wordsIn(text).map((word) => this.itemsByWord.get(word) ?? []);
     return lists.reduce((rarest, list) => (list.length < rarest.length ? list : rarest), lists[0] ?? []);

@@ -1,4 +1,7 @@
-/** The values of a recording that have become placeholders, and which earlier response has given a value. */
+/**
+ * Keeps for `templates.ts` the values of a recording that have become placeholders, such as the id "c_81f3" that became `{cart}`. It also hands out the names
+ * of placeholders, and finds the earlier responses that may have given a value.
+ */
 import { BUILT_IN } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Places } from './places.ts';
 import { file, Substrings, WordIndex } from './text-index.ts';
@@ -7,20 +10,27 @@ import { freeName } from './words.ts';
 export interface Value {
   readonly text: string;
   readonly placeholder: string;
-  /** Values of one origin have one placeholder, so that the orders of several tests become one. */
+  /**
+   * Where the value came from, such as one field of one route's response. Values of one origin share a placeholder, so that the orders of several tests become
+   * one.
+   */
   readonly origin: string;
-  /** It names an order or a part of one, unlike a token or a product. */
+  /** True if the value names an order or a part of one, unlike a token or a product. */
   readonly isThing: boolean;
+  /** If the value is kept from a response: its name, and its place there. */
   readonly keep?: Readonly<Record<string, string>>;
 }
 
 export type Meaning = Omit<Value, 'text' | 'origin'>;
 
-/** Such a value is not in two places by chance. */
+/**
+ * Whether the text is unlikely to be in two places by chance: a mix of six or more letters and digits, a long number, or a long string that is no plain word. A
+ * date never counts.
+ */
 export const isTelling = (text: string): boolean =>
   /^(?=.*\d)(?=.*[A-Za-z])[^\s]{6,}$|^\d{9,}$|^(?![a-z_-]+$)\S{20,}$/.test(text) && !/^\d{4}-\d\d-\d\d/.test(text);
 
-/** It is replaced also where it is only a part of a text. */
+/** Whether the value is replaced also where it is only a part of a text. */
 const isReplacedInTexts = ({ text, origin }: Value): boolean =>
   text.length >= 6 && (isTelling(text) || /^(secret|personal) /.test(origin));
 
@@ -48,12 +58,12 @@ export class Values {
     return this.replacedInTexts.within(whole).flatMap((text) => this.withText(text).filter(isReplacedInTexts));
   }
 
-  /** A name for a kept value. It is taken from now on. */
+  /** Returns a free name for a kept value, and reserves it. */
   takeName(wanted: string): string {
     return this.names.take(wanted);
   }
 
-  /** `meaning` is asked only if the value needs a placeholder of its own. */
+  /** Records a value. `meaning` is called only if the value needs a placeholder of its own. */
   add(text: string, origin: string, meaning: () => Meaning): Value {
     const same = this.withText(text).find((each) => each.origin === origin);
     if (same !== undefined) return same;
@@ -99,7 +109,7 @@ export class Responses<Request extends { readonly places: Places }> {
     this.index.add(request, request.places.searchedText);
   }
 
-  /** Those that may have the text, with the earliest first. */
+  /** Yields the requests whose responses may have the text: those of the index, earliest first, and then the latest ones. */
   *mayHave(text: string): Iterable<Request> {
     yield* this.index.candidatesFor(text);
     yield* this.all.slice(-LATEST_RESPONSES);

@@ -1,4 +1,8 @@
-/** What the words in a route or a field likely mean. */
+/**
+ * Guesses what a request does from the words in its route or its fields, for the other files of this folder. Most patterns are matched against a request's
+ * *word*, which is usually the last word of its path: `capture` commits a hold, `void` aborts one, and `refund` undoes an effect. A change of a pattern changes
+ * the drafts, and the actions that are derived for every file with a `client`.
+ */
 import { leavesOf, pointedAt } from '../../../conformance/io/values.ts';
 
 export const COMMITS = /capture|commit|confirm|settle|consume(?!r)/i;
@@ -29,10 +33,10 @@ export const WARES = /product|item|sku|variant|categor/i;
 /** The ids that databases make: an ObjectId, a ULID or a CUID. */
 export const ROW_ID = /^([\da-f]{24}|[0-7][\dA-HJKMNP-TV-Z]{25}|c[\da-z]{24})$/;
 
-/** The words for the state of an effect that stands. */
+/** These words are states of an effect that is applied. */
 export const STANDS = /^(paid|succe|captured|charged|complete|confirmed|settled|booked|reserved|done|true)/i;
 
-/** The last segment of a path that is no id. */
+/** Returns the last segment of a path that is no id. */
 export const lastWord = (path: string): string =>
   path.split('/').findLast((word) => /^[A-Za-z]/.test(word)) ?? 'effect';
 
@@ -46,7 +50,7 @@ export const singular = (word: string): string => word.replace(/ies$/, 'y').repl
 export const nounOf = (field: string): string =>
   singular(field.replace(/[_-](id|uuid|code|number)s?$|(Id|ID|Uuid|Code|Number)s?$/, '').toLowerCase());
 
-/** A name that the effects file allows, and that is not taken. */
+/** Returns a name like `wanted` that the effects file allows, and that is not taken. */
 export function freeName(wanted: string, taken: readonly string[]): string {
   const base =
     wanted
@@ -72,7 +76,7 @@ const NAMES_ANSWER =
   /\b(prices?|pricing|quotes?|rates|totals|availability|search|look ?ups?|estimates?|calculat(e|ion|or)|preview|suggestions)$/;
 const CHANGES = /\b(create|add|set|update|change|save|apply|accept|select|lock|and)\b/;
 
-/** A request with a body may still only ask, as for a price. */
+/** Whether a request with this word only asks, as for a price, although it may have a body. */
 export function isLookUp(word: string): boolean {
   const words = wordsOfName(word);
   if (CHANGES.test(words)) return false;
@@ -89,14 +93,14 @@ export interface Endpoint {
   readonly method: string;
   /** The last word of its path. */
   readonly last: string;
-  /** Whether its path has the id of a thing. */
+  /** Whether its path has the id of a resource. */
   readonly hasId: boolean;
 }
 
-/** The last word of a path says that a request makes an order, a payment or the like. */
+/** Whether the last word of a path says that a request makes an order, a payment or the like. */
 export const makesThing = (last: string): boolean => MAKES.test(last) || /^orders?$/.test(last);
 
-/** `POST /appointments` adds a thing, whereas `POST /events` and `POST /status` are about one that exists. */
+/** `POST /appointments` adds a resource, whereas `POST /events` and `POST /status` are about one that exists. */
 function addsToCollection({ method, last, hasId }: Endpoint): boolean {
   const noun = singular(last);
   return method === 'POST' && !hasId && noun !== last && ![last, noun].some((word) => NAMES_ACTION.test(word));
@@ -109,13 +113,13 @@ export function isActionInBody(endpoint: Endpoint, field: string, value: unknown
   if (decides(last) || isLookUp(last)) return false;
   const isWord = typeof value === 'string' && /^[a-z][a-z_-]{2,29}$/i.test(value);
   /** A new order may begin in the state `confirmed`, and a new booking may be of the type `refundable`. */
-  const describesNewThing = NAMES_STATE.test(field)
+  const describesNewResource = NAMES_STATE.test(field)
     ? makesThing(last) || addsToCollection(endpoint)
     : makesThing(last) && /type$/i.test(field);
-  return isWord && decides(value) && NAMES_ACTION.test(field) && !describesNewThing;
+  return isWord && decides(value) && NAMES_ACTION.test(field) && !describesNewResource;
 }
 
-/** What a request does: the last word of its path, unless its method or its body says more. */
+/** Returns what a request does: the last word of its path, unless its method or its body says more. */
 export function wordOf(endpoint: Endpoint, json: unknown): string {
   const { method, last } = endpoint;
   const said = ['/action', '/status', '/state']

@@ -16,7 +16,7 @@ import { isOfResource } from '../history/points.ts';
 import { withoutConsequences } from './failed-case.ts';
 import type { Stop } from './levels.ts';
 import type { EffectsPlan } from './plan.ts';
-import { EffectsPlayer } from './runner.ts';
+import { EffectsPlayer } from './player.ts';
 import { prunedSingles } from './pruning.ts';
 import { BY_FLAG, FOR_POWER_LOSS } from './real-time.ts';
 import { withRenumbering } from './renumbering.ts';

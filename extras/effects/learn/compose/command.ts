@@ -1,4 +1,8 @@
-/** The command of a container as it runs without one: in a folder of the project, and with the project's paths. */
+/**
+ * Translates the command of a container into one that runs directly on the user's machine, for `services.ts` and `jobs.ts`. For example, `node /app/main.js`
+ * with `COPY . /app` becomes `node ./main.js` in the folder of the build. Paths in variables are translated too, and whatever is uncertain gets a line under
+ * `guessed`.
+ */
 import { posix, relative, resolve } from 'node:path';
 import type { Container } from './container.ts';
 import { hostPathOf, type Mount } from './mounts.ts';
@@ -6,19 +10,19 @@ import type { Project, Variables } from './project.ts';
 import { lineOf } from './words.ts';
 
 export interface Command {
-  /** Undefined if none is known. */
+  /** The shell command. It is undefined if none is known. */
   readonly run: string | undefined;
-  /** An absolute path. */
+  /** The folder in which the command runs, as an absolute path. */
   readonly cwd: string;
   readonly env: Variables;
 }
 
-/** A word of a command or of a script that may be a path. */
+/** This matches a word of a command or of a script that may be a path. */
 const PATH = /(?<=^|[\s='"])[\w./@+-]+(?=$|[\s;'"&|)])/g;
 const OF_EVERY_MACHINE = /^\/(?:bin|usr\/bin|dev|tmp)(?:\/|$)/;
-/** These only pass signals on to the command after them. */
+/** These programs only pass signals on to the command after them. */
 const INIT = /(?:^|\/)(?:tini|dumb-init)$/;
-/** They describe the image's own system. */
+/** These variables describe the image's own system, so they are left out. */
 const OF_THE_IMAGE = ['PATH', 'HOME', 'JAVA_HOME', 'VIRTUAL_ENV', 'GOPATH', 'LD_LIBRARY_PATH'];
 
 export function commandOf(container: Container, project: Project): Command {

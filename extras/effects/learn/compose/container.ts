@@ -1,4 +1,7 @@
-/** A service as Docker would start it: what the Compose file says, on top of what its Dockerfile says. */
+/**
+ * Makes a `Container` of each service, for `draft.ts`. A container is the service as Docker would start it: what the Compose file says, on top of what its
+ * Dockerfile says. For example, `command` in the Compose file replaces the Dockerfile's CMD.
+ */
 import { posix, relative, resolve } from 'node:path';
 import { type Stage, stageIn } from './dockerfile.ts';
 import { type ImageSort, sortOf } from './images.ts';
@@ -9,7 +12,7 @@ import { wordsOf } from './words.ts';
 
 export interface Container {
   readonly name: string;
-  /** Its further host names, which `withHostNames` adds. */
+  /** Its further host names, which `withHostNames` in `hosts.ts` adds. */
   readonly aliases: readonly string[];
   readonly written: ComposeService;
   /** The image that it runs, or that its own is built on. */
@@ -28,7 +31,7 @@ export interface Container {
 
 type Build = Exclude<ComposeService['build'], string | null | undefined>;
 
-/** `all`: the services of the file, since one may run the image that another builds. */
+/** `all` has all services of the file, since one may run the image that another builds. */
 export function containerOf(
   name: string,
   written: ComposeService,
@@ -72,7 +75,7 @@ function stageOf(name: string, build: Build, context: string, { files, folder, g
   return stage;
 }
 
-/** It waits for the other one, or is linked to it. */
+/** Whether the container waits for the other one, or is linked to it. */
 export function dependsOn({ written: { depends_on: dependencies, links } }: Container, other: Container): boolean {
   const awaited = Array.isArray(dependencies) ? dependencies : Object.keys(dependencies ?? {});
   const names = [...awaited, ...(links ?? []).map((link) => link.replace(/:.*/, ''))];

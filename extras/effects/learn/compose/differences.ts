@@ -1,16 +1,20 @@
-/** What Docker gives to a container beside its command and its network: its health check, its volumes, and a way to the machine. */
+/**
+ * Handles for `services.ts` three things that Docker gives to a container, and the harness does not. A health check becomes the field `ready` if it is a plain
+ * GET. A named volume, and a call to the user's machine such as `host.docker.internal`, each get a line under `guessed` that says what to write instead.
+ */
 import type { Container } from './container.ts';
 import { namesHost, portsAfter } from './hosts.ts';
 import { namedVolumesOf } from './mounts.ts';
 import { portPublishedAs } from './ports.ts';
 import type { Project } from './project.ts';
 
+/** This matches a URL of the container itself in a health check. Its groups are the port and the path. */
 const LOCAL_URL =
   /(?:http:\/\/|(?:curl|wget)\b.*\s)(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?(\/[\w./-]*)?(?=$|[\s'"|;&)])/;
 const MORE_THAN_GET = /\s(?:-[HXud]|--(?:header|request|user|data|post)\S*)\b/;
 const NAMES_OF_MACHINE = ['host.docker.internal', 'gateway.docker.internal', 'host.containers.internal', '172.17.0.1'];
 
-/** The `ready` of a service with this port. */
+/** Returns the `ready` request of a service with this port, such as `GET /health`. */
 export function readyOf(
   { name, written }: Container,
   port: number | undefined,

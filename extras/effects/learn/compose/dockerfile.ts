@@ -1,4 +1,7 @@
-/** Reads from a Dockerfile how its image is started, and where its files come from. */
+/**
+ * Reads from a Dockerfile how its image is started, and where its files come from, for `container.ts`. A `Stage` is the state of the image after one FROM and
+ * the instructions that follow it. RUN and the other instructions that only build are ignored.
+ */
 import { posix } from 'node:path';
 import { jsonIn } from '../../../../conformance/io/values.ts';
 import { joined, piecesOf } from './interpolation.ts';
@@ -22,12 +25,13 @@ export interface Stage {
   readonly copies: readonly Copy[];
   readonly entrypoint?: readonly string[] | undefined;
   readonly command?: readonly string[] | undefined;
-  /** The command is that of an earlier stage, so a new ENTRYPOINT removes it. */
+  /** True if the command is that of an earlier stage, so that a new ENTRYPOINT removes it. */
   readonly inheritsCommand?: boolean | undefined;
 }
 
 const stageOn = (image: string): Stage => ({ image, workdir: '/', env: {}, exposed: [], copies: [] });
 
+/** Splits the text into instructions. It first removes heredocs, comments and empty lines, and joins continued lines. */
 function instructionsOf(text: string): readonly (readonly [keyword: string, rest: string])[] {
   const lines = text
     .replace(/\r\n?/g, '\n')
@@ -40,7 +44,7 @@ function instructionsOf(text: string): readonly (readonly [keyword: string, rest
   ]);
 }
 
-/** The stage that is named `target`, or else the last one. Undefined if there is no such stage. */
+/** Returns the stage that is named `target`, or else the last one. The result is undefined if there is no such stage. */
 export function stageIn(dockerfile: string, target: string | undefined, buildArguments: Variables): Stage | undefined {
   const stages: Stage[] = [];
   const indexByName = new Map<string, number>();

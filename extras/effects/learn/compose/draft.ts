@@ -1,4 +1,8 @@
-/** From a Compose file to the text of a draft. */
+/**
+ * Turns a Compose file into the text of a first effects file, for `../compose.ts`. It merges the project's files and fills in their variables, makes a
+ * container of each service, turns the containers into services of the draft, and replaces the secrets. The draft has no actions yet, so it ends with a comment
+ * on the next step.
+ */
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import type * as Yaml from 'yaml';
@@ -37,7 +41,7 @@ const NEXT_STEP = `
 const readCompose = <Value>(bytes: Uint8Array, read: (document: JsonValue) => Parsed<Value>): Parsed<Value> =>
   readDocument(bytes, { name: 'Compose file', formats: /Compose/, namesLines: true, isForeign: true, read });
 
-/** The whole project as one file, with its variables filled in. */
+/** Returns the whole project as one file, with its variables filled in. */
 function wholeFile(
   { bytes, path }: ComposeInput,
   project: Project,

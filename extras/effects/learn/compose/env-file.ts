@@ -23,7 +23,7 @@ const LINE = lineWith(String.raw`[=:][ \t]*(?:${VALUE})`);
 const RAW_LINE = lineWith('=(?<raw>.*)');
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$' };
 
-/** In the format `raw`, quotes and dollars are a part of the value. */
+/** Parses a file. In the format `raw`, quotes and dollars are a part of the value. */
 export function readEnvFile(written: string, format?: string): EnvFile {
   const text = written.replace(/\r\n?/g, '\n');
   const entries: EnvEntry[] = [];
@@ -35,7 +35,7 @@ export function readEnvFile(written: string, format?: string): EnvFile {
   return { entries, badLines };
 }
 
-/** A name without a value takes that of the environment. */
+/** Returns the value as a template for `interpolation.ts`, in which `$$` is a literal dollar. A name without a value takes that of the environment. */
 function templateOf({ name, raw, single, double, bare }: Readonly<Record<string, string | undefined>>): string {
   const literal = raw ?? single?.replaceAll("\\'", "'");
   if (literal !== undefined) return literal.split('$').join('$$');

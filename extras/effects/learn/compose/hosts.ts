@@ -1,13 +1,17 @@
-/** The host names of a service, and where a text has one. */
+/**
+ * Works out the host names of each service, and finds them in texts such as `postgres://db:5432/shop`. The other files of this folder use that to see which
+ * service calls which, and at which port.
+ */
 import { name as nameSchema } from '../../../../conformance/harness/effects-file/parts.ts';
 import { RESERVED } from '../../../../conformance/harness/effects-file/reader/system-checks.ts';
 import { hostName } from '../../../../conformance/harness/effects-file/system-schema.ts';
 import type { Container } from './container.ts';
 import type { Project } from './project.ts';
 
+/** A new name for a service is cut to this length before a suffix is added. */
 const LONGEST_STEM = 28;
 
-/** A variable whose whole value may be a host name. In any other, such as `DB_USER=postgres`, an equal word is none. */
+/** This matches the name of a variable whose whole value may be a host name. In any other, such as `DB_USER=postgres`, an equal word is no host name. */
 const HOST_VARIABLE = /host|addr|server|broker|endpoint|ur[il]|service$|nodes?$/i;
 
 /** Finds a host name in a URL, before a port, or after `host=` or `-h`. */
@@ -29,7 +33,7 @@ export const callsHost = ({ env, words }: Container, callee: Container): boolean
       namesHost(words.join(' '), host) || Object.entries(env).some(([name, value]) => namesHost(value, host, name)),
   );
 
-/** The ports that follow a host name in a text. */
+/** Returns the ports that follow a host name in a text. */
 export const portsAfter = (text: string, host: string): readonly number[] =>
   [...text.matchAll(patternOf(host))].flatMap(({ 0: name, index }) => {
     const port = /^:(\d+)/.exec(text.slice(index + name.length))?.[1];

@@ -1,4 +1,7 @@
-/** What the name of an image says about a service. */
+/**
+ * Guesses from the name of an image what kind of service a container is: `bitnami/postgresql:16` gives `postgres`. The result decides whether the harness
+ * starts the server itself (an `InstalledKind`), runs the container's command, or leaves the container out.
+ */
 import type { InstalledKind } from '../../../../conformance/harness/effects-file/system-schema.ts';
 
 /**
@@ -9,7 +12,7 @@ import type { InstalledKind } from '../../../../conformance/harness/effects-file
  */
 export type ImageSort = InstalledKind | 'nginx' | 'proxy' | 'runtime' | 'server' | 'tool' | 'unknown';
 
-/** The first that fits counts. */
+/** The first pattern that fits counts, so `postgres-exporter` is a tool. */
 const SORTS: readonly (readonly [ImageSort, RegExp])[] = [
   ['tool', /(?:^|[-_])(?:ui|exporter|commander|insight|dashboard)$|^(?:pgadmin4?|pgweb|adminer|phpmyadmin|kafdrop)$/],
   ['tool', /^(?:mongo-express|redisinsight|akhq|grafana|prometheus|kibana|loki|promtail|tempo|zipkin|jaeger|seq)$/],
@@ -33,5 +36,5 @@ export function sortOf(image: string): ImageSort {
   return SORTS.find(([, pattern]) => pattern.test(name))?.[0] ?? 'unknown';
 }
 
-/** Without a registry and an owner. */
+/** Returns the name without a registry and an owner. */
 const lastPartOf = (image: string): string => image.slice(image.lastIndexOf('/') + 1);

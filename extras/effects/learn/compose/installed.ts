@@ -1,4 +1,7 @@
-/** A container whose image is a server that the harness starts itself. */
+/**
+ * Drafts the service for a container whose image is a server that the harness starts itself: PostgreSQL, MySQL, Redis, RabbitMQ or NATS. `services.ts` calls
+ * it. The draft keeps the port, the password of Redis, and a database's init scripts as its `setup`. Other settings get a line under `guessed`.
+ */
 import { relative } from 'node:path';
 import {
   INSTALLED_KINDS,
@@ -60,7 +63,7 @@ export function installedService(container: Container, kind: InstalledKind, proj
   };
 }
 
-/** The words of the server's command, also inside `sh -c`, with `--port=1` as two words. */
+/** Returns the words of the server's command, also inside `sh -c`, with `--port=1` as two words. */
 function optionsOf({ words, env }: Container): readonly string[] {
   const isScript = /sh$/.test(words[0] ?? '') && words[1] === '-c';
   const variables = new Map(Object.entries(env));
@@ -70,6 +73,7 @@ function optionsOf({ words, env }: Container): readonly string[] {
   return all.flatMap((word) => /^(--[\w-]+|port)[= ](.*)$/s.exec(word)?.slice(1) ?? word);
 }
 
+/** Returns a shell command that runs the SQL scripts which the image would run at its first start. */
 function setupOf(
   { name, mounts }: Container,
   kind: InstalledKind,

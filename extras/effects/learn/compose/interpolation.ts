@@ -1,4 +1,7 @@
-/** Variables as Compose and Dockerfiles write them: `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:+other}`, `${NAME:?error}`. */
+/**
+ * Fills in variables as Compose and Dockerfiles write them: `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:+other}`, `${NAME:?error}`. The result is a list of
+ * pieces and not a string, so that `variables.ts` can see which parts came from a variable, and can hide those that may be secret.
+ */
 
 /** A part of an interpolated string. One with a `variable` is that variable's value, and any other was written in the template. */
 export interface Piece {
@@ -37,7 +40,7 @@ function substituted(variable: string, operator: string, argument: string, looku
   return [{ text: value ?? '', variable, isUnset: value === undefined }];
 }
 
-/** A default may have references of its own. */
+/** Returns the index of the brace that ends a reference, or -1. A default may have references of its own, so braces are counted. */
 function closingBraceIn(text: string): number {
   let depth = 1;
   for (const { 0: brace, index } of text.matchAll(/[{}]/g)) {

@@ -1,4 +1,7 @@
-/** A container that runs once and ends, such as a migration. It becomes a part of the `setup` of its database. */
+/**
+ * Recognizes a container that runs once and ends, such as a migration, and turns its command into a step of the `setup` of its database. `services.ts` calls
+ * it. The database's address and login in the job's variables become placeholders such as `{db.host}`, which the harness fills in.
+ */
 import { relative } from 'node:path';
 import { INSTALLED_KINDS } from '../../../../conformance/harness/effects-file/system-schema.ts';
 import { shellWord } from '../../../../conformance/io/launch/shell.ts';
@@ -21,7 +24,7 @@ const PARTS: Readonly<Record<string, string>> = {
   DATABASE: 'name',
 };
 
-/** It is asked only of containers that are no installed servers. So one with a server's image runs a client, such as `psql`. */
+/** Whether the container runs once. It must not be a server that the harness starts, so one with a server's image runs a client, such as `psql`. */
 export function isJob(container: Container, all: readonly Container[]): boolean {
   const { name, written, sort } = container;
   const isAwaited = all.some(({ written: { depends_on: dependencies } }) =>

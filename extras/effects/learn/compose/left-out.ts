@@ -1,11 +1,14 @@
-/** The services and fields of a Compose file that a draft does not have. Each gets a line under `guessed`. */
+/**
+ * Decides for `draft.ts` which services of a Compose file the draft keeps. It leaves out tools such as Grafana, services of inactive profiles, and those with
+ * no replica. Each of these, and each field that is not read, gets a line under `guessed`.
+ */
 import { misspeltName } from '../../../../model/nearest-name.ts';
 import { sortOf } from './images.ts';
 import type { Project } from './project.ts';
 import { type ComposeFile, type ComposeService, serviceSchema } from './schema.ts';
 
 const READ_FIELDS = [...Object.keys(serviceSchema.shape), 'extends'];
-/** These say how Docker looks after a container, and change nothing that the service does. */
+/** These fields say how Docker looks after a container, and change nothing that the service does. */
 const DOCKER_FIELDS =
   /^(?:x-.*|restart|logging|labels|platform|pull_policy|tty|stdin_open|init|develop|stop_\w+|mem_\w+|cpu\w+|shm_size|ulimits|cap_\w+|security_opt|read_only|user)$/;
 const TOP_FIELDS = /^(?:x-.*|version|name|include|services|networks|volumes|secrets|configs)$/;

@@ -1,6 +1,6 @@
 /**
- * Decides what stands in the draft for each secret. A password of a server that the harness starts is made up, and is the same
- * everywhere, so Redis and its clients agree. Any other secret comes from a variable under `passEnv`.
+ * The last step of `draft.ts`: it replaces each secret's token (`secrets.ts`) in the drafted services. A password of a server that the harness starts is made
+ * up, and is the same everywhere, so Redis and its clients agree. Any other secret comes from a variable under `passEnv`.
  */
 import type { Container } from './container.ts';
 import { namesHost } from './hosts.ts';
@@ -73,13 +73,18 @@ export function withoutSecrets(
   return { services, passEnv };
 }
 
-/** A password in a URL is encoded, and is still the same as the server's. */
+/**
+ * Returns a text that is equal for the same secret. A password in a URL is encoded, and is still the same as the server's. An unset one is known by its name.
+ */
 function identityOf({ name, value }: Secret): string {
   if (value === undefined) return `\0${name}`;
   return value.replace(/%([0-7][\da-f])/gi, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)));
 }
 
-/** The secrets that a server is started with, that stand beside its host name, or that are named after its kind. */
+/**
+ * Returns the identities of the servers' passwords: the secrets that a server is started with, that stand beside its host name, or that are named after its
+ * kind.
+ */
 function loginsOf(
   drafted: WithoutSecrets['services'],
   containers: readonly Container[],
@@ -90,7 +95,7 @@ function loginsOf(
   const hosts = Object.entries(drafted).flatMap(([name, { kind, aliases = [] }]) =>
     kind === undefined ? [] : [name, ...aliases],
   );
-  /** A server may get a whole `env_file`, with the keys of providers. */
+  /** Of a server, only the command counts as a whole, since its variables may come from a shared `env_file` with the keys of providers. */
   const ofServers = servers.flatMap(({ words }) => words);
   const variables = [...servers, ...Object.values(drafted)].flatMap(({ env = {} }) => Object.entries(env));
   const isLogin = ([name, value]: readonly [string, string]) =>

@@ -18,7 +18,7 @@ const OVERRIDE_FILES = ['compose', 'docker-compose'].flatMap((stem) => [
   `${stem}.override.yaml`,
 ]);
 
-/** The files that `docker compose up` reads, in their order. */
+/** Returns the files that `docker compose up` reads, in their order. */
 export function filesOfProject(path: string, lookup: Lookup, { files, folder }: Project): readonly string[] {
   const listed = lookup('COMPOSE_FILE')?.split(lookup('COMPOSE_PATH_SEPARATOR') ?? delimiter) ?? [];
   const paths = listed.map((each) => resolve(folder, each));
@@ -30,7 +30,7 @@ export function filesOfProject(path: string, lookup: Lookup, { files, folder }: 
 const servicesIn = (document: unknown): readonly (readonly [string, unknown])[] =>
   Object.entries(Object(pointedAt(document, '/services')));
 
-/** What the document at `path` takes from elsewhere, in words. */
+/** Names what the document at `path` takes from other files. If the list is empty, no merge is needed. */
 export function furtherParts(document: unknown, path: string, paths: readonly string[]): readonly string[] {
   const extending = servicesIn(document).filter(([, service]) => isObject(service) && 'extends' in service);
   return [
@@ -43,7 +43,7 @@ export function furtherParts(document: unknown, path: string, paths: readonly st
 export interface Inclusions {
   /** An included project has variables of its own, which the merged file does not mention. An earlier file outranks a later one. */
   readonly envFilesByService: ReadonlyMap<string, readonly string[]>;
-  /** Those of all Compose files that were read. */
+  /** The lines of all Compose files that were read. */
   readonly lines: readonly string[];
 }
 

@@ -1,4 +1,7 @@
-/** Which file of the project a path in a container stands for, as volumes and the Dockerfile's COPY show. */
+/**
+ * Finds out which file of the project a path in a container stands for, as volumes and the Dockerfile's COPY show. With `COPY src /app`, the path
+ * `/app/main.js` is the project's `src/main.js`. Commands, init scripts and the configuration of nginx are all found this way.
+ */
 import { basename, dirname, join, posix, resolve } from 'node:path';
 import type { Stage } from './dockerfile.ts';
 import type { Files } from './project.ts';
@@ -13,7 +16,7 @@ export interface Mount {
 interface Volume {
   readonly source: string;
   readonly target: string;
-  /** Its source is a path. Otherwise it is a name, and the volume has no files of the project. */
+  /** True if the source is a path. Otherwise it is a name, and the volume has no files of the project. */
   readonly isBound: boolean;
 }
 
@@ -33,6 +36,7 @@ export const volumesOf = (service: ComposeService, folder: string): readonly Mou
     .filter(({ isBound }) => isBound)
     .map(({ source, target }) => ({ inContainer: posix.resolve('/', target), onHost: resolve(folder, source) }));
 
+/** Returns a mount for each COPY of a stage. A copy from an earlier stage is followed back to the build context. */
 export function copiesOf(stage: Stage, context: string, files: Files): readonly Mount[] {
   return stage.copies.flatMap(({ source, target, from }) => {
     const earlier = from && copiesOf(from, context, files);
@@ -51,7 +55,7 @@ export function copiesOf(stage: Stage, context: string, files: Files): readonly 
   });
 }
 
-/** The files that a name with `*` stands for. */
+/** Returns the files that a name with `*` stands for. */
 function matchesOf(path: string, files: Files): readonly string[] {
   if (!basename(path).includes('*')) return [resolve(path)];
   const literals = basename(path)
@@ -62,13 +66,16 @@ function matchesOf(path: string, files: Files): readonly string[] {
   return names.map((name) => join(dirname(path), name));
 }
 
-/** The rest of `path` after `folder`. Undefined if it lies elsewhere. */
+/** Returns the rest of `path` after `folder`, or undefined if the path lies elsewhere. */
 function pathBelow(folder: string, path: string): string | undefined {
   const rest = posix.relative(folder, path);
   return rest.split('/')[0] === '..' ? undefined : rest;
 }
 
-/** A file that exists is preferred. One that does not may be made by a build, unless its mount is the whole root. */
+/**
+ * Returns the project's path for a path in the container. A file that exists is preferred. One that does not may be made by a build, unless its mount is the
+ * whole root.
+ */
 export function hostPathOf(path: string, mounts: readonly Mount[], files: Files): string | undefined {
   const candidates = mounts.toReversed().flatMap(({ inContainer, onHost }) => {
     const rest = pathBelow(inContainer, path);
@@ -77,7 +84,7 @@ export function hostPathOf(path: string, mounts: readonly Mount[], files: Files)
   return (candidates.find((each) => files.exists(each.path)) ?? candidates.find((each) => !each.isOfRoot))?.path;
 }
 
-/** The project's files in a folder of the container, in the order of their names there. */
+/** Returns the project's files in a folder of the container, in the order of their names there. */
 export function filesIn(folder: string, mounts: readonly Mount[], files: Files): readonly Mount[] {
   const ofFolder = hostPathOf(folder, mounts, files);
   const mounted = mounts.filter(({ inContainer }) => posix.dirname(inContainer) === folder);

@@ -1,6 +1,6 @@
 /**
- * Starts the machine's nginx with the configuration of a container. On a host of the harness, a process cannot become another user
- * and can write only in `{dir}`. So the command runs nginx as one process, on a copy of the configuration without users and logs.
+ * Drafts for `services.ts` a command that starts the machine's nginx with the configuration of a container. Under the harness, a process cannot become another
+ * user, and can write only in its folder `{dir}`. So the command runs nginx as one process, on a copy of the configuration without users and logs.
  */
 import { relative } from 'node:path';
 import { shellWord } from '../../../../conformance/io/launch/shell.ts';
@@ -11,12 +11,13 @@ import { type DraftedService, type Project, unlessEmpty } from './project.ts';
 
 export interface Configuration {
   readonly paths: readonly string[];
-  /** The files are those of `conf.d`, which belong inside the block `http`. */
+  /** True if the files are those of `conf.d`, which belong inside the block `http`. */
   readonly isPart: boolean;
-  /** Without comments. */
+  /** The text of all these files, without comments. */
   readonly text: string;
 }
 
+/** `sed` removes these directives from the copy. */
 const REMOVED = String.raw`(user|pid|daemon|master_process|error_log|access_log|[a-z_]+_temp_path)\s[^;]*|include\s[^;]*mime.types|listen\s+\[[^;]*`;
 const TEMPORARY_FOLDERS = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((use) => `${use}_temp_path tmp;`);
 const GLOBALS = 'daemon off; master_process off; user root root; pid nginx.pid; error_log stderr;';

@@ -1,10 +1,13 @@
-/** The ports at which a service takes requests. */
+/**
+ * Finds the ports at which a container takes requests, for `services.ts`. It looks at the command, at `ports` and `expose`, and at the addresses by which other
+ * services call it. If none of those has a port, it guesses one from PORT, EXPOSE or the server's default.
+ */
 import type { Container } from './container.ts';
 import { hostsOf, portsAfter } from './hosts.ts';
 import type { Project } from './project.ts';
 import type { ComposeService } from './schema.ts';
 
-/** Node, Java and Python are debugged at these. */
+/** Node, Java and Python are debugged at these ports. */
 const DEBUG_PORTS = [9229, 5005, 5678];
 const LISTENS_AT = /(?:0\.0\.0\.0:|\[::\]:|(?:\s-b|--bind)[ =]:|--(?:server\.)?port[ =]|runserver )(\d+)/;
 /** Where these servers listen unless they are told otherwise. */
@@ -15,7 +18,7 @@ const DEFAULT_PORTS: readonly (readonly [RegExp, number])[] = [
 ];
 const WORKER = /(?<!--|uvicorn\.?|workers\.)worker|consumer|celery|sidekiq|relay|scheduler|cron/i;
 
-/** The first number of `80`, `80/tcp` or `80-89`. Undefined for UDP, and for what is no port. */
+/** Returns the first number of `80`, `80/tcp` or `80-89`. The result is undefined for UDP, and for what is no port. */
 export function portIn(written: string | number | undefined): number | undefined {
   const port = Number(/^(\d+)(?:-\d+)?(?:\/tcp)?$/i.exec(String(written).trim())?.[1]);
   return port >= 1 && port <= 65_535 ? port : undefined;
@@ -31,19 +34,19 @@ function targetOf(mapping: Mapping): string {
 const publishedOf = (mapping: Mapping): number | undefined =>
   portIn(typeof mapping === 'object' ? mapping.published : String(mapping).split(':').at(-2));
 
-/** It can be reached from outside at a fixed port. */
+/** Whether the service can be reached from outside at a fixed port. */
 export const isPublished = ({ ports }: ComposeService): boolean =>
   (ports ?? []).some((each) => publishedOf(each) !== undefined);
 
-/** The port of the container to which this port of the machine leads. */
+/** Returns the port of the container to which this port of the machine leads. */
 export function portPublishedAs(port: number, { ports }: ComposeService): number | undefined {
   const mapping = ports?.find((each) => publishedOf(each) === port);
   return mapping === undefined ? undefined : portIn(targetOf(mapping));
 }
 
 /**
- * The first is the one for clients. `callers`: the variables, commands and configurations of the other services, which may name a
- * port of it.
+ * Returns the container's ports, of which the first is the one for clients. `callers` is the text of the variables, commands and configurations of the other
+ * services, which may name a port of this one.
  */
 export function portsOf(container: Container, callers: string, { guess }: Project): readonly number[] {
   const { name, written, words, env, exposed } = container;

@@ -1,10 +1,13 @@
-/** What the parts of a draft from a Compose file share. They read files only through a `Project`, and so stay pure. */
+/**
+ * Defines what all files of this folder share while they draft an effects file from a Compose file. They read files only through a `Project`, and so stay pure,
+ * and can be tested without a disk. `../compose.ts` supplies the real `Files`.
+ */
 
 /** All paths are absolute. */
 export interface Files {
-  /** Undefined if there is no such file. */
+  /** Returns the text of a file, or undefined if it cannot be read. */
   text(path: string): string | undefined;
-  /** The sorted names in a folder. Undefined if there is no such folder. */
+  /** Returns the sorted names in a folder, or undefined if there is no such folder. */
   names(path: string): readonly string[] | undefined;
   exists(path: string): boolean;
 }
@@ -17,7 +20,7 @@ export interface Project {
   readonly folder: string;
   /** The folder in which the draft is saved. */
   readonly here: string;
-  /** Adds a line to `guessed`. */
+  /** Adds a line to the draft's `guessed`, which lists what the user should check. */
   readonly guess: (line: string) => void;
 }
 

@@ -30,7 +30,10 @@ export function isCredential(name: string, value: string): boolean {
 
 export type Span = readonly [start: number, end: number];
 
-/** In each, the group `secret` is one. If there is a group `name`, that must be the name of a credential. */
+/**
+ * In each pattern, the group `secret` matches a secret. If there is a group `name`, that must be the name of a credential. In order, they find the password of
+ * a URL, the token of a NATS URL, a token in a URL's path, the password of a Go MySQL address, `name=value`, and `--name value`.
+ */
 const SECRET_PLACES: readonly RegExp[] = [
   /:\/\/[^\s/:]*:(?!\d{1,5}(?:[/,;\s]|$))(?<secret>(?:(?!:\/\/).)+)@/dg,
   /\b(?:nats|tls):\/\/(?<secret>[^\s/:@]+)@/dg,
@@ -40,7 +43,7 @@ const SECRET_PLACES: readonly RegExp[] = [
   /(?<![\w-])--?(?<name>[\w.-]+)\s+(?=(?<secret>"[^"]*"|'[^']*'|[^\s-]\S*))/dg,
 ];
 
-/** Where a string has a password: in a URL, in a connection string, or after an option. */
+/** Returns where a string has a password: in a URL, in a connection string, or after an option. */
 export function secretSpansIn(text: string): readonly Span[] {
   const matches = SECRET_PLACES.flatMap((pattern) => [...text.matchAll(pattern)]);
   return matches.flatMap(({ groups, indices }) => {
@@ -56,7 +59,7 @@ export interface Secret {
   readonly name: string;
   /** Undefined if the variable is not set. */
   readonly value: string | undefined;
-  /** It is only the password within the variable's value. */
+  /** True if the secret is only the password within the variable's value. */
   readonly isPart: boolean;
 }
 
@@ -73,7 +76,7 @@ export class Secrets {
     return `FINALITYSECRET${this.all.push({ name, value: value && this.revealed(value), isPart }) - 1}X`;
   }
 
-  /** The value of a variable, with a token for the whole of it or for each password in it. */
+  /** Returns the value of a variable, with a token for the whole of it or for each password in it. */
   hidden(name: string, value: string): string {
     if (isCredential(name, value)) return this.tokenFor(name, value);
     let [text, rest, position] = ['', '', 0];
@@ -85,6 +88,7 @@ export class Secrets {
       position = end;
     }
     const tail = value.slice(position);
+    // `rest` is the value without the passwords that were found and without their names. If it still looks secret, the whole value is hidden.
     const withoutPasswords = (rest + tail).replace(TOKEN, '').replace(/:@/g, '@');
     const isSecret = this.looksSecret(SETTING.test(wordsOf(name)) ? 'VALUE' : name, withoutPasswords);
     return isSecret ? this.tokenFor(name, value) : text + tail;

@@ -1,4 +1,8 @@
-/** From the containers of a Compose file to the services of a draft. */
+/**
+ * Turns the containers of a Compose file into the services of a draft, for `draft.ts`. A container is a server that the harness starts itself (`installed.ts`),
+ * a job that becomes a database's `setup` (`jobs.ts`), or one of the user's own services. The order of the result matters: the first service gets the client's
+ * requests.
+ */
 import { relative } from 'node:path';
 import { commandOf } from './command.ts';
 import { type Container, dependsOn } from './container.ts';
@@ -73,7 +77,7 @@ function ownService(container: Container, { containers, project }: System): Draf
   const folder = relative(project.here, cwd);
   return {
     run,
-    /** Without `run`, it is `cwd` that tells the service from a mock, so that the reader asks for its command. */
+    /** Without `run`, it is `cwd` that tells the service from a mock, so that the parser of effects files asks for its command. */
     cwd: folder || (run === undefined ? '.' : undefined),
     port,
     ports: unlessEmpty(ports),
@@ -96,7 +100,10 @@ function adviceWithoutCommand(container: Container): string {
   return `no command is known for ${what}. Add "run" and "cwd", or delete the service.`;
 }
 
-/** The first service gets the requests. That is the published one which no other calls, or else a published gateway. */
+/**
+ * Ranks a service as a candidate for the first place, which gets the requests. A published port counts most, then a known command, then that it is a gateway or
+ * that no other service calls it.
+ */
 function rankOf(container: Container, { port, run }: DraftedService, { containers, project }: System): number {
   if (port === undefined || container.sort === 'server') return 0;
   const calls = (other: Container) =>

@@ -1,4 +1,7 @@
-/** The values that a Compose file takes from `.env`, from `env_file` and from the environment, with tokens in place of all that may be secret. */
+/**
+ * Fills in the values that a Compose file takes from `.env`, from `env_file` and from the environment, for `draft.ts`. Whatever may be secret becomes a token
+ * (`secrets.ts`). A value from those sources is copied into the draft only if it says how the services reach each other (`wiring.ts`).
+ */
 import { relative, resolve } from 'node:path';
 import { isObject } from '../../../../conformance/io/values.ts';
 import { type EnvEntry, readEnvFile } from './env-file.ts';
@@ -24,7 +27,7 @@ export class ProjectVariables {
   private readonly usedAsSecret = new Set<string>();
   /** The names in `.env`, and in the like files of included projects. */
   readonly namesInFiles = new Set<string>();
-  /** Those of the environment and of `.env`. */
+  /** Looks a variable up in the environment, and then in `.env`. */
   readonly lookup: Lookup;
   private readonly ofIncludedServices = new Map<string, Lookup>();
 
@@ -48,7 +51,10 @@ export class ProjectVariables {
         );
   }
 
-  /** The first pass finds the variables that are used as passwords, so that the second hides them in all places. */
+  /**
+   * Returns the document with its variables filled in. The first pass finds the variables that are used as passwords, so that the second hides them in all
+   * places.
+   */
   interpolated(document: unknown): unknown {
     const plain = this.mapTemplates(document, (name, template, lookup) =>
       joined(this.inspected(name, template, lookup)),
@@ -64,7 +70,7 @@ export class ProjectVariables {
     );
   }
 
-  /** What a service gets from `env_file` and `environment`. */
+  /** Returns the variables that a service gets from `env_file` and `environment`. */
   environmentOf(serviceName: string, service: ComposeService): Variables {
     const env = new Map<string, string>();
     const ofProject = this.ofIncludedServices.get(serviceName) ?? this.lookup;
@@ -86,7 +92,7 @@ export class ProjectVariables {
     return Object.fromEntries(env);
   }
 
-  /** A variable that `outer` has keeps its value. */
+  /** Returns a lookup that also has the variables of a file. A variable that `outer` has keeps its value. */
   private withFile(outer: Lookup, path: string): Lookup {
     const own = new Map<string, string>();
     const lookup: Lookup = (name) => outer(name) ?? own.get(name);
@@ -146,7 +152,7 @@ export class ProjectVariables {
     return pieces;
   }
 
-  /** `isLayout`: the draft does not copy the text, but finds ports, files and images by it. */
+  /** Interpolates a template, with tokens for secrets. `isLayout` means that the draft does not copy the text, but finds ports, files and images by it. */
   private filled(name: string, template: string, lookup: Lookup, isLayout = false): string {
     const textOf = ({ text, variable, isUnset }: Piece): string => {
       if (variable === undefined) return text;
@@ -161,7 +167,7 @@ export class ProjectVariables {
     return this.inspected(name, template, lookup).map(textOf).join('');
   }
 
-  /** No name or form tells a secret. So a value is copied only if it says how the services reach each other, and then without passwords. */
+  /** Neither a name nor a form reliably tells a secret. So a value is copied only if it says how the services reach each other, and then without passwords. */
   private hiddenUnlessWiring(name: string, value: string): string {
     const hidden = this.hidden(name, value);
     return isWiring(name, hidden, this.hosts) ? hidden : this.secrets.tokenFor(name, value);

@@ -1,7 +1,10 @@
-/** The only values of an `env_file` or of `.env` that a draft needs, and so copies: those that say how its services reach each other. */
+/**
+ * Tells `variables.ts` whether a value of an `env_file` or of `.env` is *wiring*: a port, or the address of another service. A draft needs only such values,
+ * and copies no others, since any other may be a secret. A pattern that accepts more can therefore leak a secret into the draft.
+ */
 import { withoutTokens } from './secrets.ts';
 
-/** Such as `db`, `db:5432` and `jdbc:postgresql://app:@db:5432/shop`, which has a token for its password. The path is one word at most. */
+/** This matches `db`, `db:5432` and `jdbc:postgresql://app:@db:5432/shop`, whose password was a token and has been removed. The path is one word at most. */
 const ADDRESS = /^(?:[a-z\d+:]+:\/\/(?:[a-z_]*(?::)?@)?)?(?<host>[\w.-]+)(?::\d{1,5})?(?:\/(?:[a-z_]*|\d{1,2}))?$/;
 
 /** `value` has tokens for its known secrets. `hosts` are the names of the services. */
