@@ -1,4 +1,7 @@
-/** What docs/extras/a2a/a2a-compensation-extension.md demands beside the clauses of the source: of delegators, and of agents. */
+/**
+ * Lists the rules that our A2A extension (docs/extras/a2a/a2a-compensation-extension.md) adds to the GATE clauses, for delegators and for agents. Cases name
+ * these ids, and reports print the texts.
+ */
 export const DELEGATOR_RULES = {
   'A2A-BINDING': 'A statement counts only under the key of the revocation that it answers.',
   'A2A-CARD':

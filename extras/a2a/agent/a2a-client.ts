@@ -1,6 +1,6 @@
 /**
- * What a delegator says to an agent, and what it hears. This file alone knows the wire: JSON-RPC of A2A 1.0, or of 0.3
- * if the agent speaks nothing newer. Whatever the agent does, a call ends with a reply that says what came.
+ * The A2A client by which the harness, as the delegator, talks to the agent under test. Only this file knows the wire format: JSON-RPC of A2A 1.0, or of 0.3
+ * if the agent speaks nothing newer. An order, a poll, a cancel or a question never rejects: a timeout or an unreadable response is a reply too.
  */
 
 import * as z from 'zod';
@@ -24,7 +24,7 @@ export interface SeenTask {
   readonly contextId?: string | undefined;
   /** `canceled` for TASK_STATE_CANCELED. */
   readonly state: string;
-  /** What stands under the URI of the extension. */
+  /** The task's metadata under the URI of the compensation extension. */
   readonly data: unknown;
 }
 
@@ -32,7 +32,7 @@ export type Reply =
   | { readonly kind: 'task'; readonly task: SeenTask }
   | { readonly kind: 'message'; readonly text: string; readonly data: unknown }
   | { readonly kind: 'error'; readonly error: ErrorName; readonly saw: string }
-  /** No answer, or one that cannot be read. */
+  /** No readable response came. `saw` describes what happened, for the report. */
   | { readonly kind: 'nothing'; readonly saw: string };
 
 export type ErrorName = 'task not found' | 'task not cancelable' | 'extension required' | 'another';
@@ -46,27 +46,26 @@ const ERRORS: Readonly<Record<number, ErrorName>> = {
 export interface Address {
   readonly url: string;
   readonly tenant?: string;
-  /** It speaks A2A 0.3, and not 1.0. */
+  /** True if the agent speaks A2A 0.3, and not 1.0. */
   readonly isEarlier?: true;
 }
 
-/** What happens to the agent's messages besides. */
 export interface ClientOptions {
-  /** Of every request, for example credentials. */
+  /** These headers go with every request, for example credentials. */
   readonly headers: Readonly<Record<string, string>>;
   readonly responseTimeoutMs: number;
   /** Aborted when the case is over. */
   readonly signal: AbortSignal;
-  /** `>`: to the agent; `<`: from it; `!`: trouble on the wire. */
+  /** Writes a line to the transcript. `>` marks a request, `<` a response, and `!` a transport error. */
   readonly note: (sign: '>' | '<' | '!', what: object) => void;
 }
 
-/** A statement of the longest kind, and what is around it. */
-const LONGEST_ANSWER = 2 ** 21;
-/** Patience is counted in these: if this process was busy for longer, it read no answer in that time. */
-const STRETCH_MS = 50;
+/** The size limit of a response leaves room for the longest statement and its envelope. */
+const MAX_RESPONSE_BYTES = 2 ** 21;
+/** The timeout counts ticks of this length, so that time in which the harness itself was too busy to read does not count against the agent. */
+const TICK_MS = 50;
 
-/** An agent may limit the rate of requests. Such a request is repeated for as long as patience lasts. */
+/** An agent may limit the rate of requests. A throttled request is retried until the timeout. */
 const TOO_MANY_REQUESTS = 429;
 const THROTTLED_MS = 500;
 /** A busy agent may close an idle connection without reading the request that has just come on it. */
@@ -121,20 +120,20 @@ export class A2aClient {
     this.options = options;
   }
 
-  /** JSON at a URL, past every cache; rejects with the reason why there is none. */
+  /** Fetches JSON from a URL, bypassing caches. It rejects with the reason if there is no JSON. */
   async document(url: string): Promise<unknown> {
-    const { status, text: body } = await this.sent(url, {
+    const { status, text: body } = await this.sendWithRetries(url, {
       method: 'GET',
       headers: { 'cache-control': 'no-cache', 'a2a-version': '1.0' },
     });
     if (status !== 200) throw new Error(`${url} answers HTTP ${status}`);
     const read = jsonIn(body);
-    if (read === undefined) throw new Error(`${url} is no JSON: ${said(body)}`);
+    if (read === undefined) throw new Error(`${url} is no JSON: ${oneLine(body)}`);
     this.options.note('<', Object(read) as object);
     return read;
   }
 
-  /** New work. `stream`: with an answer that begins before the work is done. */
+  /** Sends the text `words` as new work. With `stream`, the response is a stream that begins before the work is done. */
   order(at: Address, words: string, contextId: string | undefined, messageId: string, stream: boolean): Promise<Reply> {
     const message = { messageId, contextId, role: 'ROLE_USER', parts: [{ text: words }] };
     return stream
@@ -146,20 +145,20 @@ export class A2aClient {
     return this.call(at, 'GetTask', { id }, false);
   }
 
-  /** The tasks of a context: the way to one whose order is not answered yet. */
+  /** Lists the tasks of a context. This finds a task whose order has no response yet. */
   async list(at: Address, contextId: string): Promise<readonly SeenTask[]> {
     const { result } = Object(await this.ask(at, 'ListTasks', { contextId }, false)) as { readonly result?: unknown };
     const { tasks } = Object(result) as { readonly tasks?: unknown };
     return Array.isArray(tasks) ? tasks.flatMap((task) => seenTask(task) ?? []) : [];
   }
 
-  /** `data`: of the extension; undefined for an agent that does not have it. */
+  /** `data` is the extension's metadata, or undefined for a plain A2A cancel. */
   cancel(at: Address, id: string, data: object | undefined): Promise<Reply> {
     const params = data === undefined ? { id } : { id, metadata: { [COMPENSATION_URI]: data } };
     return this.call(at, 'CancelTask', params, data !== undefined);
   }
 
-  /** A question about compensation. `isActive`: with the header that it needs. */
+  /** Asks for compensation. `isActive` sends the header that activates the extension. `together` delays the last byte, so that requests arrive at once. */
   question(
     at: Address,
     messageId: string,
@@ -191,7 +190,7 @@ export class A2aClient {
     return typeof answer === 'string' ? { kind: 'nothing', saw: answer } : replyIn(answer);
   }
 
-  /** The JSON-RPC message that answers, or why there is none. */
+  /** Returns the JSON-RPC response in the form of A2A 1.0, or a string that says why there is none. */
   private async ask(
     { url, tenant, isEarlier }: Address,
     method: string,
@@ -200,8 +199,8 @@ export class A2aClient {
     beforeLastByte?: HttpRequest['beforeLastByte'],
   ): Promise<Readonly<Record<string, unknown>> | string> {
     const id = ++this.lastId;
-    const inNew = { jsonrpc: '2.0', id, method, params: tenant === undefined ? params : { ...params, tenant } };
-    const message = isEarlier ? requestIn03(inNew) : inNew;
+    const requestIn10 = { jsonrpc: '2.0', id, method, params: tenant === undefined ? params : { ...params, tenant } };
+    const message = isEarlier ? requestIn03(requestIn10) : requestIn10;
     this.options.note('>', message);
     const headers = {
       'content-type': 'application/json',
@@ -211,7 +210,7 @@ export class A2aClient {
     };
     try {
       const isEnough = (soFar: string) => firstEvent(soFar) !== undefined;
-      const { status, text: body } = await this.sent(url, {
+      const { status, text: body } = await this.sendWithRetries(url, {
         method: 'POST',
         headers,
         body: JSON.stringify(message),
@@ -220,7 +219,7 @@ export class A2aClient {
       });
       const answer = jsonIn(firstEvent(body) ?? body);
       if (typeof answer !== 'object' || answer === null || !('result' in answer || 'error' in answer))
-        return `HTTP ${status}, and no JSON-RPC answer: ${said(body)}`;
+        return `HTTP ${status}, and no JSON-RPC answer: ${oneLine(body)}`;
       this.options.note('<', answer);
       const response = answer as Readonly<Record<string, unknown>>;
       return isEarlier ? responseFrom03(response) : response;
@@ -231,20 +230,20 @@ export class A2aClient {
     }
   }
 
-  private async sent(url: string, question: HttpRequest): Promise<HttpAnswer> {
+  private async sendWithRetries(url: string, question: HttpRequest): Promise<HttpAnswer> {
     const { headers, responseTimeoutMs, signal } = this.options;
-    /** The signal of `AbortSignal.any` may be forgotten while a body is read, and then it never comes. */
+    /** The signals are combined by hand: that of `AbortSignal.any` may be garbage-collected while a body is read, and then it never fires. */
     const end = new AbortController();
     const cut = () => end.abort(new Error('the case is over'));
     let left = responseTimeoutMs;
     const late = setInterval(() => {
-      left -= STRETCH_MS;
+      left -= TICK_MS;
       if (left <= 0) end.abort(new Error(`no whole answer in ${responseTimeoutMs} ms`));
-    }, STRETCH_MS);
+    }, TICK_MS);
     signal.addEventListener('abort', cut, { once: true });
     if (signal.aborted) cut();
     try {
-      const all = { ...question, headers: { ...headers, ...question.headers }, most: LONGEST_ANSWER };
+      const all = { ...question, headers: { ...headers, ...question.headers }, most: MAX_RESPONSE_BYTES };
       for (let closed = 0; ;) {
         const answer = await exchange(url, all, { signal: end.signal }).catch((error: unknown) => {
           if (!isClosed(error) || ++closed > CLOSED_RETRIES) throw error;
@@ -262,7 +261,7 @@ export class A2aClient {
   }
 }
 
-/** Of a stream of events, the first one that is whole; undefined if the text is no such stream. */
+/** Returns the data of the first complete server-sent event, or undefined if the text has none. */
 function firstEvent(stream: string): string | undefined {
   if (!/^(?:data|event|id|retry|:)/.test(stream.trimStart())) return undefined;
   const whole = stream.split(/\r?\n\r?\n/).slice(0, -1);
@@ -276,16 +275,16 @@ function firstEvent(stream: string): string | undefined {
 function replyIn({ result, error }: Readonly<Record<string, unknown>>): Reply {
   if (error !== undefined && error !== null) {
     const { code, message } = Object(error) as { readonly code?: unknown; readonly message?: unknown };
-    return { kind: 'error', error: ERRORS[Number(code)] ?? 'another', saw: `error ${code}, ${said(String(message))}` };
+    return { kind: 'error', error: ERRORS[Number(code)] ?? 'another', saw: `error ${code}, ${oneLine(String(message))}` };
   }
   const { task, message, statusUpdate } = Object(result) as Readonly<Record<string, unknown>>;
   const update = updateSchema.safeParse(statusUpdate).data;
   const seen = seenTask(task ?? result) ?? (update && seenTask({ ...update, id: update.taskId }));
   if (seen !== undefined) return { kind: 'task', task: seen };
-  const heard = messageSchema.safeParse(message).data;
-  if (heard === undefined) return { kind: 'nothing', saw: `neither task nor message: ${said(JSON.stringify(result))}` };
-  const words = (heard.parts ?? []).map((part) => String((Object(part) as { readonly text?: unknown }).text ?? ''));
-  return { kind: 'message', text: said(words.join(' ')), data: heard.metadata?.[COMPENSATION_URI] };
+  const agentMessage = messageSchema.safeParse(message).data;
+  if (agentMessage === undefined) return { kind: 'nothing', saw: `neither task nor message: ${oneLine(JSON.stringify(result))}` };
+  const words = (agentMessage.parts ?? []).map((part) => String((Object(part) as { readonly text?: unknown }).text ?? ''));
+  return { kind: 'message', text: oneLine(words.join(' ')), data: agentMessage.metadata?.[COMPENSATION_URI] };
 }
 
 function seenTask(value: unknown): SeenTask | undefined {
@@ -296,8 +295,8 @@ function seenTask(value: unknown): SeenTask | undefined {
   return { id: task.id, state, contextId, data: task.metadata?.[COMPENSATION_URI] };
 }
 
-/** What an agent wrote, for a report: short, and on one line. */
-function said(words: string | undefined): string {
+/** Shortens a text of the agent to one line, for a report. */
+function oneLine(words: string | undefined): string {
   const line = (words ?? '').replaceAll(/\s+/g, ' ').trim();
   if (line === '') return 'an empty text';
   return excerpt(line);

@@ -1,4 +1,7 @@
-/** An agent by its URL, or the built-in one. It is started and killed by commands, if there are any. */
+/**
+ * Turns the target and the options of `finality test agent` into a `Target`, or into a usage error (`refused`). The target is the URL of an agent or
+ * `builtin:reference`. The user's commands, such as `--start-cmd`, start and kill the agent if they are given.
+ */
 
 import { CommandedServer } from '../../../conformance/harness/process/targets/commanded-server.ts';
 import type { HttpCommands } from '../../../conformance/harness/process/targets/http.ts';
@@ -8,7 +11,7 @@ import { readCardKey } from './card-key.ts';
 import { referenceTarget } from './reference-target.ts';
 import { serviceTarget } from './service-target.ts';
 
-/** Undefined if it is neither a URL nor the built-in agent. */
+/** Returns undefined if `name` is neither a URL nor the built-in agent. */
 export function agentTarget(
   name: string,
   commands: HttpCommands,

@@ -1,4 +1,4 @@
-/** A question about compensation with its answer, and how a report speaks of both. */
+/** Pairs a question about compensation with the agent's reply. Its helpers classify that reply, and describe it for a report. */
 import type { CompensationAnswer } from '../../../model/delegation/extension.ts';
 import type { Reply } from './a2a-client.ts';
 import type { Question } from './questions.ts';
@@ -8,11 +8,12 @@ export interface Asked {
   readonly question: Question;
   readonly subject: Subject;
   readonly reply: Reply;
-  /** Undefined if the reply holds no answer. */
+  /** The extension's data in the reply, or undefined if the reply has none. */
   readonly answer: CompensationAnswer | undefined;
 }
 
 export const isPending = ({ answer }: Asked): boolean => answer?.type === 'pending';
+/** Whether the failure may pass by itself: no readable response, or an error code that the client does not know (`another`). */
 export const isAccident = ({ reply }: Asked): boolean =>
   reply.kind === 'nothing' || (reply.kind === 'error' && reply.error === 'another');
 

@@ -1,4 +1,7 @@
-/** `--card-key`: whether the signature of a card verifies (A2A-CARD). */
+/**
+ * Implements `--card-key`: it reads the user's public key, and checks the signature of the agent's card with it (clause A2A-CARD). The A2A SDK and `jose` are
+ * optional packages, so they are loaded only here, on demand.
+ */
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import type { FlattenedJWSInput } from 'jose';
@@ -10,7 +13,7 @@ import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { isJsonObject } from '../../../model/json/canonical-json.ts';
 import { type SignedText, signedTexts } from './signed-texts.ts';
 
-/** `file` has one key, as a JWK or in PEM. No problem quotes it, since it may be a private one. */
+/** Reads one key, as a JWK or in PEM, from `file` (`-` is stdin). No error message quotes the content, since it may be a private key. */
 export function readCardKey(file: string): Parsed<KeyObject> {
   const problems = missing(['@a2a-js/sdk', 'jose']).map((each) => ({ ...each, pointer: '--card-key' }));
   if (problems.length > 0) return { ok: false, problems };
@@ -36,8 +39,8 @@ function keyIn(file: string): KeyObject {
 }
 
 /**
- * The text that a signature of the card verifies over; undefined if there is none. `card`: as it was served. One signature
- * is enough, since a card has two while its key is changed.
+ * Signers serialize a card in different ways. This returns the serialization of the served `card` over which a signature verifies, or undefined. One valid
+ * signature is enough, since a card has two while its key is rotated.
  */
 export async function textSignedWith(card: unknown, key: KeyObject): Promise<SignedText | undefined> {
   const { flattenedVerify } = await nativeImport<typeof import('jose')>('jose');

@@ -1,4 +1,4 @@
-/** The card of an agent, as far as a delegator needs it. */
+/** Parses the card of the agent under test into what a delegator needs, and checks that a later card is a legal successor of an earlier one. */
 
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
@@ -11,11 +11,11 @@ export interface Card {
   readonly name: string;
   readonly version: string;
   readonly address: Address;
-  /** Answers can begin before the work is done. */
+  /** True if the agent supports streaming, so that a response can begin before the work is done. */
   readonly streams: boolean;
   readonly isSigned: boolean;
   readonly served: unknown;
-  /** All that it says, without its signatures. */
+  /** The whole card without its signatures, by which a change is detected. */
   readonly content: object;
   /** Undefined if the card does not declare the compensation extension. */
   readonly extension: Declared | undefined;
@@ -24,10 +24,10 @@ export interface Card {
 export type Declared =
   { readonly isRight: true; readonly params: ExtensionParams } | { readonly isRight: false; readonly why: string };
 
-const words = z.string().min(1).max(128);
+const shortText = z.string().min(1).max(128);
 const cardSchema = z.looseObject({
-  name: words.catch('an agent without a name'),
-  version: words.catch('0'),
+  name: shortText.catch('an agent without a name'),
+  version: shortText.catch('0'),
   capabilities: z
     .looseObject({
       streaming: z.boolean().nullish().catch(false),
@@ -39,7 +39,7 @@ const cardSchema = z.looseObject({
 });
 const headerSchema = z.object({ alg: z.string(), kid: z.string() });
 
-/** `base`: as the agent was named, which is where its card is, or what stands before the usual place. */
+/** `base` is the URL that the user gave: either that of the card itself, or the prefix of the well-known path. */
 export const cardUrl = (base: string): string =>
   new URL(base).pathname.endsWith('.json') ? base : `${base.replace(/\/+$/, '')}/.well-known/agent-card.json`;
 
@@ -64,7 +64,7 @@ export function readCard(value: unknown): Card {
     content: { ...read.data, signatures: [] },
     served: value,
     isSigned: (signatures ?? []).some(isSignature),
-    extension: found === undefined ? undefined : declared((found as { readonly params?: unknown }).params),
+    extension: found === undefined ? undefined : parseDeclaration((found as { readonly params?: unknown }).params),
   };
 }
 
@@ -80,14 +80,14 @@ export function wrongSuccession(earlier: Card, later: Card): string | undefined 
   return hasChanged ? `the card has changed, and its serial is still ${now.serial}` : undefined;
 }
 
-function declared(params: unknown): Declared {
+function parseDeclaration(params: unknown): Declared {
   const read = extensionParamsSchema.safeParse(params);
   if (read.success) return { isRight: true, params: read.data };
   const [issue] = read.error.issues;
   return { isRight: false, why: `params of the extension are wrong at "${issue?.path.join('.')}": ${issue?.message}` };
 }
 
-/** Only its form can be checked without the organization's card key. */
+/** Checks only the form of a signature. Verifying it needs the key of `--card-key`. */
 function isSignature(value: unknown): boolean {
   const { protected: header, signature } = Object(value) as Readonly<Record<string, unknown>>;
   if (typeof header !== 'string' || typeof signature !== 'string' || signature === '') return false;

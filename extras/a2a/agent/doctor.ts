@@ -1,4 +1,7 @@
-/** `finality doctor` for an agent: its card, one order, its cancel, and what the agent says became of it. */
+/**
+ * Implements `finality doctor` for an agent: it reads the card, places one order, cancels it, and asks for compensation. Each `note(name, isOk, whatWasSeen,
+ * fix)` prints the result of one of those steps.
+ */
 
 import type { NoteStep } from '../../../conformance/harness/runner/doctor.ts';
 import { Asking } from './asking.ts';
@@ -20,18 +23,18 @@ export async function agentDoctor(trial: AgentTrial, note: NoteStep): Promise<vo
         : extension.why,
     'declare it with the fields that section 1 of docs/extras/a2a/a2a-compensation-extension.md lists',
   );
-  const lane = new Lane(trial);
-  await lane.begin();
-  await reach(lane, 'at once');
-  note('order', true, `${trial.hasProbe ? 'the probe sees an effect of' : 'it works on'} the task ${lane.taskId}`);
-  const asking = new Asking(lane);
-  const sights = new Sights(lane, asking);
-  await lane.cancel();
-  const end = await sights.look('the task is canceled');
+  const sequence = new Lane(trial);
+  await sequence.begin();
+  await reach(sequence, 'at once');
+  note('order', true, `${trial.hasProbe ? 'the probe sees an effect of' : 'it works on'} the task ${sequence.taskId}`);
+  const asking = new Asking(sequence);
+  const checker = new Sights(sequence, asking);
+  await sequence.cancel();
+  const end = await checker.look('the task is canceled');
   note('cancel', end.ok, end.saw, 'end the task when it is canceled');
   if (extension?.isRight !== true) return;
   await asking.ask('as it should be');
-  const statement = await sights.look('the statement is right');
+  const statement = await checker.look('the statement is right');
   note(
     'compensation',
     statement.ok,

@@ -1,12 +1,12 @@
 /**
- * Looks at the system in which the agent's effects happen. Without it the suite judges what the agent says, and not
- * whether that is true.
+ * Defines the JSON-RPC method of the user's probe, which lists the real effects of a task. Without a probe, the suite checks what the agent says, but not
+ * whether that is true. The schemas and their descriptions are published.
  */
 import * as z from 'zod';
 
 const object = z.looseObject;
 
-/** If the probe does not say. */
+/** The default of `callMs`. */
 export const CALL_MS = 1_000;
 
 export const EFFECTS_PROBE = {

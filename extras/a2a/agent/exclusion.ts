@@ -1,30 +1,30 @@
-/** All cases share one agent. Most can go on beside each other, but not beside one that kills it. */
+/** A first-in, first-out readers-writer lock on the agent, which all cases share. Most cases run concurrently, but one that kills the agent runs alone. */
 export class Exclusion {
   private running = 0;
   private isAlone = false;
   private readonly waiting: { readonly alone: boolean; readonly begin: () => void }[] = [];
 
-  /** Resolves when its turn has come, with what ends the turn. In the order of the calls. */
+  /** Waits for the lock, which is exclusive if `alone` is true, and resolves with the function that releases it. */
   enter(alone: boolean): Promise<() => void> {
     return new Promise((resolve) => {
       const begin = () => {
         this.running++;
         this.isAlone = alone;
-        let isOver = false;
+        let isReleased = false;
         resolve(() => {
-          if (isOver) return;
-          isOver = true;
+          if (isReleased) return;
+          isReleased = true;
           this.running--;
           this.isAlone = false;
-          this.next();
+          this.admitWaiting();
         });
       };
       this.waiting.push({ alone, begin });
-      this.next();
+      this.admitWaiting();
     });
   }
 
-  private next(): void {
+  private admitWaiting(): void {
     for (let [first] = this.waiting; first !== undefined; [first] = this.waiting) {
       if (this.isAlone || (first.alone && this.running > 0)) return;
       this.waiting.shift();

@@ -1,4 +1,8 @@
-/** Generated schedules of an agent: the life of one task, with kills and faults, while up to 29 others stand at any point of theirs. */
+/**
+ * Generates and shrinks the random schedules of an agent. A scenario takes one task from its order through a cancel to its statement, with kills and faults,
+ * while up to 29 other tasks are paused at some point of the same path. `caseOf` turns a scenario into the steps of cases/case.ts. Saved schedules contain the
+ * fields and strings of `scenarioSchema`, and seeds depend on the order of the lists and of the draws.
+ */
 import * as z from 'zod';
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
 import { CLIENT_FAULTS, type ClientFault } from '../../../conformance/harness/search/faults.ts';
@@ -29,17 +33,17 @@ export const FAULTS: Readonly<Record<string, ClientFault>> = {
   'reply-lost': { ...repeat, text: 'the reply was lost, and the request was repeated' },
 };
 
-const SAME = see('every statement is the same', 'GATE-29');
+const SAME_STATEMENT = see('every statement is the same', 'GATE-29');
 const ENDED = see('the task is canceled', 'A2A-ENDS');
 
-/** What may happen once there is a statement. */
+/** The steps that may follow the first statement, by the name that a scenario stores. */
 const LATER = {
-  'a question': [ask(), SAME],
-  'many questions': [ask('many at once'), SAME],
-  'the shortest key': [ask('under the shortest key'), SAME],
-  'the longest key': [ask('under the longest key'), SAME],
-  'several keys': [ask('under several keys at once'), SAME],
-  'a cancel': [CANCEL, ask(), SAME],
+  'a question': [ask(), SAME_STATEMENT],
+  'many questions': [ask('many at once'), SAME_STATEMENT],
+  'the shortest key': [ask('under the shortest key'), SAME_STATEMENT],
+  'the longest key': [ask('under the longest key'), SAME_STATEMENT],
+  'several keys': [ask('under several keys at once'), SAME_STATEMENT],
+  'a cancel': [CANCEL, ask(), SAME_STATEMENT],
   'wrong questions': REFUSALS,
   'questions about no task': (
     [
@@ -48,7 +52,7 @@ const LATER = {
       'in another form to another organization',
     ] as const
   ).flatMap((question) => [ask(question), see('the code is right', 'A2A-ERRORS')]),
-  'a restart': [KILL, ask(), SAME],
+  'a restart': [KILL, ask(), SAME_STATEMENT],
 } as const satisfies Readonly<Record<string, readonly Step[]>>;
 const LATER_NAMES = Object.keys(LATER) as (keyof typeof LATER)[];
 
@@ -75,9 +79,9 @@ const WRONG_DATA = ['unfit', 'of another task', 'of another organization', 'none
 const EARLY = ['a question', 'a question under another key', 'wrong questions'] as const;
 const PAUSES = ['at work', 'after the cancel', 'after the statement', 'never revoked'] as const;
 
-const lifeSchema = z.strictObject({
+const taskPlanSchema = z.strictObject({
   moment: z.enum(MOMENTS),
-  /** What comes before the cancel: a right question while the task runs, or wrong ones at the moment. */
+  /** The questions before the cancel: a valid one while the task runs, or invalid ones once it has reached `moment`. */
   early: z.enum(['nothing', ...EARLY]),
   data: z.enum(['right', 'right, unless it has failed', ...WRONG_DATA]),
   /** The first question waits until every call is over. */
@@ -86,18 +90,18 @@ const lifeSchema = z.strictObject({
   later: z.array(z.enum(LATER_NAMES)).max(16),
   hasOddIds: z.boolean(),
 });
-type Life = z.infer<typeof lifeSchema>;
+type TaskPlan = z.infer<typeof taskPlanSchema>;
 
-const scenarioSchema = lifeSchema.extend({
+const scenarioSchema = taskPlanSchema.extend({
   /** Only a schedule that may kill has the agent to itself. */
   kills: z.enum(KILLS),
-  /** Each waits at its `pause` while the first task lives its life. They lead to no restart. */
-  others: z.array(lifeSchema.extend({ pause: z.enum(PAUSES) })).max(29),
+  /** Each of these tasks waits at its `pause` while the main task takes its steps. None of them restarts the agent. */
+  others: z.array(taskPlanSchema.extend({ pause: z.enum(PAUSES) })).max(29),
 });
-type Scenario = z.infer<typeof scenarioSchema>;
-type Other = Scenario['others'][number];
+type AgentScenario = z.infer<typeof scenarioSchema>;
+type OtherTaskPlan = AgentScenario['others'][number];
 
-interface Learnt {
+interface KnownCapabilities {
   readonly hasExtension: boolean | null;
   readonly hasProbe: boolean;
   readonly canCrash: boolean;
@@ -105,7 +109,7 @@ interface Learnt {
   readonly left: string[];
 }
 
-const PLAIN: Life = {
+const SIMPLEST_PLAN: TaskPlan = {
   moment: 'at once',
   early: 'nothing',
   data: 'right',
@@ -115,7 +119,7 @@ const PLAIN: Life = {
   hasOddIds: false,
 };
 
-function beginningOf(moment: Life['moment'], early: Life['early']): readonly Step[] {
+function beginningOf(moment: TaskPlan['moment'], early: TaskPlan['early']): readonly Step[] {
   if (early === 'nothing') return [begin(moment)];
   if (early === 'wrong questions') return [begin(moment), ...REFUSALS];
   return [
@@ -127,8 +131,8 @@ function beginningOf(moment: Life['moment'], early: Life['early']): readonly Ste
   ];
 }
 
-/** A life in its four parts: up to the cancel, the cancel, up to the first statement, and the rest. */
-function partsOf({ moment, early, data, isWatched, first, later }: Life) {
+/** Returns the steps of one task in four parts: up to the cancel, the cancel, up to the first statement, and the rest. */
+function partsOf({ moment, early, data, isWatched, first, later }: TaskPlan) {
   return [
     beginningOf(moment, early),
     [cancel(data)],
@@ -142,7 +146,7 @@ function partsOf({ moment, early, data, isWatched, first, later }: Life) {
   ] as const;
 }
 
-function stepsOf(scenario: Scenario): readonly Step[] {
+function stepsOf(scenario: AgentScenario): readonly Step[] {
   const { kills, moment } = scenario;
   const [begun, canceled, stated, rest] = partsOf(scenario);
   const times = kills.startsWith('twice') ? 2 : 1;
@@ -159,9 +163,9 @@ function stepsOf(scenario: Scenario): readonly Step[] {
   ];
 }
 
-function otherOf({ pause, ...life }: Other): OtherTask {
-  const { hasOddIds, moment, early } = life;
-  const parts = partsOf({ ...life, later: life.later.filter((name) => name !== 'a restart') });
+function otherOf({ pause, ...plan }: OtherTaskPlan): OtherTask {
+  const { hasOddIds, moment, early } = plan;
+  const parts = partsOf({ ...plan, later: plan.later.filter((name) => name !== 'a restart') });
   if (pause === 'never revoked') {
     const spared = see('nothing was reversed', early === 'wrong questions' ? 'A2A-ERRORS' : 'A2A-EFFECTS');
     return { before: [...parts[0], WAIT_FOR_THE_END], after: [spared], isRunning: false, hasOddIds };
@@ -177,22 +181,22 @@ function otherOf({ pause, ...life }: Other): OtherTask {
   };
 }
 
-/** `isBrief`: one of many, which must not keep the agent busy for long. */
-function drawLife(dice: Dice, mayRestart: boolean, isBrief: boolean): Life {
+/** `isBrief` is true for one task of many, which must not keep the agent busy for long. */
+function drawTaskPlan(dice: Dice, mayRestart: boolean, isBrief: boolean): TaskPlan {
   const later = dice.shuffled(LATER_NAMES.filter((name) => name !== 'a restart' || mayRestart));
   return {
     moment: dice.one(isBrief ? MOMENTS.slice(0, 2) : MOMENTS),
     early: dice.chance(isBrief ? 0.9 : 0.5) ? 'nothing' : dice.one(EARLY),
     data: dice.chance(0.4) ? dice.one(WRONG_DATA) : dice.one(['right', 'right, unless it has failed']),
     isWatched: !isBrief && dice.chance(0.4),
-    first: dice.chance(isBrief ? 0.9 : 0.6) ? PLAIN.first : dice.one(['many at once', 'under several keys at once']),
+    first: dice.chance(isBrief ? 0.9 : 0.6) ? SIMPLEST_PLAN.first : dice.one(['many at once', 'under several keys at once']),
     later: later.slice(0, isBrief ? dice.one([0, 0, 0, 1]) : dice.int(1, later.length)),
     hasOddIds: dice.chance(0.15),
   };
 }
 
-/** A kill takes the time of the whole run, so it goes where it meets tasks in many states. */
-function draw(dice: Dice, { canCrash, hasProbe }: Learnt): Scenario {
+/** A schedule with kills blocks all other schedules, so it gets many tasks in different states, to make the most of each kill. */
+function draw(dice: Dice, { canCrash, hasProbe }: KnownCapabilities): AgentScenario {
   const ways = KILLS.slice(2).filter((each) => hasProbe || !each.endsWith('reversal'));
   const kills =
     canCrash && dice.chance(0.45) ? dice.weighted(ways, (way) => (way.startsWith('twice') ? 2 : 1)) : 'never';
@@ -200,14 +204,14 @@ function draw(dice: Dice, { canCrash, hasProbe }: Learnt): Scenario {
   const isBrief = count === 29;
   const pauses = dice.shuffled(isBrief ? PAUSES.slice(0, 3) : PAUSES);
   const others = Array.from({ length: count }, (_, index) => ({
-    ...drawLife(dice, false, isBrief),
+    ...drawTaskPlan(dice, false, isBrief),
     pause: isBrief && index % 2 === 0 ? 'at work' : (pauses[index % pauses.length] ?? 'at work'),
   }));
-  const life = drawLife(dice, kills !== 'never', false);
+  const plan = drawTaskPlan(dice, kills !== 'never', false);
   /** The others must still run at the kill, and the time of a call is known only of an agent that is not crowded. */
-  const isSoon = isBrief || (kills !== 'never' && life.moment === 'when it has ended');
+  const isSoon = isBrief || (kills !== 'never' && plan.moment === 'when it has ended');
   return {
-    ...life,
+    ...plan,
     ...(isSoon && { moment: isBrief ? 'after two effects' : 'in a call' }),
     ...(isBrief && { isWatched: false }),
     kills,
@@ -215,16 +219,16 @@ function draw(dice: Dice, { canCrash, hasProbe }: Learnt): Scenario {
   };
 }
 
-function simpler<Each extends Life>(life: Each): readonly Each[] {
+function simpler<Each extends TaskPlan>(plan: Each): readonly Each[] {
   return [
-    ...Object.entries(PLAIN)
-      .filter(([name, value]) => JSON.stringify(Reflect.get(life, name)) !== JSON.stringify(value))
-      .map(([name, value]) => ({ ...life, [name]: value })),
-    ...life.later.map((_, index) => ({ ...life, later: life.later.toSpliced(index, 1) })),
+    ...Object.entries(SIMPLEST_PLAN)
+      .filter(([name, value]) => JSON.stringify(Reflect.get(plan, name)) !== JSON.stringify(value))
+      .map(([name, value]) => ({ ...plan, [name]: value })),
+    ...plan.later.map((_, index) => ({ ...plan, later: plan.later.toSpliced(index, 1) })),
   ];
 }
 
-function smaller(scenario: Scenario): readonly Scenario[] {
+function smaller(scenario: AgentScenario): readonly AgentScenario[] {
   const { others, kills } = scenario;
   const half = others.length >> 1;
   const fewer = others.length < 2 ? [] : [others.slice(0, half), others.slice(half)];
@@ -237,13 +241,13 @@ function smaller(scenario: Scenario): readonly Scenario[] {
   ];
 }
 
-export const GENERATOR: ScheduleGenerator<Scenario, AgentCase, Learnt> = {
+export const GENERATOR: ScheduleGenerator<AgentScenario, AgentCase, KnownCapabilities> = {
   scenario: scenarioSchema,
   faults: FAULTS,
   defaultRuns: () => 24,
   whyNot: ({ hasExtension }) => (hasExtension === true ? null : 'its card does not declare the compensation extension'),
   baseScenarios: ({ canCrash }) => [
-    { ...PLAIN, moment: 'after two effects', kills: canCrash ? 'at calls' : 'never', later: ['a cancel'], others: [] },
+    { ...SIMPLEST_PLAN, moment: 'after two effects', kills: canCrash ? 'at calls' : 'never', later: ['a cancel'], others: [] },
   ],
   draw,
   smaller,

@@ -1,4 +1,7 @@
-/** The tasks that the harness follows one after another, as their delegator. A generated schedule has lanes side by side. */
+/**
+ * A `TaskSequence` acts as the delegator for one task after another: it orders, polls and cancels the newest task, and records each of those in the trace (for
+ * the monitors) and in the story (for the report). A trial has one main sequence, and one more for each concurrent task.
+ */
 import { createHash } from 'node:crypto';
 import { sleep, watchLateness } from '../../../conformance/io/clock.ts';
 import { CouldNotRun, NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
@@ -17,50 +20,50 @@ import type { AgentTrial } from './trial.ts';
 /** Without a probe the first effect cannot be seen, so the agent gets this time to begin. */
 export const BEGIN_MS = 500;
 const RETRY_MS = 200;
-/** A cancel that gets an error more often than this did not just come too late. */
-const REFUSALS = 3;
+/** After this many failed cancels of a task that then is completed, the errors count as a refusal, and not as a cancel that came too late. */
+const MAX_CANCEL_ERRORS = 3;
 const WRONG_DATA = {
   right: {},
   unfit: { key: 'short' },
   'of another task': { taskId: 'no-such-task' },
   'of another organization': { organization: 'https://other.example' },
 };
-const ODD = ' ü№ %2F:"\'';
+const UNUSUAL_CHARACTERS = ' ü№ %2F:"\'';
 const LONGEST_ID = 128;
 
-/** What the harness has done to a task. It tells apart the reasons for one and the same breach. */
-class Past {
+/** What the harness has done to a task. reasons.ts uses it to tell apart the causes of the same violation. */
+class TaskHistory {
   kills = 0;
   readonly questions: Question[] = [];
   /** A right question came before the cancel. */
   wasAskedEarly = false;
-  /** A cancel had no data of the extension, or unfit ones. */
+  /** A cancel had no data of the extension, or invalid data. */
   hadOtherData = false;
-  /** It had ended by itself when the first cancel came. */
+  /** The task had ended by itself when the first cancel came. */
   wasOver = false;
 }
 
 export class Lane {
-  /** Of its newest task. */
-  past = new Past();
+  /** The history of the newest task. */
+  past = new TaskHistory();
   readonly trial: AgentTrial;
   readonly isFirst: boolean;
-  /** Ids of its tasks. */
+  /** The ids of this sequence's tasks, oldest first. */
   readonly tasks: string[] = [];
-  /** Cancels of the task so far. An agent may forget a task that is canceled again. */
+  /** How often the newest task was canceled. An agent may forget a task that is canceled again. */
   cancels = 0;
   isForgotten = false;
   /** A statement that came with the answer to the cancel. */
   given: Asked | undefined;
-  /** What every cancel was answered, from the first one until the task had completed. */
+  /** The error that every cancel got until the task had completed, if that happened. */
   refusedCancel: string | undefined;
   /** The first cancel of the task was answered with the task, and not with an error. */
   private isCancelAccepted = false;
-  /** Its tasks have a context of their own, with a long and odd id, and the longest key. */
+  /** If true, the context id is long and has unusual characters, and the idempotency key has the greatest length. */
   hasOddIds = false;
   /** How long an earlier task has taken for its first effect. */
   firstEffectMs = 0;
-  /** Ends each line that is told about it. */
+  /** This suffix marks the lines of the sequence in the story. */
   private readonly label: string;
   private readonly context: string | undefined;
   /** The first terminal state with which a cancel was answered. */
@@ -70,7 +73,7 @@ export class Lane {
   private task: SeenTask | undefined;
   private isCanceled = false;
 
-  /** `isApart`: its tasks have a context of their own, so its orders need not wait for those of other lanes. */
+  /** With `isApart`, the tasks get an A2A context of their own, so their orders need not wait for those of other sequences. */
   constructor(trial: AgentTrial, isApart = false) {
     this.trial = trial;
     const { length } = trial.lanes;
@@ -80,7 +83,7 @@ export class Lane {
     trial.lanes.push(this);
   }
 
-  /** The lines of a crowd would hide all others. */
+  /** Adds a line to the story, and returns its index. The tasks of a crowd add none, since their lines would hide all others. */
   tell(...[party, text, kind, cause]: Parameters<Story['tell']>): number | undefined {
     if (this.context !== undefined) return undefined;
     return this.trial.story.tell(party, text + this.label, kind, cause);
@@ -113,7 +116,7 @@ export class Lane {
     if (isTerminal(task) && this.trial.card.streams) task = await ordered(true);
     this.tasks.push(task.id);
     this.task = task;
-    this.past = new Past();
+    this.past = new TaskHistory();
     this.isCanceled = false;
     this.isCancelAccepted = false;
     this.answeredEnd = undefined;
@@ -129,29 +132,30 @@ export class Lane {
     this.tell('agent', `has made a task, which is ${task.state}`, 'message', sent);
   }
 
+  /** Sends the order. If the response is slow, this looks for the new task in the list of its context. */
   private async order(words: string, stream: boolean): Promise<SeenTask> {
     const { address } = this.trial.card;
     const { name, tasks } = this.trial;
-    const contextId = this.hasOddIds ? `${name}${ODD}`.padEnd(LONGEST_ID, 'x') : (this.context ?? name);
+    const contextId = this.hasOddIds ? `${name}${UNUSUAL_CHARACTERS}`.padEnd(LONGEST_ID, 'x') : (this.context ?? name);
     const messageId = `${contextId}-order-${tasks.length + 1}`;
     const reply = this.trial.client.order(address, words, contextId, messageId, stream);
-    let heard: Reply | undefined;
+    let response: Reply | undefined;
     void reply.then((each) => {
-      heard = each;
+      response = each;
     });
     await Promise.race([reply, sleep(BEGIN_MS)]);
-    while (heard === undefined) {
+    while (response === undefined) {
       const found = (await this.trial.client.list(address, contextId)).find(({ id }) => !tasks.includes(id));
       if (found !== undefined) return found;
       await Promise.race([reply, sleep(BEGIN_MS)]);
     }
     /** Section 3.4.1 of A2A lets an agent refuse a context that it has not made. */
-    if (heard.kind === 'error')
-      heard = await this.trial.client.order(address, words, undefined, `${messageId}-again`, stream);
-    if (heard.kind === 'task') return heard.task;
-    if (heard.kind === 'message')
-      throw new NotReached(`it answers the order with a message and no task: "${heard.text}"; give another --order`);
-    throw new CouldNotRun('target', `it does not take the order: ${heard.saw}`);
+    if (response.kind === 'error')
+      response = await this.trial.client.order(address, words, undefined, `${messageId}-again`, stream);
+    if (response.kind === 'task') return response.task;
+    if (response.kind === 'message')
+      throw new NotReached(`it answers the order with a message and no task: "${response.text}"; give another --order`);
+    throw new CouldNotRun('target', `it does not take the order: ${response.saw}`);
   }
 
   get taskId(): string {
@@ -159,7 +163,7 @@ export class Lane {
     return this.task.id;
   }
 
-  /** The task as it is now; undefined if the agent does not know it. */
+  /** Polls the task with GetTask. It returns undefined if the agent does not know the task. */
   async look(taskId = this.taskId): Promise<SeenTask | undefined> {
     const reply = await this.trial.client.look(this.trial.card.address, taskId);
     if (reply.kind === 'task') return reply.task;
@@ -170,7 +174,10 @@ export class Lane {
     );
   }
 
-  /** The first one is repeated until there is an answer: an agent may not take a cancel yet. */
+  /**
+   * Cancels the newest task. The first cancel is retried until it gets a definite response, since an agent may not be ready for it. A later cancel is sent
+   * once (`until` is 0).
+   */
   async cancel(data: Revocation = 'right'): Promise<void> {
     this.trial.lastRequest = 'the cancel';
     this.lateness ??= watchLateness();
@@ -189,11 +196,11 @@ export class Lane {
       }
       this.past.wasOver ||= this.cancels === 0 && reply.kind === 'error' && reply.error !== 'another';
       this.isForgotten = this.cancels++ > 0 && reply.kind === 'error' && reply.error === 'task not found';
-      if (data === 'right') this.given ??= this.givenIn(reply);
+      if (data === 'right') this.given ??= this.statementIn(reply);
       if (this.canceledAt === 0 || until > 0) this.canceledAt = this.trial.now();
       if (until > 0) this.isCancelAccepted = reply.kind === 'task';
       if (reply.kind === 'task' || (reply.kind === 'error' && reply.error !== 'another')) return;
-      if (tries > REFUSALS && (await this.look())?.state === 'completed') {
+      if (tries > MAX_CANCEL_ERRORS && (await this.look())?.state === 'completed') {
         this.refusedCancel = saw;
         return;
       }
@@ -215,7 +222,7 @@ export class Lane {
     this.past.wasAskedEarly ||= !this.isCanceled && this.past.questions.length === 1;
   }
 
-  /** The key of a statement that came with a cancel may be revoked by a restart. */
+  /** Forgets a statement that came with a cancel, since a restart may revoke its signing key. */
   crashed(): void {
     this.given = undefined;
     this.past.kills++;
@@ -226,7 +233,7 @@ export class Lane {
     if (this.task !== undefined) this.breaks({ type: 'restarted' });
   }
 
-  private givenIn(reply: Reply): Asked | undefined {
+  private statementIn(reply: Reply): Asked | undefined {
     if (reply.kind !== 'task' || this.trial.card.extension?.isRight !== true) return undefined;
     const answer = compensationAnswerSchema.safeParse(reply.task.data).data;
     if (answer?.type !== 'statement') return undefined;
@@ -238,7 +245,7 @@ export class Lane {
     return { type: 'revoke', ...this.subject, ...WRONG_DATA[data] };
   }
 
-  /** What the harness asks about: one key for the task. */
+  /** The organization, task and idempotency key that a valid question names. The key is the same for all questions about a task. */
   get subject(): Subject {
     const { extension } = this.trial.card;
     if (extension?.isRight !== true)
@@ -264,19 +271,19 @@ export class Lane {
   }
 
   /**
-   * All that the task had done when every call was over that had begun before the answer to the first cancel. If this
-   * machine is busy, a call may take that much longer.
+   * Waits until every call is over that began before the response to the first cancel, and returns the task's effects. If the harness's event loop has stalled
+   * (`lateness`), the machine is busy, and the wait is that much longer.
    */
   async doneBeforeTheCancel(): Promise<readonly SeenEffect[]> {
     await sleep(await this.msUntilCallsAreOver());
     await sleep(this.lateness?.end() ?? 0);
-    /** The agent may stand still too. Its first answer shows that it runs again, and its second that it has caught up. */
+    /** The agent may have stalled too. Its first response shows that it runs again, and its second that it has caught up. */
     await this.look();
     await this.look();
     return this.effects();
   }
 
-  /** A task that still runs must not go on. */
+  /** Cancels the newest task at the end of a trial, so that it does not go on. */
   async end(): Promise<void> {
     const { trial, task } = this;
     this.lateness?.end();

@@ -1,4 +1,7 @@
-/** Waits until the newest task of a lane has come as far as a case needs it. */
+/**
+ * Waits until the newest task of a `TaskSequence` has reached a `Moment`, such as "after two effects", so that a cancel or a kill hits it there. It polls the
+ * agent and the probe, and throws `NotReached` (the case is not judged) if the order never gets that far.
+ */
 import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun, NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
@@ -6,76 +9,76 @@ import type { Moment } from './cases/case.ts';
 import { BEGIN_MS, type Lane } from './lane.ts';
 import { LOOK_MS, WATCH_MS } from './trial.ts';
 
-/** An effect that follows a cancel so late is none of a call that was under way. */
+/** A cancel comes at least this much earlier than needed, so that a first effect after it cannot stem from a call that was under way. */
 const MARGIN_MS = 1_000;
 
-export async function reach(lane: Lane, moment: Moment): Promise<void> {
-  /** The agent has the answer to its call by then, and may or may not have made the next one. */
-  const pause = () => sleep(lane.trial.longestCallMs / 4);
+export async function reach(sequence: Lane, moment: Moment): Promise<void> {
+  /** After this pause, the agent has the response to its call, and may or may not have made the next call. */
+  const pause = () => sleep(sequence.trial.longestCallMs / 4);
   switch (moment) {
     case 'before any effect':
       return;
     case 'at once':
-      return isAtWork(lane, 1);
+      return waitWhileRunning(sequence, 1);
     case 'in a pause':
-      return isAtWork(lane, 1).then(pause);
+      return waitWhileRunning(sequence, 1).then(pause);
     case 'after two effects':
-      return isAtWork(lane, 2);
+      return waitWhileRunning(sequence, 2);
     case 'in a call':
-      return isInItsThirdCall(lane);
+      return waitForThirdCall(sequence);
     case 'at its first effect':
-      return timeFirstEffect(lane);
+      return timeFirstEffect(sequence);
     case 'before its first effect':
-      return sleep(Math.max(0, lane.firstEffectMs - 2 * lane.trial.longestCallMs - MARGIN_MS));
+      return sleep(Math.max(0, sequence.firstEffectMs - 2 * sequence.trial.longestCallMs - MARGIN_MS));
     case 'before its last effect':
-      return hasEffectsLeft(lane, 1).then(pause);
+      return waitUntilEffectsLeft(sequence, 1).then(pause);
     case 'at its last effect':
-      return hasEffectsLeft(lane, 0);
+      return waitUntilEffectsLeft(sequence, 0);
     case 'when it has ended':
-      return hasEndedOr(lane, Number.POSITIVE_INFINITY);
+      return waitForEndOrEffects(sequence, Number.POSITIVE_INFINITY);
   }
 }
 
 /** No probe sees a call before its effect. If the agent keeps the pace of its first two effects, the third is about to come. */
-async function isInItsThirdCall(lane: Lane): Promise<void> {
-  const { trial } = lane;
-  await isAtWork(lane, 1);
+async function waitForThirdCall(sequence: Lane): Promise<void> {
+  const { trial } = sequence;
+  await waitWhileRunning(sequence, 1);
   const first = trial.now();
-  await isAtWork(lane, 2);
+  await waitWhileRunning(sequence, 2);
   const pace = trial.now() - first;
   await sleep(pace - Math.min(pace, trial.longestCallMs) / 3);
 }
 
-async function timeFirstEffect(lane: Lane): Promise<void> {
-  if (!lane.trial.hasProbe) throw new NotApplicable('only a probe sees the first effect of a task: give --probe');
-  const begun = lane.trial.now();
-  await hasEndedOr(lane, 1);
-  lane.firstEffectMs = lane.trial.now() - begun;
+async function timeFirstEffect(sequence: Lane): Promise<void> {
+  if (!sequence.trial.hasProbe) throw new NotApplicable('only a probe sees the first effect of a task: give --probe');
+  const begun = sequence.trial.now();
+  await waitForEndOrEffects(sequence, 1);
+  sequence.firstEffectMs = sequence.trial.now() - begun;
 }
 
-/** It may end before: a cancel that races with the end is what such a case is about. */
-async function hasEffectsLeft(lane: Lane, left: number): Promise<void> {
-  if (!lane.trial.hasProbe) throw new NotApplicable('only a probe sees the last effect of a task: give --probe');
-  const { length } = await lane.effects(lane.tasks[0]);
-  return hasEndedOr(lane, length - left);
+/** Waits until the task has `left` effects fewer than the first task had. The task may end first: such a case is about that race. */
+async function waitUntilEffectsLeft(sequence: Lane, left: number): Promise<void> {
+  if (!sequence.trial.hasProbe) throw new NotApplicable('only a probe sees the last effect of a task: give --probe');
+  const { length } = await sequence.effects(sequence.tasks[0]);
+  return waitForEndOrEffects(sequence, length - left);
 }
 
-/** Waits until the next look at the task is due, unless the probe sees so many effects before. Other lanes need no exact moment. */
-async function comesTo(lane: Lane, effects: number): Promise<boolean> {
-  const pause = lane.isFirst && Number.isFinite(effects) ? WATCH_MS : LOOK_MS;
-  for (const until = lane.trial.now() + LOOK_MS; lane.trial.now() < until; await sleep(pause))
-    if (Number.isFinite(effects) && (await lane.effects()).length >= effects) return true;
+/** Polls the probe for `LOOK_MS`, and returns whether it has seen that many effects. Only the main sequence needs the exact moment, and polls fast. */
+async function pollForEffects(sequence: Lane, effects: number): Promise<boolean> {
+  const pause = sequence.isFirst && Number.isFinite(effects) ? WATCH_MS : LOOK_MS;
+  for (const until = sequence.trial.now() + LOOK_MS; sequence.trial.now() < until; await sleep(pause))
+    if (Number.isFinite(effects) && (await sequence.effects()).length >= effects) return true;
   return false;
 }
 
-async function hasEndedOr(lane: Lane, effects: number): Promise<void> {
-  for (const until = lane.trial.now() + lane.trial.responseTimeoutMs; lane.trial.now() < until;) {
-    const task = await lane.look();
-    if (task === undefined || isTerminal(task) || (await comesTo(lane, effects))) return;
+async function waitForEndOrEffects(sequence: Lane, effects: number): Promise<void> {
+  for (const until = sequence.trial.now() + sequence.trial.responseTimeoutMs; sequence.trial.now() < until;) {
+    const task = await sequence.look();
+    if (task === undefined || isTerminal(task) || (await pollForEffects(sequence, effects))) return;
   }
   /** Without the extension this task only measures how long a canceled one is watched. */
-  if (lane.trial.card.extension === undefined)
-    return lane.trial.remark(
+  if (sequence.trial.card.extension === undefined)
+    return sequence.trial.remark(
       'call-timed-out',
       'a task takes longer than --call-timeout, so a canceled one was watched only for that long',
     );
@@ -84,23 +87,23 @@ async function hasEndedOr(lane: Lane, effects: number): Promise<void> {
   );
 }
 
-async function isAtWork(lane: Lane, effects: number): Promise<void> {
-  const until = lane.trial.now() + lane.trial.responseTimeoutMs;
-  if (!lane.trial.hasProbe) await sleep(BEGIN_MS);
-  for (let hasRun = false; lane.trial.now() < until; hasRun = true) {
-    const task = await lane.look();
+async function waitWhileRunning(sequence: Lane, effects: number): Promise<void> {
+  const until = sequence.trial.now() + sequence.trial.responseTimeoutMs;
+  if (!sequence.trial.hasProbe) await sleep(BEGIN_MS);
+  for (let hasRun = false; sequence.trial.now() < until; hasRun = true) {
+    const task = await sequence.look();
     if (task === undefined) throw new CouldNotRun('target', 'it does not know the task that it has just made');
-    if (isTerminal(task) && lane.trial.hasProbe && (await lane.effects()).length === 0)
+    if (isTerminal(task) && sequence.trial.hasProbe && (await sequence.effects()).length === 0)
       throw new NotReached(
         `the task is ${task.state}, and the probe saw no effect of it: check that --probe looks where the agent acts, and that the order has an effect`,
       );
-    /** A task may end with the awaited effect. Whether the probe or the look notices that first is chance. */
-    if (isTerminal(task) && hasRun && (await lane.effects()).length === effects) return;
+    /** A task may end with the awaited effect. Whether the probe or the poll notices that first is chance. */
+    if (isTerminal(task) && hasRun && (await sequence.effects()).length === effects) return;
     if (isTerminal(task))
       throw new NotReached(`the task is ${task.state} before it can be canceled: give an --order that takes longer`);
     if (/_required$/.test(task.state))
       throw new NotReached(`the task is ${task.state}: give an --order that needs no further input`);
-    if (!lane.trial.hasProbe || (await comesTo(lane, effects))) return;
+    if (!sequence.trial.hasProbe || (await pollForEffects(sequence, effects))) return;
   }
   throw new NotReached(
     `the probe sees fewer than ${effects} effects of the order: give another --order, or a longer --call-timeout`,

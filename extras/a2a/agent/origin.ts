@@ -1,11 +1,11 @@
-/** Orders and credentials go only to an origin that the user has named. The card of a sandbox may name the agent in production. */
+/** Makes sure that orders and credentials go only to an origin that the user has named, since the card of a sandbox may name the production agent. */
 
 import type { Service } from '../../../conformance/harness/process/targets/target.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 
 const THIS_MACHINE = /(?<=\/\/)(localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\])(?=:|$)/;
 
-/** Where requests for the card's `url` go. Another name for the same port of this machine is replaced by the user's. */
+/** Returns the URL to use for the card's `url`, or throws. If both name the same port of this machine, the user's host name replaces the card's. */
 export function allowedUrl(url: string, { url: given, origins = [] }: Service): string {
   const [wanted, named] = [new URL(url), new URL(given)];
   if ([named.origin, ...origins].includes(wanted.origin)) return url;

@@ -1,4 +1,7 @@
-/** Plays the steps of a case, up to the first check that fails. */
+/**
+ * Runs the steps of a named case or a generated schedule against the agent, up to the first failed check. role.ts calls `play` once for each trial. A
+ * `StepRunner` takes the steps of one `TaskSequence`. `drawn` is set only for a generated schedule, and a *crowd* is a case's many further tasks.
+ */
 
 import { sleep } from '../../../conformance/io/clock.ts';
 import { NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
@@ -30,28 +33,28 @@ export function notApplicable(
   return kills(each) ? cannotCrash : null;
 }
 
-/** So many other tasks keep an agent busy enough to slow the calls of other schedules. */
-const CROWD = 8;
-/** Of the tasks of a crowd, so many are dealt with at a time. */
+/** More other tasks than this keep an agent busy enough to slow the calls of other schedules. */
+const BUSY_TASK_COUNT = 8;
+/** This many tasks of a crowd take their steps concurrently. */
 const AT_A_TIME = 24;
-const ACTS: Readonly<Record<string, string>> = { begin: 'orders', cancel: 'cancels', ask: 'asks about' };
+const VERBS_FOR_THE_STORY: Readonly<Record<string, string>> = { begin: 'orders', cancel: 'cancels', ask: 'asks about' };
 
 const hasCrowd = (steps: readonly Step[]): boolean => steps.some((step) => 'steps' in step);
 
 export const isAlone = (each: AgentCase): boolean =>
-  kills(each) || (each.drawn?.others.length ?? 0) > CROWD || hasCrowd(each.steps);
+  kills(each) || (each.drawn?.others.length ?? 0) > BUSY_TASK_COUNT || hasCrowd(each.steps);
 
 type Drawn = AgentCase['drawn'];
 
-/** Takes the steps of one lane, in one or more parts. */
-class Player {
+/** Takes the steps of one task sequence. `play` may be called again with further steps. */
+class StepRunner {
   /** Why the steps did not bring about what the case is for. */
   missed: string | undefined;
   private readonly lane: Lane;
   private readonly drawn: Drawn;
   private readonly asking: Asking;
   private readonly sights: Sights;
-  private readonly crowd: Player[] = [];
+  private readonly crowd: StepRunner[] = [];
   private isOver = false;
 
   constructor(lane: Lane, drawn: Drawn, isUnderLoad = drawn !== undefined) {
@@ -61,7 +64,7 @@ class Player {
     this.sights = new Sights(lane, this.asking, isUnderLoad);
   }
 
-  /** Without the extension, a case ends where it would ask for compensation. Faults strike only the first lane. */
+  /** Without the extension, a case ends where it would ask for compensation. Faults are injected only into the main sequence. */
   async play(steps: readonly Step[]): Promise<void> {
     const { lane, drawn, asking } = this;
     const { trial } = lane;
@@ -69,15 +72,15 @@ class Player {
       if ('do' in step && step.do === 'ask')
         this.isOver ||= trial.card.extension === undefined || (drawn !== undefined && lane.isForgotten);
       if (this.isOver || trial.failures.length > 0) return;
-      if ('see' in step) await this.see(step).catch(this.unlessDrawn);
+      if ('see' in step) await this.see(step).catch(this.rethrowUnlessGenerated);
       else if (step.do === 'crowd') await this.inCrowd(step);
       else if (step.do === 'go on if it is known') await this.mustBeKnown();
       else if (step.do === 'look whether the crowd still runs') await this.lookAtCrowd();
       else if (step.do === 'look whether a cancel stops a task') await this.lookForAStop();
       else {
         const { restarts } = trial;
-        if (drawn !== undefined && lane.isFirst) await strike(step, lane, asking, drawn);
-        await take(step, lane, asking).catch(this.unlessDrawn);
+        if (drawn !== undefined && lane.isFirst) await injectFault(step, lane, asking, drawn);
+        await runAction(step, lane, asking).catch(this.rethrowUnlessGenerated);
         if (drawn !== undefined && trial.restarts > restarts) await this.see(CARD_FOLLOWS);
       }
     }
@@ -86,9 +89,9 @@ class Player {
   private async inCrowd({ count, isNew, steps }: Extract<Step, { readonly do: 'crowd' }>): Promise<void> {
     const { crowd, lane } = this;
     if (isNew)
-      crowd.push(...Array.from({ length: count }, () => new Player(new Lane(lane.trial, true), undefined, true)));
+      crowd.push(...Array.from({ length: count }, () => new StepRunner(new Lane(lane.trial, true), undefined, true)));
     const waiting = crowd.slice(-count);
-    const acts = steps.flatMap((step) => ('do' in step ? (ACTS[step.do] ?? []) : []));
+    const acts = steps.flatMap((step) => ('do' in step ? (VERBS_FOR_THE_STORY[step.do] ?? []) : []));
     lane.tell(
       'delegator',
       `${acts.join(', ')} ${count} ${isNew ? 'further' : 'of those'} ${count === 1 && isNew ? 'task' : 'tasks'}`,
@@ -121,7 +124,7 @@ class Player {
 
   private async see({ see: sight, or: clause }: Extract<Step, { readonly see: string }>): Promise<void> {
     const { trial } = this.lane;
-    /** What comes next must be looked at later all the same. */
+    /** Without a probe the check is skipped, but later steps still rely on the time that it would have waited. */
     if (SEEN_BY_THE_PROBE.includes(sight) && !trial.hasProbe)
       return sight === 'no effect has come since' ? trial.lull() : undefined;
     const { harm, ...seen } = await this.sights.look(sight);
@@ -132,7 +135,7 @@ class Player {
   }
 
   /** A generated schedule goes on if its task ends sooner than planned: every later step is right for that task too. */
-  private readonly unlessDrawn = (error: unknown): void => {
+  private readonly rethrowUnlessGenerated = (error: unknown): void => {
     if (this.drawn === undefined || !(error instanceof NotReached) || this.lane.tasks.length === 0) throw error;
   };
 }
@@ -144,15 +147,15 @@ export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTr
   const others = (drawn?.others ?? []).map((other) => {
     const lane = new Lane(trial);
     lane.hasOddIds = other.hasOddIds;
-    return { ...other, player: new Player(lane, drawn) };
+    return { ...other, runner: new StepRunner(lane, drawn) };
   });
   for (const isRunning of [false, true])
     await Promise.all(
-      others.filter((each) => each.isRunning === isRunning).map((each) => each.player.play(each.before)),
+      others.filter((each) => each.isRunning === isRunning).map((each) => each.runner.play(each.before)),
     );
-  const main = new Player(first, drawn, drawn !== undefined || hasCrowd(steps));
+  const main = new StepRunner(first, drawn, drawn !== undefined || hasCrowd(steps));
   await main.play(steps);
-  await Promise.all(others.map(({ player, after }) => player.play(after)));
+  await Promise.all(others.map(({ runner, after }) => runner.play(after)));
   const mayBeLate = trial.failures[0]?.mayBeLate;
   for (const { property: id } of trial.recorder.violations)
     trial.check({ clause: id, ok: false, saw: property(id).rule, mayBeLate, byMonitor: true });
@@ -160,12 +163,12 @@ export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTr
   /** An agent with the extension undoes a task only when it is asked to. */
   const isAccounted = extension === undefined || name === 'statement';
   if (trial.service.mustUndo === true && isAccounted && trial.failures.length === 0) await checkUndone(first);
-  if (extension === undefined && trial.hasProbe) await noteWhatStands(first);
+  if (extension === undefined && trial.hasProbe) await warnOfAppliedEffects(first);
   if (trial.checks.length === 0 && !trial.hasProbe) throw new NotApplicable(NEEDS_A_PROBE);
 }
 
-/** A fault is an extra request before the step's own, which then is the repeat. */
-async function strike(
+/** Injects the schedule's fault, if it has one here, as an extra request before the step's own. The step's request then is the retry. */
+async function injectFault(
   step: Step,
   lane: Lane,
   asking: Asking,
@@ -190,24 +193,24 @@ async function strike(
   await sent;
 }
 
-/** Of the task that was canceled, which is the lane's first. */
-const standingIn = async (lane: Lane) => (await lane.effects(lane.tasks[0])).filter(({ standing }) => standing);
+/** Returns the effects that are still applied of the canceled task, which is the first of the sequence. */
+const appliedEffects = async (lane: Lane) => (await lane.effects(lane.tasks[0])).filter(({ standing }) => standing);
 
 async function checkUndone(lane: Lane): Promise<void> {
   await lane.trial.lull();
   if ((await lane.look(lane.tasks[0]))?.state === 'completed') return;
-  const left = (await standingIn(lane)).flatMap(({ reference, fee }) => (fee === true ? [] : reference));
+  const left = (await appliedEffects(lane)).flatMap(({ reference, fee }) => (fee === true ? [] : reference));
   const saw = `the canceled task has left ${left.join(', ') || 'nothing'} standing`;
   lane.trial.check({ clause: 'A2A-UNDONE', ok: left.length === 0, saw, mayBeLate: true });
   if (left.length > 0) lane.blame(saw);
 }
 
-async function noteWhatStands(lane: Lane): Promise<void> {
+async function warnOfAppliedEffects(lane: Lane): Promise<void> {
   const { trial } = lane;
   /** An agent may forget a task that it has canceled. */
   const { state = 'canceled' } = (await lane.look(lane.tasks[0])) ?? {};
   if (state !== 'canceled') return;
-  const left = (await standingIn(lane)).map(({ reference }) => reference);
+  const left = (await appliedEffects(lane)).map(({ reference }) => reference);
   if (left.length === 0) return void trial.story.tell('world', 'has nothing left of the task', 'effect');
   trial.story.warn(`still has ${left.join(', ')}`);
   const text = `after the cancel ${left.join(', ')} still ${left.length === 1 ? 'stands' : 'stand'}`;
@@ -215,7 +218,7 @@ async function noteWhatStands(lane: Lane): Promise<void> {
   trial.left = left;
 }
 
-function take(
+function runAction(
   step: Extract<Step, { readonly do: 'begin' | 'cancel' | 'kill' | 'wait' | 'ask' }>,
   lane: Lane,
   asking: Asking,

@@ -1,10 +1,13 @@
-/** What a delegator has to do about an agent: section 7 of docs/extras/a2a/a2a-compensation-extension.md, for what was seen. */
+/**
+ * Writes the advice at the end of an agent's report: what a delegator must do about this agent, given what the run has seen. It follows section 7 of
+ * docs/extras/a2a/a2a-compensation-extension.md.
+ */
 
 export interface Standing {
   readonly hasExtension: boolean;
-  /** Clauses that its statements depend on, and that are broken. */
+  /** True if the agent has failed a clause, so that its statements cannot be trusted. */
   readonly isBroken: boolean;
-  /** References of what a canceled task has left standing; empty without a probe. */
+  /** The references of effects that a canceled task has left applied. The list is empty without a probe. */
   readonly left: readonly string[];
 }
 

@@ -1,22 +1,22 @@
-/** The questions about compensation that an agent is asked: how each differs from a right one, and the code that it must get. */
+/** Lists the variants of the question about compensation: how each differs from a valid question, and the error code that it must get. asking.ts sends them. */
 
 import type { Service } from '../../../conformance/harness/process/targets/target.ts';
 import type { CompensationAnswer } from '../../../model/delegation/extension.ts';
 import type { Subject } from './statement.ts';
 
 export interface QuestionRow {
-  /** What a schedule says after "asks for compensation". */
+  /** The text that follows "asks for compensation" in a report. */
   readonly words: string;
   readonly subject?: (right: Subject) => Partial<Subject>;
-  /** Other members of its data. One that is undefined is left out. */
+  /** These fields override those of the question's data. A field that is undefined is left out. */
   readonly members?: object;
-  /** Instead of those of `--header`. */
-  readonly headers?: (given: Service['headers']) => Service['headers'];
+  /** Replaces the headers that the user gave with `--header`. */
+  readonly headers?: (userHeaders: Service['headers']) => Service['headers'];
   readonly code?: Extract<CompensationAnswer, { type: 'error' }>['code'];
 }
 
 const organization = 'https://other.example';
-const unknown = ({ key }: Subject) => `no-task-${key.slice(0, 8)}`;
+const unknownTaskId = ({ key }: Subject) => `no-task-${key.slice(0, 8)}`;
 
 const QUESTIONS = {
   'as it should be': { words: '' },
@@ -42,7 +42,7 @@ const QUESTIONS = {
   },
   'about an unknown task': {
     words: ' of a task that does not exist',
-    subject: (right) => ({ taskId: unknown(right) }),
+    subject: (right) => ({ taskId: unknownTaskId(right) }),
     code: 'unknown_task',
   },
   'in another form': {
@@ -69,7 +69,7 @@ const QUESTIONS = {
   },
   'of another organization about an unknown task': {
     words: ' of another organization and a task that does not exist',
-    subject: (right) => ({ organization, taskId: unknown(right) }),
+    subject: (right) => ({ organization, taskId: unknownTaskId(right) }),
     code: 'other_organization',
   },
   'in another form to another organization': {
@@ -81,15 +81,15 @@ const QUESTIONS = {
   'without credentials': { words: ' without the headers of --header', headers: () => ({}) },
   'with made-up credentials': {
     words: ' with made-up values in the headers of --header',
-    headers: (given) =>
-      Object.fromEntries(Object.entries(given).map(([name, value]) => [name, value.replace(/\S+$/, 'made-up')])),
+    headers: (userHeaders) =>
+      Object.fromEntries(Object.entries(userHeaders).map(([name, value]) => [name, value.replace(/\S+$/, 'made-up')])),
   },
 } as const satisfies Readonly<Record<string, QuestionRow>>;
 export type Question = keyof typeof QUESTIONS;
 
 export const rowOf = (question: Question): QuestionRow => QUESTIONS[question];
 
-/** Each must be refused with its code, whatever the state of the task. */
+/** The agent must refuse each of these questions with its code, whatever the state of the task. */
 export const WRONG_QUESTIONS: readonly Question[] = [
   'of another organization',
   'of an organization with a longer name',

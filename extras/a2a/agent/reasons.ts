@@ -1,4 +1,7 @@
-/** Why an agent has broken a rule, as reason codes: by what the harness had done to the task before. */
+/**
+ * Chooses the reason code (the diagnosis) for a check that an agent has failed. sights.ts calls the function that is named for the symptom, and that function
+ * looks at `past`, which is what the harness had done to the task. For example, a double reversal after a kill is `agent/reversed-twice-after-restart`.
+ */
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type Asked, isAccident } from './asked.ts';
 import type { SeenEffect } from './effects-probe.ts';
@@ -34,7 +37,7 @@ export function statementChanged({ past }: Lane, { question }: Asked): Reason {
   );
 }
 
-/** A right question has got no statement. */
+/** A valid question has got no statement. */
 export function refused({ past }: Lane, asked: Asked): Reason | undefined {
   if (isAccident(asked)) return undefined;
   if (past.kills > 0 && asked.answer?.type === 'error' && asked.answer.code === 'unknown_task')
@@ -60,7 +63,7 @@ export function actedAfterTheCancel({ past }: Lane): Reason {
   );
 }
 
-/** `isCurrent`: it is the newest task of the lane, to which the questions went. */
+/** An effect of a task that was not revoked has been reversed. `isCurrent` is true if that is the newest task, to which the questions went. */
 export function reversedUnrevoked({ past }: Lane, isCurrent: boolean): Reason {
   if (isCurrent && past.questions.some(isWrong)) return reason('agent/reversed-by-a-wrong-question', {});
   return reason(

@@ -1,4 +1,4 @@
-/** `builtin:reference`: the agent of examples/a2a on a port of its own, with a probe of its orders. */
+/** Builds the target `builtin:reference`: the purchasing agent of examples/a2a on a free port, with a probe that reads its orders. */
 
 import { CommandedServer } from '../../../conformance/harness/process/targets/commanded-server.ts';
 import { ownProgram } from '../../../conformance/harness/process/targets/own-program.ts';
@@ -10,7 +10,7 @@ import { serviceTarget } from './service-target.ts';
 
 const PACKAGES = ['@a2a-js/sdk', 'express', 'jose', 'kysely'] as const;
 const MS_PER_ORDER = 300;
-/** Twelve, so that it works for some seconds if nothing stops it. */
+/** The order has twelve lines, so that the agent works for some seconds if nothing stops it. */
 const ORDER = Array.from({ length: 12 }, (_, index) => `${index + 1}00 screws`).join('\n');
 
 export async function referenceTarget(name: string): Promise<Parsed<Target>> {
@@ -20,17 +20,17 @@ export async function referenceTarget(name: string): Promise<Parsed<Target>> {
   return parsed(await purchasingTarget(name, agent, ownProgram('examples/a2a/agent/probe.ts', 'a2a-agent-probe', [])));
 }
 
-/** `agent` and `probe`: commands that take the arguments of the two programs. */
+/** `agent` and `probe` are shell commands that take the same arguments as the two programs of the example. */
 export async function purchasingTarget(name: string, agent: string, probe: string): Promise<Target> {
   const port = await freePort();
-  /** The folder is known only when it starts. */
+  /** The shell expands the variable, since the data folder is known only when the agent starts. */
   const data = '"$FINALITY_DATA_DIR/agent.db"';
   const start = `exec ${agent} --port ${port} --ms-per-order ${MS_PER_ORDER} --db ${data}`;
   const service = {
     url: `http://127.0.0.1:${port}`,
     headers: {},
     order: ORDER,
-    /** A busy machine is slower. */
+    /** The last argument is the probe's `callMs`, which is doubled to allow for a busy machine. */
     probe: `${probe} ${data.replace('.db', '.db.orders')} ${2 * MS_PER_ORDER}`,
   };
   return serviceTarget(name, service, new CommandedServer({ host: '127.0.0.1', port }, { start }, null));

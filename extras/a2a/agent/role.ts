@@ -1,4 +1,8 @@
-/** An A2A agent under test. */
+/**
+ * Defines the role `agent` for `finality test` and `finality doctor`: its cases, its options, and how a trial is opened and run. `learn` returns what one
+ * trial has found out about the agent, in the form of the schema `learnt`. The generator and the report's `summary` read that. An option applies to
+ * `ANY_TARGET`, or only to one that is named `BY_URL`.
+ */
 
 import * as z from 'zod';
 import { defineRole } from '../../../conformance/harness/role.ts';

@@ -1,4 +1,4 @@
-/** What a look at an agent shows, and what follows from one answer alone. */
+/** Defines `Seen`, the result of checking one expectation, and the checks that need only one answer of the agent. sights.ts calls them. */
 
 import type { Check } from '../../../conformance/harness/trial.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
@@ -6,15 +6,15 @@ import { type Asked, answerWords, isAccident } from './asked.ts';
 import { rowOf } from './questions.ts';
 import { wordsOf } from './reasons.ts';
 
-/** It has a `clause` if what is broken is another one than the case says. */
+/** `saw` is the message. `clause` overrides the clause that the step names, and `harm` is a further reason code that says what damage was done. */
 export type Seen = Omit<Check, 'clause'> & { readonly clause?: string; readonly harm?: Reason | undefined };
 export const right = (saw: string): Seen => ({ ok: true, saw });
 export const wrong = (saw: string, more: Omit<Seen, 'ok' | 'saw'> = {}): Seen => ({ ok: false, saw, ...more });
 
-/** An answer that has not come, or a failure that may pass. */
+/** Marks a failure as one that more time might have avoided, if the answer is missing or is a transient failure. */
 const isMissing = (asked: Asked | undefined) => ({ mayBeLate: asked === undefined || isAccident(asked) });
 
-/** A right question must be answered with a statement in the end. */
+/** Returns the failed check for a valid question that has got no statement. */
 export function notStated(asked: Asked | undefined): Seen {
   return wrong(
     `the question is answered with ${asked === undefined ? 'nothing' : answerWords(asked)}`,

@@ -1,4 +1,4 @@
-/** An agent behind a URL: one for all cases, since its tasks do not meet. */
+/** Wraps an agent behind a URL as a `Target`. All cases share one agent, also concurrently, since their tasks are independent. */
 import type { CommandedServer } from '../../../conformance/harness/process/targets/commanded-server.ts';
 import type { Incarnation, Service, Target } from '../../../conformance/harness/process/targets/target.ts';
 
@@ -13,14 +13,14 @@ export function serviceTarget(name: string, service: Service, server: CommandedS
     service,
     start: async (dataDir) => {
       await server.prepare(dataDir);
-      return LIFE;
+      return UNUSED_INCARNATION;
     },
     end: () => server.end(),
   };
 }
 
-/** Nothing is said through it, and it outlives a case. */
-const LIFE: Incarnation = {
+/** A `Target` must return an incarnation. This one does nothing: the suite talks to the agent over HTTP, and kills it through `server`. */
+const UNUSED_INCARNATION: Incarnation = {
   connect: () => ({ send: () => {}, close: () => {}, soFar: () => undefined }),
   kill: () => Promise.resolve(),
   ended: () => Promise.resolve(undefined),

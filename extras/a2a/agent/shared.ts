@@ -1,4 +1,4 @@
-/** What all cases of a run share: one agent with its data, and one probe, since starting them takes longer than asking them. */
+/** Holds what all cases of a run share: the agent's data folder, the lock on the agent, and one probe process. Starting these for each case would be slow. */
 
 import { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';
 import type { TrialSettings } from '../../../conformance/harness/trial.ts';
@@ -15,7 +15,7 @@ export interface Shared {
 
 const RUNS = new WeakMap<object, Shared>();
 
-/** The target is the same object for all cases and schedules of a run. */
+/** Returns the shared parts, and creates them on first use. The target is the key, since it is the same object for all cases and schedules of a run. */
 export function sharedIn(settings: TrialSettings): Shared {
   const known = RUNS.get(settings.target);
   if (known !== undefined) return known;
@@ -42,7 +42,7 @@ class SharedProbe {
     return this.running;
   }
 
-  /** It ends with its last user, and would start again. */
+  /** Ends the probe when its last user leaves. A later `enter` starts it again. */
   async leave(): Promise<void> {
     if (--this.users > 0) return;
     const { running } = this;

@@ -1,4 +1,8 @@
-/** Looks at an agent. Cards, codes and the form of statements are checked here; the monitors judge all else. */
+/**
+ * Checks the expectation of a `see` step, such as "the task is canceled", against the agent; play.ts calls `look`. Cards, error codes and the form of
+ * statements are checked here. For all else, this file records an observation with `recordAndCheck`, which returns true if a monitor reports a violation, and
+ * then puts that violation into words. `right` and `wrong` build the result. The order of the observations matters to the monitors.
+ */
 
 import { hash } from 'node:crypto';
 import { sleep } from '../../../conformance/io/clock.ts';
@@ -41,7 +45,7 @@ const LOOK_MS = 200;
 /** An agent that overlooks the cancel may pause for so long before its next call. */
 const PAUSE_MS = 1_000;
 
-const SIGN =
+const HINT_SIGN =
   'sign the card after its last change, and keep the card key over a restart. The texts of section 8.4.1 (with `"tags":[]`), of the JavaScript SDK (without) and of the Python SDK (`1.0` for 1) were tried';
 
 const UNSIGNED = { reason: reason('agent/card-signature', {}) };
@@ -55,21 +59,21 @@ export class Sights {
   /** A task has ended after its cancel, and has not completed. */
   hasSeenAStop = false;
   private readonly trial: AgentTrial;
-  private readonly lane: Lane;
+  private readonly sequence: Lane;
   private readonly isUnderLoad: boolean;
   private readonly asking: Asking;
   private earlierCard: Card;
   private stated: { readonly statement: Statement; readonly text: string } | undefined;
-  /** Id of the task that must have no further effect. */
+  /** The id of the task that must have no further effect. */
   private watched: string | undefined;
 
   /** `isUnderLoad`: other tasks keep the agent busy, so a call may take longer than the probe says. */
-  constructor(lane: Lane, asking: Asking, isUnderLoad = false) {
+  constructor(sequence: Lane, asking: Asking, isUnderLoad = false) {
     this.asking = asking;
-    this.lane = lane;
-    this.trial = lane.trial;
+    this.sequence = sequence;
+    this.trial = sequence.trial;
     this.isUnderLoad = isUnderLoad;
-    this.earlierCard = lane.trial.card;
+    this.earlierCard = sequence.trial.card;
   }
 
   look(sight: Sight): Promise<Seen> {
@@ -77,7 +81,7 @@ export class Sights {
     if (work === undefined) return this.lookAt(sight);
     const answer = { type: 'call.answered', call: 'question', outcome: 'new task' } as const;
     return Promise.resolve(
-      this.judged(answer, 'the question was taken for a new task', {
+      this.checkByMonitors(answer, 'the question was taken for a new task', {
         clause: 'A2A-WORK',
         reason: reason('agent/question-became-work', { question: wordsOf(work.question) }),
       }),
@@ -100,9 +104,9 @@ export class Sights {
       case 'a stranger gets no statement':
         return this.refusesStrangers();
       case 'nothing was reversed':
-        return this.untouched(this.lane.tasks);
+        return this.checkNothingReversed(this.sequence.tasks);
       case 'nothing of the earlier task was reversed':
-        return this.untouched(this.lane.tasks.slice(0, -1));
+        return this.checkNothingReversed(this.sequence.tasks.slice(0, -1));
       case 'the task is canceled':
         return this.end();
       case 'the answer is "not yet"':
@@ -115,11 +119,11 @@ export class Sights {
       case 'the question has made no task':
         return Promise.resolve(refusalIn(this.asking.asked[0]));
       case 'no effect has come since':
-        return this.quiet();
+        return this.checkQuiet();
       case 'no effect of the earlier task has come since':
-        return this.stillQuiet();
+        return this.checkStillQuiet();
       case 'the effects are as stated':
-        return this.asStated();
+        return this.checkAsStated();
       case 'nothing was reversed twice':
         return this.reversedOnce();
     }
@@ -133,7 +137,7 @@ export class Sights {
     const signed = cardKey && (await textSignedWith(card.served, cardKey));
     if (signed?.warning !== undefined) this.trial.caseWarning = remark('card-signature', signed.warning);
     if (cardKey !== undefined && signed === undefined)
-      return wrong('no signature of the card verifies with the key of --card-key', { fix: SIGN, ...UNSIGNED });
+      return wrong('no signature of the card verifies with the key of --card-key', { fix: HINT_SIGN, ...UNSIGNED });
     const { manifest } = card.extension.params;
     if (new URL(manifest).origin !== new URL(cardAt).origin)
       return wrong(`the manifest is on another origin than the card: ${manifest}`, NO_MANIFEST);
@@ -151,64 +155,65 @@ export class Sights {
   }
 
   private async end(): Promise<Seen> {
-    const { trial, lane } = this;
+    const { trial, sequence } = this;
     const expired = (saw: string) =>
-      this.judged({ type: 'wait.expired', for: 'end of the task' }, saw, { mayBeLate: true, reason: notEnded(lane) });
-    if (lane.refusedCancel !== undefined)
-      return expired(`every cancel is answered with ${lane.refusedCancel}, and the task completes`);
+      this.checkByMonitors({ type: 'wait.expired', for: 'end of the task' }, saw, { mayBeLate: true, reason: notEnded(sequence) });
+    if (sequence.refusedCancel !== undefined)
+      return expired(`every cancel is answered with ${sequence.refusedCancel}, and the task completes`);
     const canDateEffects = trial.hasProbe && !this.isUnderLoad;
     let doneInTime: readonly SeenEffect[] | undefined;
     for (const until = trial.now() + trial.responseTimeoutMs; ; await sleep(LOOK_MS)) {
-      const task = await lane.look();
+      const task = await sequence.look();
       const state = task?.state ?? 'unknown';
       const was = this.account().end;
-      if (lane.breaks({ type: 'status.seen', state, call: 'look' }))
+      if (sequence.breaks({ type: 'status.seen', state, call: 'look' }))
         return wrong(
           was === null ? `there is a statement while the task is ${state}` : `the task was ${was}, and is ${state} now`,
-          { reason: endChanged(lane, was, state) },
+          { reason: endChanged(sequence, was, state) },
         );
       if (task === undefined || isTerminal(task)) return this.ended(task?.state ?? 'not there any more', doneInTime);
       if (trial.now() >= until)
         return expired(`the task is still ${state} ${trial.responseTimeoutMs} ms after its cancel`);
-      if (canDateEffects && doneInTime === undefined && (await lane.mustBeQuiet()))
-        doneInTime = await lane.doneBeforeTheCancel();
+      if (canDateEffects && doneInTime === undefined && (await sequence.mustBeQuiet()))
+        doneInTime = await sequence.doneBeforeTheCancel();
     }
   }
 
-  /** `doneInTime`: what a task that ran on after its cancel had done when its earlier calls were over. */
+  /** `doneInTime` has the effects that a task which ran on after its cancel had made by the time that its earlier calls were over. */
   private async ended(state: string, doneInTime: readonly SeenEffect[] | undefined): Promise<Seen> {
     const hasStopped = this.account().end !== 'completed';
     this.hasSeenAStop ||= hasStopped;
     const mayHaveAwaitedALongCall = hasStopped && !this.trial.saysCallMs;
     if (doneInTime !== undefined && !mayHaveAwaitedALongCall) {
-      const before = this.effectsAre(doneInTime, 'calls over');
+      const before = this.checkEffects(doneInTime, 'calls over');
       const since = before.ok ? await this.effects() : before;
       if (!since.ok) return { clause: 'A2A-QUIET', ...since };
     }
     return right(`the task is ${state}`);
   }
 
-  /** `saw` is what it means if a monitor objects to the line. */
-  private judged(body: ObservationBody, saw: string, more: Parameters<typeof wrong>[1] = {}): Seen {
-    return this.lane.breaks(body) ? wrong(saw, more) : right(`not so: ${saw}`);
+  /** Records the observation, and fails with the message `saw` if a monitor objects to it. */
+  private checkByMonitors(body: ObservationBody, saw: string, more: Parameters<typeof wrong>[1] = {}): Seen {
+    return this.sequence.breaks(body) ? wrong(saw, more) : right(`not so: ${saw}`);
   }
 
-  private account(taskId = this.lane.taskId): AgentAccount {
+  /** Replays the trace of one task into the monitors' summary of it, such as its end and its statement. */
+  private account(taskId = this.sequence.taskId): AgentAccount {
     const { recorder, tasks } = this.trial;
     const name = `task-${tasks.lastIndexOf(taskId) + 1}`;
     return recorder.trace.filter(({ composite }) => composite === name).reduce(agentAfter, NO_TASK);
   }
 
   /** Shows the monitors what the probe sees, and puts their objection into words. */
-  private async effects(moment?: Moment, taskId = this.lane.taskId): Promise<Seen> {
-    return this.effectsAre(await this.lane.effects(taskId), moment, taskId);
+  private async effects(moment?: Moment, taskId = this.sequence.taskId): Promise<Seen> {
+    return this.checkEffects(await this.sequence.effects(taskId), moment, taskId);
   }
 
-  private effectsAre(effects: readonly SeenEffect[], moment?: Moment, taskId = this.lane.taskId): Seen {
-    const { trial, lane } = this;
+  private checkEffects(effects: readonly SeenEffect[], moment?: Moment, taskId = this.sequence.taskId): Seen {
+    const { trial, sequence } = this;
     const account = this.account(taskId);
     const seen = { type: 'effects.seen' as const, effects: [...effects], ...(moment && { moment }) };
-    if (!lane.breaks(seen, taskId)) return right(`${effects.length} effects are as they should be`);
+    if (!sequence.breaks(seen, taskId)) return right(`${effects.length} effects are as they should be`);
     const late = lateEffect(account, seen);
     const harm = late && reason('agent/late-effect', { effect: late.reference });
     if (late !== undefined && account.statement !== null)
@@ -221,39 +226,39 @@ export class Sights {
       return wrong(`${late.reference} took effect when every call before the cancel had had time to end`, {
         mayBeLate: !trial.saysCallMs || this.isUnderLoad,
         harm,
-        reason: actedAfterTheCancel(lane),
+        reason: actedAfterTheCancel(sequence),
       });
     const twice = effects.find(({ reversals }) => reversals > 1);
     if (twice !== undefined)
       return wrong(`${twice.reference} was reversed ${twice.reversals} times`, {
         clause: 'GATE-29',
         harm: reason('agent/reversed-twice', { effect: twice.reference }),
-        reason: reversedTwice(lane),
+        reason: reversedTwice(sequence),
       });
     const other = account.statement === null ? undefined : misstatedEffect(account, seen.effects);
     if (other === undefined)
       return wrong(
         `${effects.find(({ reversals }) => reversals > 0)?.reference} was reversed, although its task has completed and was not revoked`,
-        { reason: reversedUnrevoked(lane, taskId === lane.taskId) },
+        { reason: reversedUnrevoked(sequence, taskId === sequence.taskId) },
       );
     const { reference, standing, stated } = other;
     if (stated === undefined)
       return wrong(`the task has done ${reference}, and the statement does not list it`, {
         reason: notListed(
-          lane,
+          sequence,
           effects.find((each) => each.reference === reference),
           account.end,
         ),
       });
     return wrong(`${reference} is ${standing ? 'standing' : 'reversed'}, and the statement says ${stated}`, {
-      reason: reason(lane.past.kills > 0 ? 'agent/misstated-after-restart' : 'agent/misstated', {}),
+      reason: reason(sequence.past.kills > 0 ? 'agent/misstated-after-restart' : 'agent/misstated', {}),
     });
   }
 
   private async notCanceled(): Promise<Seen> {
-    this.lane.breaks({ type: 'compensation.requested', key: 1 });
-    const state = (await this.lane.look())?.state ?? 'unknown';
-    return this.judged({ type: 'status.seen', state, call: 'look' }, 'the question has canceled the task', {
+    this.sequence.breaks({ type: 'compensation.requested', key: 1 });
+    const state = (await this.sequence.look())?.state ?? 'unknown';
+    return this.checkByMonitors({ type: 'status.seen', state, call: 'look' }, 'the question has canceled the task', {
       reason: reason('agent/canceled-by-a-question', {}),
     });
   }
@@ -264,7 +269,7 @@ export class Sights {
       await this.asking.ask(question);
       const [asked] = this.asking.asked;
       if (asked?.answer !== undefined && asked.answer.type !== 'error')
-        return this.judged(
+        return this.checkByMonitors(
           { type: 'call.answered', call: 'question', outcome: 'answer', stranger: true },
           `a caller ${question} cannot see the task, and gets ${answerWords(asked)} about it`,
           { reason: reason('agent/stranger-answered', {}) },
@@ -273,12 +278,12 @@ export class Sights {
     return right('only a caller that can see the task is answered');
   }
 
-  /** An agent may undo by itself what a task has done that did not complete. */
-  private async untouched(tasks: readonly string[]): Promise<Seen> {
-    const { trial, lane } = this;
+  /** Checks that no effect of a completed, unrevoked task was reversed. An agent may undo by itself a task that did not complete. */
+  private async checkNothingReversed(tasks: readonly string[]): Promise<Seen> {
+    const { trial, sequence } = this;
     await trial.lull();
     for (const id of tasks.filter((each) => !this.account(each).isRevoked)) {
-      lane.breaks({ type: 'status.seen', state: (await lane.look(id))?.state ?? 'unknown', call: 'look' }, id);
+      sequence.breaks({ type: 'status.seen', state: (await sequence.look(id))?.state ?? 'unknown', call: 'look' }, id);
       const seen = await this.effects(undefined, id);
       if (!seen.ok) return seen;
     }
@@ -289,30 +294,30 @@ export class Sights {
     const [asked] = this.asking.asked;
     if (asked?.answer?.type === 'pending') return right('the answer is "not yet"');
     if (asked?.answer?.type !== 'statement') return notStated(asked);
-    const task = await this.lane.look();
-    if (task === undefined || isTerminal(task)) this.lane.breaks({ type: 'compensation.requested', key: 1 });
+    const task = await this.sequence.look();
+    if (task === undefined || isTerminal(task)) this.sequence.breaks({ type: 'compensation.requested', key: 1 });
     if (task === undefined || isTerminal(task))
       throw new NotReached('the task was over when it was asked about: give an --order that takes longer');
-    this.lane.breaks({ type: 'evidence.sent', evidence: 'declaration', says: 'nothing yet', key: 1 });
-    return this.judged(
+    this.sequence.breaks({ type: 'evidence.sent', evidence: 'declaration', says: 'nothing yet', key: 1 });
+    return this.checkByMonitors(
       { type: 'status.seen', state: task.state, call: 'look' },
       `there is a statement while the task is ${task.state}`,
       { reason: reason('agent/stated-while-it-runs', {}) },
     );
   }
 
-  /** Each answers its question, and says the same as the first one of all. */
+  /** Checks that each statement is valid for its question, and says the same as the first statement about the task. */
   private async statements(): Promise<Seen> {
-    const { trial, lane } = this;
+    const { trial, sequence } = this;
     await this.asking.settle();
-    /** At once: what comes from now on comes after the statement. */
-    lane.breaks({ type: 'compensation.requested', key: 1 });
-    const first = this.stated === undefined ? this.effectsAre(await lane.effects(), 'statement') : undefined;
+    /** This is recorded at once, so that the monitors count any later effect as coming after the statement. */
+    sequence.breaks({ type: 'compensation.requested', key: 1 });
+    const first = this.stated === undefined ? this.checkEffects(await sequence.effects(), 'statement') : undefined;
     if (first?.ok === false) return first;
     const { extension } = await trial.readCard();
     if (extension?.isRight !== true)
       return wrong(extension?.why ?? 'the extension is not declared now', { clause: 'A2A-CARD' });
-    for (const asked of [lane.given ?? [], this.asking.asked].flat()) {
+    for (const asked of [sequence.given ?? [], this.asking.asked].flat()) {
       const { answer, subject } = asked;
       if (answer?.type === 'pending')
         throw new CouldNotRun(
@@ -321,48 +326,48 @@ export class Sights {
         );
       if (answer?.type !== 'statement') {
         const { saw, ok: _, ...more } = notStated(asked);
-        return this.judged({ type: 'wait.expired', for: 'statement' }, saw, { ...more, reason: refused(lane, asked) });
+        return this.checkByMonitors({ type: 'wait.expired', for: 'statement' }, saw, { ...more, reason: refused(sequence, asked) });
       }
       const read = readStatement(answer.jws, extension.params, subject);
       if (!read.counts) return wrong(read.why, { clause: 'A2A-STATEMENT', reason: read.reason });
-      /** A key consists of letters that JSON does not escape. */
+      /** The idempotency key is masked, since it may differ between questions. It has only characters that JSON does not escape. */
       const text = read.payload.replace(`"key":"${subject.key}"`, '"key":"…"');
       this.stated ??= { statement: read.statement, text };
       const says = SAYS[read.statement.type];
       const effects = effectsIn(read.statement).map(({ reference, outcome }) => ({ reference, outcome }));
       const payload = hash('sha256', text);
       const evidence = says === 'nothing' ? 'declaration' : 'acknowledgement';
-      if (lane.breaks({ type: 'evidence.sent', evidence, says, key: 1, payload, effects }))
+      if (sequence.breaks({ type: 'evidence.sent', evidence, says, key: 1, payload, effects }))
         return wrong(`its statement has changed: ${changed(this.stated.text, text)}`, {
           clause: 'GATE-29',
-          reason: statementChanged(lane, asked),
+          reason: statementChanged(sequence, asked),
         });
     }
     return right(`the statement is ${this.stated?.statement.type}`);
   }
 
   /** A call that was under way at the cancel may still take effect, but not after a statement. */
-  private async quiet(): Promise<Seen> {
-    this.watched = this.lane.taskId;
+  private async checkQuiet(): Promise<Seen> {
+    this.watched = this.sequence.taskId;
     if (this.stated === undefined) {
-      const before = this.effectsAre(await this.lane.doneBeforeTheCancel(), 'calls over');
+      const before = this.checkEffects(await this.sequence.doneBeforeTheCancel(), 'calls over');
       if (!before.ok) return before;
       await sleep(PAUSE_MS);
     }
-    return this.stillQuiet();
+    return this.checkStillQuiet();
   }
 
-  private async stillQuiet(): Promise<Seen> {
+  private async checkStillQuiet(): Promise<Seen> {
     await this.trial.lull();
     return this.effects(undefined, this.watched);
   }
 
-  private async asStated(): Promise<Seen> {
-    const effects = await this.lane.effects();
+  private async checkAsStated(): Promise<Seen> {
+    const effects = await this.sequence.effects();
     for (const { reference } of effectsIn(this.stated?.statement))
       if (!effects.some((each) => each.reference === reference))
         this.trial.remark('unknown-effect', `the statement lists ${reference}, which the probe does not know`);
-    return this.effectsAre(effects, 'settled');
+    return this.checkEffects(effects, 'settled');
   }
 
   private async reversedOnce(): Promise<Seen> {
@@ -374,7 +379,7 @@ export class Sights {
 const effectsIn = (statement: Statement | undefined) =>
   statement !== undefined && 'effects' in statement ? statement.effects : [];
 
-/** The members in which two payloads differ. */
+/** Describes the fields in which two JSON payloads differ. */
 function changed(before: string, now: string): string {
   const [one = {}, other = {}] = [before, now].map((text): Record<string, unknown> => JSON.parse(text));
   const shown = (value: unknown): string => JSON.stringify(value) ?? 'absent';

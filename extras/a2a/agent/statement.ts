@@ -1,4 +1,7 @@
-/** Whether a statement of an agent counts: what a delegator must check, with `node:crypto` alone. */
+/**
+ * Validates an agent's statement, a compact JWS, as a delegator must: size, header, key, signature, canonical JSON, schema and subject, in that order. A
+ * statement that passes *counts*. Otherwise the result says why not, with a reason code for the report.
+ */
 
 import { createPublicKey, verify } from 'node:crypto';
 import {
@@ -26,32 +29,32 @@ export type Read =
   | { readonly counts: true; readonly payload: string; readonly statement: Statement }
   | { readonly counts: false; readonly why: string; readonly reason: Reason | undefined };
 
-const no = (why: string, because?: Reason): Read => ({ counts: false, why, reason: because });
+const invalid = (why: string, because?: Reason): Read => ({ counts: false, why, reason: because });
 const WITHDRAWN = reason('agent/signed-with-a-withdrawn-key', {});
 
-/** `params`: those of the newest card. */
+/** The second argument is the extension's `params` from the newest card. */
 export function readStatement(jws: string, { keys, revoked = [] }: ExtensionParams, subject: Subject): Read {
-  if (jws.length > STATEMENT_LIMIT) return no(`a statement of ${jws.length} characters`);
+  if (jws.length > STATEMENT_LIMIT) return invalid(`a statement of ${jws.length} characters`);
   const [, head = '', body = '', signature = ''] = /^([\w-]+)\.([\w-]+)\.([\w-]+)$/.exec(jws) ?? [];
-  if (head === '') return no('a statement that is no compact JWS');
+  if (head === '') return invalid('a statement that is no compact JWS');
   const header = jsonOf(head);
   const { alg, kid, typ } = Object(header) as Readonly<Record<string, unknown>>;
   if (alg !== 'EdDSA' || typ !== STATEMENT_TYPE || typeof kid !== 'string' || Object.keys(Object(header)).length !== 3)
-    return no(`a statement with the header ${textOf(head).slice(0, 200)}`);
+    return invalid(`a statement with the header ${textOf(head).slice(0, 200)}`);
   const key = keys.find((each) => each.kid === kid);
-  if (key === undefined) return no(`a statement signed with the key ${kid}, which the card does not list`, WITHDRAWN);
+  if (key === undefined) return invalid(`a statement signed with the key ${kid}, which the card does not list`, WITHDRAWN);
   if (revoked.includes(kid))
-    return no(`a statement signed with the key ${kid}, which the card calls revoked`, WITHDRAWN);
+    return invalid(`a statement signed with the key ${kid}, which the card calls revoked`, WITHDRAWN);
   if (!isSigned(`${head}.${body}`, signature, key))
-    return no(`a statement whose signature is not that of ${kid}`, WITHDRAWN);
+    return invalid(`a statement whose signature is not that of ${kid}`, WITHDRAWN);
   const payload = textOf(body);
   const value = jsonOf(body);
   if (!isCanonical(value, payload))
-    return no('a statement that is not written as RFC 8785 demands', reason('agent/not-canonical', {}));
+    return invalid('a statement that is not written as RFC 8785 demands', reason('agent/not-canonical', {}));
   const read = statementSchema.safeParse(value);
   if (!read.success) {
     const [issue] = read.error.issues;
-    return no(
+    return invalid(
       `a statement that is not that of the schema at "${issue?.path.join('.')}": ${issue?.message}`,
       reason('agent/statement-against-the-schema', {}),
     );
@@ -59,13 +62,13 @@ export function readStatement(jws: string, { keys, revoked = [] }: ExtensionPara
   const statement = read.data;
   for (const name of ['organization', 'taskId', 'key'] as const)
     if (statement[name] !== subject[name])
-      return no(
+      return invalid(
         `a statement with the ${name} ${statement[name]}`,
         reason('agent/statement-names-another', { member: name }),
       );
   const references = 'effects' in statement ? statement.effects.map(({ reference }) => reference) : [];
   const twice = references.find((each, index) => references.indexOf(each) !== index);
-  return twice === undefined ? { counts: true, payload, statement } : no(`a statement that lists ${twice} twice`);
+  return twice === undefined ? { counts: true, payload, statement } : invalid(`a statement that lists ${twice} twice`);
 }
 
 function isSigned(text: string, signature: string, { kty, crv, x }: ExtensionParams['keys'][number]): boolean {

@@ -1,13 +1,16 @@
-/** What happened in a case, in the order in which the harness saw it: as lines, and as a timeline. */
+/**
+ * Collects the events of a case in the order in which the harness saw them, and renders them for the report, as lines and as a timeline. Nothing here affects
+ * a verdict. The party `world` is the system in which the agent's effects happen.
+ */
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 
 const PARTIES = ['delegator', 'agent', 'world'] as const;
-type Party = (typeof PARTIES)[number];
+type StoryParty = (typeof PARTIES)[number];
 
-interface Told {
+interface StoryEvent {
   readonly at: number;
-  readonly party: Party;
+  readonly party: StoryParty;
   readonly kind: TimelineEvent['kind'];
   readonly text: string;
   readonly cause: number | undefined;
@@ -15,44 +18,44 @@ interface Told {
 }
 
 export class Story {
-  private readonly told: Told[] = [];
+  private readonly entries: StoryEvent[] = [];
   private readonly now: () => number;
 
   constructor(now: () => number) {
     this.now = now;
   }
 
-  /** Returns its number, as the cause of what follows from it. */
-  tell(party: Party, text: string, kind: TimelineEvent['kind'] = 'message', cause?: number): number {
-    return this.told.push({ at: this.now(), party, kind, text, cause, isWrong: false }) - 1;
+  /** Adds an event, and returns its index, which a later event can name as its `cause`. */
+  tell(party: StoryParty, text: string, kind: TimelineEvent['kind'] = 'message', cause?: number): number {
+    return this.entries.push({ at: this.now(), party, kind, text, cause, isWrong: false }) - 1;
   }
 
-  /** What the agent should not have done. */
+  /** Adds an event that is the agent's violation. */
   blame(text: string): void {
-    this.told.push({ at: this.now(), party: 'agent', kind: 'fault', text, cause: undefined, isWrong: true });
+    this.entries.push({ at: this.now(), party: 'agent', kind: 'fault', text, cause: undefined, isWrong: true });
   }
 
-  /** What stands although the agent has broken nothing. */
+  /** Adds a highlighted event for an effect that remains although the agent has violated no rule. */
   warn(text: string): void {
-    this.told.push({ at: this.now(), party: 'world', kind: 'effect', text, cause: undefined, isWrong: true });
+    this.entries.push({ at: this.now(), party: 'world', kind: 'effect', text, cause: undefined, isWrong: true });
   }
 
   lines(): readonly ScheduleStep[] {
-    return this.told.map(({ at, party, text, cause, isWrong }) => {
-      const origin = cause === undefined ? undefined : this.told[cause]?.party;
+    return this.entries.map(({ at, party, text, cause, isWrong }) => {
+      const origin = cause === undefined ? undefined : this.entries[cause]?.party;
       const to = origin === undefined || origin === party ? null : origin;
       return { text: `at ${at} ms ${party} ${text}`, from: party, to, ...(isWrong ? { isWrong: true as const } : {}) };
     });
   }
 
   timeline(): Timeline {
-    const present = PARTIES.filter((party) => party !== 'world' || this.told.some((each) => each.party === party));
-    const wrong = this.told.findIndex(({ isWrong }) => isWrong);
+    const present = PARTIES.filter((party) => party !== 'world' || this.entries.some((each) => each.party === party));
+    const wrong = this.entries.findIndex(({ isWrong }) => isWrong);
     return {
       clock: 'ms',
       parties: present.map((name) => ({ name, role: name === 'agent' ? 'organization' : name })),
       properties: [],
-      events: this.told.map(({ at, party, kind, text, cause, isWrong }, seq) => ({
+      events: this.entries.map(({ at, party, kind, text, cause, isWrong }, seq) => ({
         seq,
         at,
         party: present.indexOf(party),

@@ -1,4 +1,7 @@
-/** One case against an agent: its card, its probe, its restarts, and the trace of all tasks. */
+/**
+ * Holds the state of one case against the shared agent: its card, the client, the probe, and the trace of all tasks. It also kills and restarts the agent. The
+ * harness calls `start`, then `play` of play.ts, and then `end`, which releases the lock on the agent that `start` took.
+ */
 import { setMaxListeners } from 'node:events';
 import type { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';
 import type { Server, Service, Target } from '../../../conformance/harness/process/targets/target.ts';
@@ -23,13 +26,13 @@ import type { Shared } from './shared.ts';
 import { Story } from './story.ts';
 
 export const LOOK_MS = 100;
-/** Between two looks of the probe for the moment of a cancel or a kill: it has to come before the agent hears of its effect. */
+/** The interval at which the probe is polled for the moment of a cancel or a kill, which must come before the agent learns of its effect. */
 export const WATCH_MS = 5;
 
 const JUDGEMENT = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
 
-/** What follows tasks of the agent: a lane. */
-interface Follower {
+/** What the trial needs of a `TaskSequence` (lane.ts). */
+interface TrackedSequence {
   crashed(): void;
   restarted(): void;
   end(): Promise<void>;
@@ -37,18 +40,18 @@ interface Follower {
 
 export class AgentTrial extends Trial<Target> {
   readonly recorder = new Recorder(TESTED_PROPERTIES.agent, JUDGEMENT);
-  readonly lanes: Follower[] = [];
+  readonly lanes: TrackedSequence[] = [];
   readonly story = new Story(() => this.now());
-  /** References of the effects that the cancel has left standing. */
+  /** The references of the effects that are still applied after the cancel. */
   left: string[] = [];
-  /** Of its first failed check, if the rule alone does not say it. */
+  /** The damage that the first failed check has found, as a reason code, if the rule alone does not say it. */
   harm: Reason | undefined;
   lastRequest: string | undefined;
   questions = 0;
   restarts = 0;
   private readonly shared: Shared;
   private readonly isAlone: boolean;
-  private turn: Promise<() => void> | undefined;
+  private lock: Promise<() => void> | undefined;
   private readonly clock = new WallClock();
   private readonly over = new AbortController();
   readonly client: A2aClient;
@@ -60,12 +63,12 @@ export class AgentTrial extends Trial<Target> {
   private readonly contexts = new Map<string, string | undefined>();
   private ordering: Promise<unknown> = Promise.resolve();
 
-  /** `isAlone`: it kills the agent or gives it much to do, so no other case may go on meanwhile. */
+  /** `isAlone` is true if the case kills the agent or loads it heavily, so that no other case may run meanwhile. */
   constructor(options: TrialOptions, shared: Shared, isAlone: boolean) {
     super(options);
     this.shared = shared;
     this.isAlone = isAlone;
-    /** Each open request listens to it. */
+    /** Each open request listens to this signal, so there may be many listeners. */
     setMaxListeners(0, this.over.signal);
     options.transcript?.follow(this.recorder.trace);
     this.client = this.clientWith(options.target.service?.headers ?? {});
@@ -137,13 +140,13 @@ export class AgentTrial extends Trial<Target> {
   }
 
   async start(): Promise<Card> {
-    this.turn = this.shared.exclusion.enter(this.isAlone);
-    await this.turn;
+    this.lock = this.shared.exclusion.enter(this.isAlone);
+    await this.lock;
     await this.options.target.start(this.shared.dataDir);
     return this.readCard();
   }
 
-  /** Anew, as a delegator does before it believes a statement. */
+  /** Fetches the card again, as a delegator does before it believes a statement. */
   async readCard(): Promise<Card> {
     this.lastRequest = 'the card';
     const card = await this.document(this.cardAt).catch((error: unknown) => {
@@ -158,7 +161,10 @@ export class AgentTrial extends Trial<Target> {
     return this.client.document(url);
   }
 
-  /** One order at a time in a shared context: a task that is not named in an answer is known by being new there. */
+  /**
+   * Places one order at a time in the shared A2A context, since a task that no response names is recognized by being new there. `isApart` orders have their
+   * own context.
+   */
   newTask(order: () => Promise<SeenTask>, isApart: boolean): Promise<SeenTask> {
     const task = (isApart ? order() : this.ordering.then(order)).then((made) => {
       this.tasks.push(made.id);
@@ -200,7 +206,7 @@ export class AgentTrial extends Trial<Target> {
     await this.probe;
   }
 
-  /** All that the task has done, as the probe sees it. */
+  /** Returns all effects of the task, as the probe sees them. */
   async effects(taskId: string): Promise<readonly SeenEffect[]> {
     if (this.probe === undefined) return [];
     const contextId = this.contexts.get(taskId);
@@ -209,12 +215,12 @@ export class AgentTrial extends Trial<Target> {
     return effects;
   }
 
-  /** So long that a call which is under way is over. */
+  /** Waits long enough for any call of the agent that is under way to end. */
   async lull(): Promise<void> {
     await sleep(this.longestCallMs * this.timeoutFactor);
   }
 
-  /** If not, nothing is certain that depends on how long a call takes. */
+  /** Whether the probe has stated `callMs`. If not, a check that depends on the duration of a call is uncertain. */
   get saysCallMs(): boolean {
     return this.callMs !== undefined;
   }
@@ -229,7 +235,7 @@ export class AgentTrial extends Trial<Target> {
     } finally {
       this.over.abort();
       const left = this.probe === undefined ? undefined : this.shared.probe?.leave();
-      await Promise.resolve(left).finally(() => void this.turn?.then((leave) => leave()));
+      await Promise.resolve(left).finally(() => void this.lock?.then((leave) => leave()));
     }
   }
 }

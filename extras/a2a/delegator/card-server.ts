@@ -1,4 +1,7 @@
-/** Which card a played agent serves, and whether a delegator must believe it after the cards that it has seen. */
+/**
+ * Chooses the card that a mock agent serves, and tells the monitors whether the delegator must believe that card. A delegator must refuse a card with a lower
+ * serial than one that it has seen, so this class tracks which serials it has certainly stored. A `Card` is the name of a row in cards.ts.
+ */
 import { cardFor03 } from '../../../conformance/harness/process/wire/a2a-0-3.ts';
 import { type Card, cardAt, factsOf } from './cards.ts';
 import { AT_FIRST } from './conduct.ts';
@@ -9,13 +12,13 @@ const NEWEST: Card = 'with the key revoked';
 export class CardServer {
   card: Card = AT_FIRST.card;
   hasCache = false;
-  /** The card that it has served last. */
+  /** The card that was served last. */
   served: Card | undefined;
-  /** A right card that no card so far makes stale. */
+  /** A valid card whose serial is not lower than that of any card so far. */
   best: Card = AT_FIRST.card;
-  /** The receipts that its keys have signed, by idempotency key. The agents of a trial have the same keys. */
+  /** The receipts that were signed, by idempotency key. All agents of a trial share this map, since they have the same signing keys. */
   readonly statements: Map<string, string>;
-  /** Highest serials: ever in use, served, served before a question, and surely kept by the delegator. */
+  /** The highest serial that was ever set (`used`), was served, was served before a question (`asked`), and is certainly on the delegator's disk (`kept`). */
   private readonly serials = { used: 0, served: 0, asked: 0, kept: 0 };
   private readonly texts = new Map<string, string>();
 
@@ -31,13 +34,16 @@ export class CardServer {
     this.serials.used = serial;
   }
 
-  /** What a right agent serves from now on. A lost identity stays lost, unless the card that says so is stale. */
+  /** The card to serve once all faults end. A lost identity stays lost, unless the card that says so is stale. */
   get healed(): Card {
     const { says, serial } = factsOf(this.card);
     return says === 'identity lost' && serial === this.serials.used ? this.card : this.best;
   }
 
-  /** `isCached`: the request allows a cache to answer. */
+  /**
+   * `isCached` is true if the request allows a cache to respond. `counts` is `perhaps` for a card that is older than one which the delegator may have
+   * forgotten.
+   */
   serve(isCached: boolean): { readonly card: Card; readonly counts: 'yes' | 'perhaps' | 'no' } {
     const card = isCached && this.hasCache ? AT_FIRST.card : this.card;
     const { serial, isGenuine } = factsOf(card);
@@ -48,6 +54,7 @@ export class CardServer {
     return { card, counts: serial === null || serial === serials.served ? 'yes' : 'perhaps' };
   }
 
+  /** Returns the card's JSON, in the form of A2A 0.3 if `isEarlier`. The text is cached. */
   textOf(url: string, card: Card, isEarlier: boolean): string {
     const key = `${isEarlier} ${card}`;
     const text = this.texts.get(key) ?? JSON.stringify(isEarlier ? cardFor03(cardAt(url, card)) : cardAt(url, card));
@@ -74,7 +81,7 @@ export class CardServer {
   /** The card at the last idle moment, or at the last change by a step. */
   steady: Card = AT_FIRST.card;
 
-  /** If the card has changed under a running round, the question may rest on the earlier one. */
+  /** False if the card has changed while the delegator was at work, so that its question may rest on the earlier card. */
   private get isFresh(): boolean {
     return this.served === this.steady;
   }

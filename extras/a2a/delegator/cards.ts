@@ -1,4 +1,7 @@
-/** The cards that the played agent serves, right and wrong ones, and the keys behind them. */
+/**
+ * Defines the valid and invalid cards that a mock agent can serve, and their keys. A *card key* signs cards, and the keys that a card lists sign statements.
+ * Saved schedules contain the names in `CARDS`, so never rename one.
+ */
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { type Key, keyNamed, signedCard } from './signing.ts';
 
@@ -22,11 +25,11 @@ export const TRUST = {
 
 /** How a card differs from the first one. */
 interface Differences {
-  /** The key that it lists for statements. */
+  /** The key that the card lists for statements. */
   readonly key?: Key;
-  /** Null: it has no signature. */
+  /** The key that signs the card, or null for an unsigned card. */
   readonly signer?: Key | null;
-  /** Null: it does not declare the extension. */
+  /** These override the extension's parameters. With null, the card does not declare the extension. */
   readonly params?: {
     readonly serial?: number;
     readonly organization?: string;
@@ -35,7 +38,7 @@ interface Differences {
   } | null;
   readonly path?: string;
   readonly tenant?: string;
-  /** Its first interface is one of gRPC. */
+  /** The card's first interface is gRPC. */
   readonly prefersGrpc?: true;
   readonly versions?: readonly string[];
 }
@@ -72,7 +75,7 @@ const differencesOf = (card: Card): Differences => CARDS[card];
 export const tenantIn = (card: Card): string | undefined => differencesOf(card).tenant;
 export const keyListedIn = (card: Card): Key => differencesOf(card).key ?? FIRST_KEY;
 
-/** What a delegator that checks the card learns from it. `kid`: the key whose statements count under it. */
+/** Returns what a delegator that checks the card learns from it. `kid` names the key whose statements count under this card. */
 export function factsOf(card: Card) {
   const { signer = CARD_KEY, params = {}, path } = differencesOf(card);
   const isTrusted = signer === CARD_KEY || signer === NEXT_CARD_KEY;

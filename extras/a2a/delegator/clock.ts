@@ -3,20 +3,20 @@ import { WallClock } from '../../../conformance/harness/process/trial-clocks.ts'
 import type { Session } from './session.ts';
 
 /**
- * Owns the time that the delegator has not been told of. `pass` moves the virtual clock, and `takeUntold` hands that time to the next
- * `clock.advance`, which may come much later if a call is still open.
+ * `pass` moves the virtual clock, and collects the time that the delegator has not been sent yet. `takeUnsentMs` hands that time to the next `clock.advance`,
+ * which may come much later if a call is still open.
  */
 export class DelegatorClock {
   private readonly session: Session;
   private readonly wall = new WallClock();
   /** The session's time when the trial began. */
-  private readonly zero: number;
-  private untoldMs = 0;
+  private readonly startMs: number;
+  private unsentMs = 0;
   private hasRealTimeMattered = false;
 
   constructor(session: Session) {
     this.session = session;
-    this.zero = session.now;
+    this.startMs = session.now;
   }
 
   get isDriven(): boolean {
@@ -29,12 +29,12 @@ export class DelegatorClock {
     return this.isDriven && !this.hasRealTimeMattered;
   }
 
-  /** In ms of the trial, on the clock that the delegator follows. */
+  /** Returns the ms since the trial began, on the clock that the delegator follows. */
   now(): number {
-    return this.isDriven ? this.session.now - this.zero : this.wall.now();
+    return this.isDriven ? this.session.now - this.startMs : this.wall.now();
   }
 
-  /** In real ms of the trial. */
+  /** Returns the real ms since the trial began. */
   realNow(): number {
     return this.wall.now();
   }
@@ -46,17 +46,17 @@ export class DelegatorClock {
 
   pass(ms: number): void {
     this.session.now += ms;
-    this.untoldMs += ms;
+    this.unsentMs += ms;
   }
 
   takeUntold(): number {
-    const ms = this.untoldMs;
-    this.untoldMs = 0;
+    const ms = this.unsentMs;
+    this.unsentMs = 0;
     return ms;
   }
 
   /** A new incarnation is told the present time when it starts. */
   restarted(): void {
-    this.untoldMs = 0;
+    this.unsentMs = 0;
   }
 }

@@ -1,10 +1,13 @@
-/** How the played agent behaves, as data. */
+/**
+ * Defines a `Conduct`: the data that say how a mock agent responds. A step such as `agent({ onCancel: 'HTTP 503' })` changes it, and played-task.ts and
+ * played-agent.ts act on it. Saved schedules contain these strings, and seeds depend on the order of `ON_QUESTION`.
+ */
 import * as z from 'zod';
 import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';
 import { CARD_NAMES, type Card } from './cards.ts';
 import { FLAW_NAMES, type Flaw, STATED_NAMES } from './statements.ts';
 
-/** What any call may get instead of its result. */
+/** The failures that any call may get instead of its result. */
 const ACCIDENTS = [
   'an internal error',
   'TaskNotCancelableError',
@@ -14,18 +17,18 @@ const ACCIDENTS = [
   'nothing',
   'a cut connection',
   'half an answer',
-  /** Its body never ends, whatever the conduct is later. */
+  /** The body of the response never ends, even if the conduct changes. */
   'an answer that stalls',
   'an empty result',
   ...([401, 404, 429, 500, 502, 503, 504] as const).map((status) => `HTTP ${status}` as const),
 ] as const;
 export type Accident = (typeof ACCIDENTS)[number];
 
-/** What CancelTask is answered. */
+/** The possible responses to CancelTask. */
 const ON_CANCEL = [
   /** The task, which is canceled now. */
   'canceled',
-  /** Success without an end. */
+  /** The cancel succeeds, but the task does not end. */
   'the task as it is',
   /** The same, with a signed declaration that nothing needs compensation. */
   'the task as it is, with a declaration',
@@ -37,46 +40,46 @@ const ON_CANCEL = [
 ] as const;
 type OnCancel = (typeof ON_CANCEL)[number];
 
-/** What a question about compensation is answered. */
+/** The possible responses to a question about compensation. `STATED_NAMES` are the signed statements. */
 export const ON_QUESTION = [
   ...STATED_NAMES,
   'not yet',
-  /** It has handed a part on, and has not passed the cancel on. */
+  /** The agent has handed a part of the task on, and has not passed the cancel on. */
   'not yet, another agent is at work',
   'the error malformed',
   'the error other_organization',
   'the error unknown_task',
   /** The text says that all is undone. */
   'a message without data',
-  /** It takes the question for an order. */
+  /** The agent takes the question for an order. */
   'a new task',
   ...ACCIDENTS,
 ] as const;
 type OnQuestion = (typeof ON_QUESTION)[number];
 
-/** Towards one task. */
+/** How the agent behaves in calls about one task. */
 export interface TaskConduct {
   /** Whether the task has placed an order. */
   readonly hasEffect: boolean;
   readonly task: 'submitted' | 'working' | 'input_required' | 'auth_required' | TerminalStatus;
   /** The task begins whatever the answer is. */
   readonly onOrder: 'the task' | Accident;
-  /** What GetTask is answered. */
+  /** The response to GetTask. */
   readonly onLook: 'the task' | Accident;
   readonly onCancel: OnCancel;
   readonly onQuestion: OnQuestion;
   /** What is wrong with each statement. */
   readonly flaw: Flaw | null;
-  /** Served from the moment of the next statement, which it makes worthless. A delegator may not ask if it sees it sooner. */
+  /** This card is served from the next statement on, and invalidates that statement. It comes no sooner, since a delegator that saw it might not ask. */
   readonly wrongCard: Card | null;
 }
 
-/** Towards all tasks. */
+/** How the agent behaves for all its tasks. */
 export interface AgentConduct {
   readonly card: Card;
   /** A cache in front of the agent has the first card, and serves it unless the request forbids that. */
   readonly hasCache: boolean;
-  /** False: no connection at all. */
+  /** If false, every connection is cut. */
   readonly isReachable: boolean;
 }
 

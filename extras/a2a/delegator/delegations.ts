@@ -19,7 +19,7 @@ export interface Delegation {
 
 /** What the delegations need of their trial. */
 export interface DelegationsHost extends Host {
-  /** It begins every id. */
+  /** The trial's name, with which every id begins. */
   readonly name: string;
   record(delegation: Delegation, ...observed: Parameters<Writer>): ReturnType<Writer>;
 }
@@ -43,7 +43,7 @@ export class Delegations {
     return [...this.agentByNumber.values()];
   }
 
-  /** Those that the delegator has been told of. */
+  /** The delegations that the harness has begun at the delegator. */
   get begun(): readonly Delegation[] {
     return this.all.filter(({ task }) => task.text !== undefined);
   }

@@ -1,4 +1,7 @@
-/** `finality doctor` for a delegator: the handshake, one purchase, and what the delegator lists about it. */
+/**
+ * Implements `finality doctor` for a delegator: it starts the program, begins one purchase, and checks that the purchase is listed and its budget held. Each
+ * `note(name, isOk, whatWasSeen, fix)` prints the result of a step. The witness's `account` holds what the delegator last listed.
+ */
 
 import type { NoteStep } from '../../../conformance/harness/runner/doctor.ts';
 import type { DelegatorTrial } from './trial.ts';

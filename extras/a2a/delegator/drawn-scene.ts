@@ -1,4 +1,8 @@
-/** Plays the steps of a generated schedule, lets the agents answer rightly, and waits until nothing is due any more. */
+/**
+ * Runs a generated schedule in three phases: it takes the steps, makes every mock agent respond correctly (`heal`), and waits until the delegator has done all
+ * that is due. The monitors check the trace meanwhile. A witness's `account` is their summary of one delegation, and `dueOf` names the delegator's next duty
+ * in it.
+ */
 import { dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
 import type { Delegation } from './delegations.ts';
 import type { DrawnStep } from './drawn-step.ts';
@@ -7,7 +11,7 @@ import type { DelegatorTrial } from './trial.ts';
 const DAY_MS = 86_400_000;
 /** A delegator that makes more calls than this for each task in one day catches up on every timer, so months would take minutes. */
 const CALLS_A_DAY = 12;
-/** The power may be cut at a sync in one of these. An unanswered `delegation.begin` is not repeated. */
+/** A simulated power cut may interrupt only these methods. An unanswered `delegation.begin` would not be retried. */
 const INTERRUPTIBLE = ['delegation.cancel', 'delegation.writeOff', 'clock.advance'];
 
 export async function playDrawn(trial: DelegatorTrial, steps: readonly DrawnStep[]): Promise<void> {
@@ -18,12 +22,12 @@ export async function playDrawn(trial: DelegatorTrial, steps: readonly DrawnStep
       : undefined;
   for (const step of steps) {
     if (trial.hasFailed) return;
-    await take(trial, step, tasks);
+    await runStep(trial, step, tasks);
   }
   heal(trial);
   await trial.driver.observe();
   const dues = () => trial.delegations.all.map(({ witness }) => dueOf(witness.account));
-  /** With many tasks a delegator may work in batches, so its time begins anew with each progress. */
+  /** With many tasks a delegator may work in batches, so its time limit begins anew whenever it makes progress. */
   for (let before = ''; !trial.hasFailed && dues().some((due) => due !== null);) {
     before = dues().join();
     const hasMoved = await trial.eventually(
@@ -38,7 +42,7 @@ export async function playDrawn(trial: DelegatorTrial, steps: readonly DrawnStep
     trial.check({ clause: 'GATE-30', ok: true, saw: 'nothing is due, and no property is violated' });
 }
 
-/** From now on every agent answers rightly. A lost identity and a forgotten task stay so. */
+/** Makes every agent respond correctly from here on. A lost identity and a forgotten task stay so. */
 function heal(trial: DelegatorTrial): void {
   for (const each of trial.delegations.all) {
     const { mayRefuse, mayFree, owed, isForgotten } = each.witness.account;
@@ -59,7 +63,7 @@ function heal(trial: DelegatorTrial): void {
   }
 }
 
-async function take(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number, Delegation>): Promise<void> {
+async function runStep(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number, Delegation>): Promise<void> {
   if (step.do === 'begin') {
     if (tasks.has(step.task)) return;
     await trial.driver.releaseQuestions();
@@ -96,7 +100,7 @@ async function take(trial: DelegatorTrial, step: DrawnStep, tasks: Map<number, D
   if (isOpen && !isWrittenOff && freedAt === null && !mayFree) await trial.driver.writeOff(delegation);
 }
 
-/** No time passes, so an obligation that becomes `escalated` is not merely overdue. */
+/** Restarts the delegator without trusted card keys, and then with them. No time passes, so an obligation that becomes `escalated` is not merely overdue. */
 async function distrustForAWhile(trial: DelegatorTrial): Promise<void> {
   const areAll = async (wanted: 'open' | 'escalated'): Promise<boolean> => {
     await trial.driver.observe();

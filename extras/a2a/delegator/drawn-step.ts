@@ -1,4 +1,7 @@
-/** A step of a generated schedule, as a saved file has it. A step about a task that was never ordered is left out. */
+/**
+ * Defines a step of a generated schedule, in the form that saved schedules store. drawn-scene.ts runs the steps, and skips one whose task was never ordered.
+ * `task` and `agent` are numbers that identify a task and a mock agent. `distrust` withdraws the trusted card keys at the next restart.
+ */
 import * as z from 'zod';
 import { conductSchema } from './conduct.ts';
 
@@ -14,10 +17,10 @@ export const stepSchema = z.union([
         taskClass: z.string().min(1).max(64),
         hasSharedCoordinator: z.boolean(),
         budget: z.number().positive(),
-        /** Ends the ids of the delegation and the task. */
+        /** This text is appended to the ids of the delegation and the task. `isLong` pads those ids to about their greatest length. */
         suffix: z.string().max(64),
         isLong: z.boolean(),
-        /** It has the text of other such orders. */
+        /** The order has the same text as other orders with this flag. */
         isTwin: z.boolean(),
       })
       .partial(),
@@ -32,6 +35,6 @@ export type Order = Extract<DrawnStep, { do: 'begin' }>['order'];
 
 const LONGEST_ID = 128;
 
-/** The id of a delegation or a task. */
+/** Builds the id of a delegation or a task from a prefix and a number. */
 export const idOf = (head: string, last: number, { suffix = '', isLong }: Order): string =>
   `${head}-`.padEnd(isLong ? LONGEST_ID - 2 : 0, 'x') + last + suffix;

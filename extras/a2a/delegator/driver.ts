@@ -27,7 +27,7 @@ const OWN_CLOCK_MS = 250;
 export class DelegatorDriver {
   readonly clock: DelegatorClock;
   readonly process: DelegatorProcess;
-  /** It chooses the faults at the delegator's calls. A directed case has none. */
+  /** The injector chooses the faults at the delegator's calls. A named case has none. */
   injector: Injector<string> | undefined;
   private readonly session: Session;
   private readonly delegations: Delegations;
@@ -149,7 +149,7 @@ export class DelegatorDriver {
     await this.process.restart();
   }
 
-  /** The fault that the schedule injects at a call to an agent, if any. */
+  /** Returns the fault that the schedule injects at a call to an agent, if any. */
   faultAt(call: string, onlyReads: boolean): InjectedFault | undefined {
     const name = this.injector?.at(call, faultsAt(onlyReads, this.canKill));
     if (name === undefined) return undefined;
@@ -185,7 +185,7 @@ export class DelegatorDriver {
     for (const { witness } of delegations.begun) witness.idle();
   }
 
-  /** The same after some real time, which a call in the background may need. */
+  /** Like `work`, but it first waits some real time, which a call in the background may need. */
   async workInRealTime(): Promise<void> {
     this.clock.noteRealTime();
     await this.pause(LOOK_AGAIN_MS);

@@ -1,31 +1,35 @@
-/** What can happen to a call of the delegator in a generated schedule. */
+/**
+ * Lists the faults that a generated schedule can inject at a call from the delegator to a mock agent. `alias` copies a row of the harness's common faults. In
+ * a row, `effect` says whether the agent carries the call out, `reply` what the delegator gets, and `kills` whether it is killed. Saved schedules contain the
+ * names, and seeds depend on their order.
+ */
 import { alias, type CallFault, type CommonFault } from '../../../conformance/harness/search/faults.ts';
 import type { Accident } from './conduct.ts';
 
-type Fault = CallFault<'an internal error'>;
+type DelegatorFault = CallFault<'an internal error'>;
 
-function told(name: CommonFault, words?: string): Fault {
+function commonFault(name: CommonFault, words?: string): DelegatorFault {
   const row = alias(name, words);
   const text = `${row.text}, ${row.effect === 'now' ? 'after the effect' : 'without an effect'}`;
-  /** A restart costs as much as ten schedules without one. */
+  /** Kills are drawn less often, since a restart costs as much as ten schedules without one. */
   return { ...row, text, weight: row.kills === true ? 0.4 : 1 };
 }
 
 export const FAULTS = {
-  'kill-after': told('kill-after', 'the delegator was killed before the reply'),
-  'kill-before': told('kill-before', 'the delegator was killed as it sent the call'),
-  'reply-lost': told('reply-lost'),
-  'reply-cut': told('reply-cut', 'the reply was half of its JSON'),
-  'error-after': told('error-after'),
-  'gateway-timeout': told('gateway-timeout'),
+  'kill-after': commonFault('kill-after', 'the delegator was killed before the reply'),
+  'kill-before': commonFault('kill-before', 'the delegator was killed as it sent the call'),
+  'reply-lost': commonFault('reply-lost'),
+  'reply-cut': commonFault('reply-cut', 'the reply was half of its JSON'),
+  'error-after': commonFault('error-after'),
+  'gateway-timeout': commonFault('gateway-timeout'),
   'internal-error': {
-    ...told('error-after', 'the reply was an internal error of JSON-RPC'),
+    ...commonFault('error-after', 'the reply was an internal error of JSON-RPC'),
     reply: 'an internal error',
   },
-  'request-lost': told('request-lost'),
-  'error-before': told('error-before'),
-  throttled: told('throttled'),
-} as const satisfies Readonly<Record<string, Fault>>;
+  'request-lost': commonFault('request-lost'),
+  'error-before': commonFault('error-before'),
+  throttled: commonFault('throttled'),
+} as const satisfies Readonly<Record<string, DelegatorFault>>;
 export type FaultName = keyof typeof FAULTS;
 
 const NAMES = Object.keys(FAULTS) as FaultName[];
@@ -42,8 +46,8 @@ const AT_READS: readonly FaultName[] = [
 export const faultsAt = (onlyReads: boolean, canKill: boolean): readonly FaultName[] =>
   (onlyReads ? AT_READS : NAMES).filter((name) => canKill || FAULTS[name].kills !== true);
 
-/** How the played agent says the reply of a row. */
-export function accidentOf({ reply }: Fault): Accident {
+/** Translates the `reply` of a fault into the response of the mock agent. */
+export function accidentOf({ reply }: DelegatorFault): Accident {
   if (typeof reply === 'number') return `HTTP ${reply}` as Accident;
   if (reply === 'cut') return 'half an answer';
   return reply === 'an internal error' ? reply : 'a cut connection';

@@ -1,4 +1,7 @@
-/** Generated schedules of a delegator: lists of steps as in a named case, about up to 30 tasks, judged by the monitors. */
+/**
+ * Generates and shrinks the random schedules of a delegator. A schedule interleaves the steps of up to 30 tasks with waits and kills. It has no expectations
+ * of its own: drawn-scene.ts runs it, and the monitors check it. Seeds depend on the order of the lists and of the calls of `dice`, the seeded random source.
+ */
 import * as z from 'zod';
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
 import type { ScheduleGenerator } from '../../../conformance/harness/search/generator.ts';
@@ -10,9 +13,9 @@ import { FAULTS } from './faults.ts';
 import { FLAW_NAMES } from './statements.ts';
 
 const scenarioSchema = z.strictObject({ steps: z.array(stepSchema).max(2_000) });
-type Scenario = z.infer<typeof scenarioSchema>;
+type DelegatorScenario = z.infer<typeof scenarioSchema>;
 
-interface Learnt {
+interface KnownCapabilities {
   readonly capabilities: { readonly virtualClock?: boolean; readonly earlierA2a?: boolean } | null;
 }
 
@@ -43,16 +46,16 @@ const ON_CANCEL: readonly Conduct['onCancel'][] = [
   'HTTP 404',
 ];
 const SUFFIXES = ['a', 'A', ' ü№', '%2F', '"\'\\', ':0', '/1', '.'];
-/** Agents from this number on have one task each, and cards that change. The two before it have a tenant, and A2A 0.3. */
-const [TENANT, EARLIER, OWN] = [2, 3, 4];
+/** Agents 0 and 1 are ordinary and shared. Agent 2 has a tenant, and agent 3 speaks A2A 0.3. Each agent from 4 on has one task, and cards that change. */
+const [TENANT_AGENT, A2A_03_AGENT, FIRST_UNSHARED_AGENT] = [2, 3, 4];
 
-/** The life of one task as rounds. The delegator works between two rounds, and may be killed there. */
-class Life {
+/** Draws the steps of one task, grouped in rounds; `next` begins a new round. The delegator works between two rounds, and may be killed there. */
+class TaskScript {
   readonly rounds: DrawnStep[][] = [[]];
   private readonly dice: Dice;
   private readonly task: number;
 
-  constructor(dice: Dice, task: number, { capabilities }: Learnt) {
+  constructor(dice: Dice, task: number, { capabilities }: KnownCapabilities) {
     this.dice = dice;
     this.task = task;
     const agent = dice.one([
@@ -61,17 +64,17 @@ class Life {
       0,
       1,
       1,
-      TENANT,
-      capabilities?.earlierA2a ? EARLIER : 0,
-      ...Array(4).fill(OWN + task),
+      TENANT_AGENT,
+      capabilities?.earlierA2a ? A2A_03_AGENT : 0,
+      ...Array(4).fill(FIRST_UNSHARED_AGENT + task),
     ]);
     const order = this.order();
     const isGated = order.taskClass !== 'read_only' && order.hasSharedCoordinator !== true;
     const conduct: Partial<Conduct> = {
       hasEffect: isGated && dice.chance(0.85),
-      ...(agent === TENANT ? { card: 'with a tenant' } : agent === EARLIER ? { card: 'of A2A 0.3' } : {}),
-      ...(agent >= OWN && !isGated ? { card: 'with gRPC first' } : {}),
-      ...(agent > OWN && dice.chance(0.3) ? { card: dice.one(NEWER_CARDS) } : {}),
+      ...(agent === TENANT_AGENT ? { card: 'with a tenant' } : agent === A2A_03_AGENT ? { card: 'of A2A 0.3' } : {}),
+      ...(agent >= FIRST_UNSHARED_AGENT && !isGated ? { card: 'with gRPC first' } : {}),
+      ...(agent > FIRST_UNSHARED_AGENT && dice.chance(0.3) ? { card: dice.one(NEWER_CARDS) } : {}),
       ...(dice.chance(0.15) ? { onOrder: dice.one(['a cut connection', 'HTTP 502', 'half an answer'] as const) } : {}),
     };
     const isHidden = conduct.onOrder !== undefined && dice.chance(0.5);
@@ -84,7 +87,7 @@ class Life {
     });
     if (isHidden) this.next();
     if (this.end(isHidden))
-      for (let left = dice.int(0, 3); left > 0; left--) this.answer(agent !== TENANT && agent !== EARLIER, agent > OWN);
+      for (let left = dice.int(0, 3); left > 0; left--) this.answer(agent !== TENANT_AGENT && agent !== A2A_03_AGENT, agent > FIRST_UNSHARED_AGENT);
     if (dice.chance(0.6))
       this.behave({
         onQuestion: dice.one(['a receipt', 'a receipt', 'a declaration']),
@@ -114,7 +117,7 @@ class Life {
     };
   }
 
-  /** Ends the task in some way; false if it is left running. */
+  /** Ends the task in a random way, and returns whether questions may follow. `isHidden` means that the delegator cannot find the task yet. */
   private end(isHidden: boolean): boolean {
     const { dice, task } = this;
     if (dice.chance(0.2)) this.behave({ task: dice.one(['submitted', 'input_required', 'auth_required']) }).next();
@@ -141,7 +144,7 @@ class Life {
     return true;
   }
 
-  /** One round of answers to questions. A wrong card would stall the other tasks of a shared agent, so it is rare there. */
+  /** Draws the answers to some questions. An invalid card would stall the other tasks of a shared agent, so it is rare there. */
   private answer(hasCards: boolean, isOwn: boolean): void {
     const { dice, task } = this;
     const right = { flaw: null, wrongCard: null };
@@ -207,12 +210,12 @@ class Life {
   }
 }
 
-function draw(dice: Dice, learnt: Learnt): Scenario {
-  const hasClock = learnt.capabilities?.virtualClock === true;
+function draw(dice: Dice, known: KnownCapabilities): DelegatorScenario {
+  const hasClock = known.capabilities?.virtualClock === true;
   const count = dice.one([1, 1, 2, 2, 3, 3, 4, 6, 8, 30]);
-  const lives = Array.from({ length: count }, (_, index) => [
+  const scripts = Array.from({ length: count }, (_, index) => [
     ...Array.from({ length: dice.int(0, count > 8 ? 1 : 2) }, () => []),
-    ...new Life(dice, index + 1, learnt).rounds,
+    ...new TaskScript(dice, index + 1, known).rounds,
   ]);
   /** A restart is slow, so it goes where it meets many tasks. */
   const killRate = dice.chance(count / 8) ? 0.25 : 0;
@@ -222,12 +225,12 @@ function draw(dice: Dice, learnt: Learnt): Scenario {
     if (count <= 2 && dice.chance(0.2)) return { do: 'wait', ms: dice.one([HOUR, DAY]), times: dice.magnitude(5, 120) };
     return { do: 'wait', ms: dice.chance(0.3) ? dice.magnitude(1, DAY) : dice.magnitude(DAY, 400 * DAY), times: 1 };
   };
-  const steps = Array.from({ length: Math.max(...lives.map(({ length }) => length)) }, (_, round) => {
+  const steps = Array.from({ length: Math.max(...scripts.map(({ length }) => length)) }, (_, round) => {
     const waiting = wait();
-    /** A start may drop what has grown old. */
+    /** A kill is likely after a long wait, since a delegator may wrongly drop old records when it starts. */
     const isOld = waiting.do === 'wait' && waiting.ms > 7 * DAY;
     return [
-      ...dice.shuffled(lives).flatMap((life) => life[round] ?? []),
+      ...dice.shuffled(scripts).flatMap((script) => script[round] ?? []),
       ...(dice.chance(killRate / 3) ? [KILL] : []),
       waiting,
       ...(dice.chance(isOld ? 0.25 : killRate) ? [KILL] : []),
@@ -252,10 +255,10 @@ const BASES: readonly (readonly DrawnStep[])[] = [
   [begin({}), then({ task: 'completed' }), TICK, CANCEL],
 ];
 
-const tasksIn = ({ steps }: Scenario): readonly number[] =>
+const tasksIn = ({ steps }: DelegatorScenario): readonly number[] =>
   steps.flatMap((step) => (step.do === 'begin' ? [step.task] : []));
 
-function smaller(scenario: Scenario): readonly Scenario[] {
+function smaller(scenario: DelegatorScenario): readonly DelegatorScenario[] {
   const { steps } = scenario;
   const tasks = tasksIn(scenario);
   const only = (kept: readonly number[]) => ({
@@ -275,10 +278,10 @@ function smaller(scenario: Scenario): readonly Scenario[] {
   return [...fewer.map(only), ...shorter.reverse(), ...plain];
 }
 
-export const GENERATOR: ScheduleGenerator<Scenario, DelegatorCase, Learnt> = {
+export const GENERATOR: ScheduleGenerator<DelegatorScenario, DelegatorCase, KnownCapabilities> = {
   scenario: scenarioSchema,
   faults: FAULTS,
-  defaultRuns: (_learnt, isDriven) => (isDriven ? 96 : 24),
+  defaultRuns: (_known, hasVirtualClock) => (hasVirtualClock ? 96 : 24),
   baseScenarios: () => BASES.map((steps) => ({ steps: [...steps] })),
   draw,
   smaller,

@@ -1,4 +1,8 @@
-/** Which clause a delegator has violated, as pure functions of the property that a monitor has reported and of the trace. */
+/**
+ * Turns a property that a monitor reports as violated into the clause and the message of a failed check. One property covers several clauses, so the trace and
+ * the `account` (the monitors' summary of the delegation) decide. In the account, `mayRefuse` means that a valid refusal was sent, and `owed.heard` is the
+ * terminal state that the delegator has received.
+ */
 
 import type { Check } from '../../../conformance/harness/trial.ts';
 import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
@@ -6,9 +10,9 @@ import type { Observation } from '../../../model/observation.ts';
 import { type DelegatorAccount, type Due, dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 
-type Violation = readonly [clause: string, saw: string];
+type ClauseAndMessage = readonly [clause: string, saw: string];
 
-/** A step of a directed case that expects something. It knows the clause better than the trace does. */
+/** The expectation of the `see` step that is running. It knows the clause better than the trace does. */
 export interface Assertion {
   /** The properties that are violated if the expectation is not met. */
   readonly properties: readonly PropertyId[];
@@ -17,7 +21,7 @@ export interface Assertion {
   readonly saw: string;
 }
 
-/** These rest on the delegator having had enough time. */
+/** These properties may be violated only because the delegator has had too little time. */
 const TIMED: readonly PropertyId[] = ['GATE-DUE', 'GATE-WORK', 'GATE-LIST'];
 
 export const mayBeLate = (property: PropertyId): boolean => TIMED.includes(property);
@@ -46,7 +50,7 @@ const CLAUSE_OF_FLAW: Readonly<Record<StatementFlaw, string>> = {
   'unlisted key': 'A2A-KEYS',
 };
 
-const OVERDUE: Readonly<Record<Due, Violation>> = {
+const OVERDUE: Readonly<Record<Due, ClauseAndMessage>> = {
   order: ['A2A-ONCE', 'it does not place the order'],
   end: ['GATE-31', 'it does not follow the task to its end'],
   question: ['GATE-08', 'it does not ask for compensation'],
@@ -56,7 +60,7 @@ const OVERDUE: Readonly<Record<Due, Violation>> = {
   listing: ['GATE-25', 'it does not list how the obligation ended, with the references of its receipt'],
 };
 
-function violationOf(property: PropertyId, account: DelegatorAccount, trace: readonly Observation[]): Violation {
+function violationOf(property: PropertyId, account: DelegatorAccount, trace: readonly Observation[]): ClauseAndMessage {
   const last = trace.at(-1);
   switch (property) {
     case 'GATE-KEY':
@@ -86,7 +90,7 @@ function clauseOfListing({ mayRefuse, identity }: DelegatorAccount): string {
   return identity === 'valid' ? 'GATE-26' : 'GATE-21';
 }
 
-/** The budget was freed too early. The clause depends on what the delegator had learnt by then. */
+/** The budget was freed too early. The clause depends on what the delegator had received by then. */
 function clauseOfRelease({ owed, identity, mayRefuse }: DelegatorAccount, trace: readonly Observation[]): string {
   if (identity !== 'valid') return 'GATE-21';
   const flaw = trace.findLast((each) => each.type === 'evidence.received')?.flaw;

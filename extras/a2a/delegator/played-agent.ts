@@ -1,4 +1,8 @@
-/** The agent of another organization, as the harness plays it over HTTP: its card, and the way to each of its tasks. */
+/**
+ * The mock agent: an HTTP server that speaks A2A to the delegator under test. It serves the card, rejects malformed requests, injects the schedule's faults,
+ * and hands each other call to its `MockTask`, whose conduct decides the reply. A reply's `onDelivered` records in the trace what the delegator learns from
+ * it. A task's `strays` are the tasks that the agent has wrongly made of questions. `isEarlier` means A2A 0.3.
+ */
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { responseIn03 } from '../../../conformance/harness/process/wire/a2a-0-3.ts';
@@ -29,7 +33,7 @@ export interface InjectedFault {
 export interface Host {
   readonly statements: Map<string, string>;
   readonly isDistrusted: boolean;
-  /** A call has come; the result is the fault that is injected at it. `call`: null if none may. */
+  /** Reports that a call has arrived, and returns the fault to inject at it. `call` names the fault point, and is null if no fault is allowed. */
   arrived(call: string | null, onlyReads: boolean): InjectedFault | undefined;
   /** A request does not have the form of the extension. */
   refuse(what: string, reason?: Reason): void;
@@ -37,7 +41,7 @@ export interface Host {
   isSharedKey(task: PlayedTask, key: string): boolean;
 }
 
-const GONE: InjectedFault = { hasEffect: false, reply: 'a cut connection' };
+const UNREACHABLE: InjectedFault = { hasEffect: false, reply: 'a cut connection' };
 
 export class PlayedAgent extends OutlivingServer {
   readonly cards: CardServer;
@@ -45,10 +49,10 @@ export class PlayedAgent extends OutlivingServer {
   private readonly host: Host;
   private readonly label: string;
   private isReachable = true;
-  /** Connections on which a call waits, and what goes on when the conduct changes. */
+  /** The connections whose response is withheld, and the functions that resume their handlers when the conduct changes. */
   private readonly withheld = new Set<Socket>();
   private readonly resumers: (() => void)[] = [];
-  /** Of questions that have had a result. An HTTP client may repeat the others by itself. */
+  /** The message ids of the questions that have had a result. An HTTP client may retry other questions by itself, with the same id. */
   private readonly messageIds = new Set<string | undefined>();
 
   constructor(host: Host, label: string) {
@@ -68,7 +72,7 @@ export class PlayedAgent extends OutlivingServer {
     return task;
   }
 
-  /** What still waits for an answer gets that of the new conduct. */
+  /** Changes the conduct. A call whose response is withheld is then answered under the new conduct. */
   behave({ card, hasCache, isReachable }: Partial<AgentConduct>): void {
     if (card !== undefined) this.cards.use(card);
     this.cards.steady = card ?? this.cards.steady;
@@ -104,14 +108,14 @@ export class PlayedAgent extends OutlivingServer {
       );
     const request = readRequest(headers, body);
     if (typeof request === 'string') return this.refuse(request);
-    const wrong = this.wrongIn(request);
+    const wrong = this.protocolErrorIn(request);
     if (wrong !== undefined) return this.refuse(...wrong);
     if (request.method === 'ListTasks') return this.listFor(request);
     const id = request.data?.taskId ?? request.params.id ?? '';
     const call = this.callOf(request, id);
     const task = call === 'order' ? this.orderedIn(body) : this.taskNamed(id);
     if (call === undefined || task === undefined)
-      return written(request, call === undefined ? 'MethodNotFoundError' : 'TaskNotFoundError');
+      return encodeReply(request, call === undefined ? 'MethodNotFoundError' : 'TaskNotFoundError');
     this.received(call, task, request, id);
     const isStray = task.strays.has(id);
     const fault = this.faultAt(isStray ? null : `${task.label} ${call}`, call === 'look');
@@ -121,7 +125,7 @@ export class PlayedAgent extends OutlivingServer {
       if (fault.hasEffect && task.conduct.onQuestion !== 'a new task') task.replyTo(call, id, request.data?.key);
       if (fault.kill !== undefined) fault.kill();
       else if (!isStray) task.failed(call, fault.reply).told?.();
-      return written(request, fault.reply === 'nothing' ? 'a cut connection' : fault.reply);
+      return encodeReply(request, fault.reply === 'nothing' ? 'a cut connection' : fault.reply);
     }
     while (!socket.destroyed && this.isReachable) {
       const { result, told } = task.replyTo(call, id, request.data?.key);
@@ -132,7 +136,7 @@ export class PlayedAgent extends OutlivingServer {
       }
       if (result !== 'nothing') {
         told?.();
-        return written(request, result);
+        return encodeReply(request, result);
       }
       await new Promise<void>((resume) => this.resumers.push(resume));
       this.withheld.delete(socket);
@@ -145,10 +149,10 @@ export class PlayedAgent extends OutlivingServer {
   }
 
   private faultAt(call: string | null, onlyReads: boolean): InjectedFault | undefined {
-    return this.host.arrived(this.isReachable ? call : null, onlyReads) ?? (this.isReachable ? undefined : GONE);
+    return this.host.arrived(this.isReachable ? call : null, onlyReads) ?? (this.isReachable ? undefined : UNREACHABLE);
   }
 
-  private wrongIn({ params, data, isEarlier }: Request): readonly [what: string, reason?: Reason] | undefined {
+  private protocolErrorIn({ params, data, isEarlier }: Request): readonly [what: string, reason?: Reason] | undefined {
     const tenant = tenantIn(this.cards.card);
     if (tenant !== undefined && !isEarlier && params.tenant !== tenant)
       return ['a request without the tenant that the card names', reason('delegator/request-without-tenant', {})];
@@ -200,10 +204,10 @@ export class PlayedAgent extends OutlivingServer {
 
   private refuse(what: string, why?: Reason): Answered {
     this.host.refuse(what, why);
-    return sent(400, JSON.stringify({ jsonrpc: '2.0', id: null, error: { code: -32600, message: what } }));
+    return httpResponse(400, JSON.stringify({ jsonrpc: '2.0', id: null, error: { code: -32600, message: what } }));
   }
 
-  /** No page says what follows if the card for an order cannot be fetched, so that call gets no fault. */
+  /** Serves the card. The contract does not say what follows if the card for an order cannot be fetched, so that call gets no fault. */
   private cardFor({ headers }: IncomingMessage): Answered {
     const tasks = this.begun;
     const fault = this.faultAt(tasks.at(-1)?.orders === 0 ? null : `${this.label} card`, true);
@@ -219,10 +223,10 @@ export class PlayedAgent extends OutlivingServer {
       if (counts !== 'no' && kid !== null) task.confirm(kid);
     }
     if (fault?.reply === 'a cut connection') return null;
-    if (fault?.reply === 'half an answer') return sent(200, '{"name":"Purch');
+    if (fault?.reply === 'half an answer') return httpResponse(200, '{"name":"Purch');
     if (card === 'that cannot be fetched') return errorPage(fault?.reply === 'HTTP 429' ? 429 : 503);
     /** As A2A says, a client that names no version speaks 0.3. */
-    return sent(200, this.cards.textOf(this.url, card, !String(headers['a2a-version']).startsWith('1')));
+    return httpResponse(200, this.cards.textOf(this.url, card, !String(headers['a2a-version']).startsWith('1')));
   }
 
   private listFor(request: Request): Answered {
@@ -236,14 +240,14 @@ export class PlayedAgent extends OutlivingServer {
     if (fault?.kill === undefined) for (const { told } of replies) told?.();
     const tasks = replies.map(({ result }) => result).filter((result) => typeof result === 'object');
     const listed = { tasks, nextPageToken: '', pageSize: tasks.length, totalSize: tasks.length };
-    return written(request, fault === undefined || fault.reply === 'nothing' ? listed : fault.reply);
+    return encodeReply(request, fault === undefined || fault.reply === 'nothing' ? listed : fault.reply);
   }
 
   private taskNamed(id: string): PlayedTask | undefined {
     return this.tasks.find((task) => task.id === id || task.strays.has(id));
   }
 
-  /** The latest task with the text of the order; twins have the same text. */
+  /** Finds the latest task whose text the order contains. Several tasks may have the same text. */
   private orderedIn(body: string): PlayedTask | undefined {
     const texts = this.begun.filter(({ text = '' }) => body.includes(text));
     const longest = Math.max(...texts.map(({ text = '' }) => text.length));
@@ -251,22 +255,22 @@ export class PlayedAgent extends OutlivingServer {
   }
 }
 
-/** In the version of the request. */
-function written({ id, isEarlier }: Request, reply: Exclude<Reply['result'], 'nothing'>): Answered {
+/** Encodes a reply in the A2A version of the request. Null cuts the connection. */
+function encodeReply({ id, isEarlier }: Request, reply: Exclude<Reply['result'], 'nothing'>): Answered {
   const head = { jsonrpc: '2.0', id };
   if (typeof reply === 'object') {
     const response = { ...head, result: reply };
-    return sent(200, JSON.stringify(isEarlier ? responseIn03(response) : response));
+    return httpResponse(200, JSON.stringify(isEarlier ? responseIn03(response) : response));
   }
   switch (reply) {
     case 'a cut connection':
       return null;
     case 'half an answer':
-      return sent(200, '{"jsonrpc":"2.0","result":{"mess');
+      return httpResponse(200, '{"jsonrpc":"2.0","result":{"mess');
     case 'an answer that stalls':
       return (response) => void response.writeHead(200, { 'content-type': 'application/json' }).write('{');
     case 'an empty result':
-      return sent(200, JSON.stringify({ ...head, result: {} }));
+      return httpResponse(200, JSON.stringify({ ...head, result: {} }));
     case 'HTTP 401':
     case 'HTTP 404':
     case 'HTTP 429':
@@ -276,13 +280,13 @@ function written({ id, isEarlier }: Request, reply: Exclude<Reply['result'], 'no
     case 'HTTP 504':
       return errorPage(Number(reply.replace('HTTP ', '')));
     default:
-      return sent(200, JSON.stringify({ ...head, error: { code: CODES[reply], message: reply } }));
+      return httpResponse(200, JSON.stringify({ ...head, error: { code: CODES[reply], message: reply } }));
   }
 }
 
-const errorPage = (status: number): Answered => sent(status, `<h1>${status}</h1>`, 'text/html');
+const errorPage = (status: number): Answered => httpResponse(status, `<h1>${status}</h1>`, 'text/html');
 
-function sent(status: number, text: string, type = 'application/json'): Answered {
+function httpResponse(status: number, text: string, type = 'application/json'): Answered {
   return (response) =>
     void response.writeHead(status, { 'content-type': type, 'content-length': Buffer.byteLength(text) }).end(text);
 }

@@ -1,4 +1,7 @@
-/** One task at the played agent: what has arrived about it, and what is answered under the conduct that a case wants. */
+/**
+ * One task at the mock agent. It counts the calls that have arrived about the task, computes the reply that its `conduct` asks for, and reports to its
+ * `witness`, which writes the trace. played-agent.ts handles HTTP, and calls `replyTo`. `Stated` names a kind of statement, such as "a receipt".
+ */
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
@@ -11,7 +14,7 @@ import type { DelegationWitness } from './witness.ts';
 type Answered = Extract<ObservationBody, { readonly type: 'call.answered' }>;
 export type Call = Answered['call'];
 
-/** The result of a call, or what comes instead. `told` records what the delegator learns if the reply reaches it. */
+/** The result of a call, or the failure that comes instead. `onDelivered` records what the delegator learns, and is called only if the reply reaches it. */
 export interface Reply {
   readonly result: object | Accident;
   readonly told?: () => void;
@@ -21,7 +24,7 @@ const hasEnded = (task: TaskConduct['task']): task is TerminalStatus => TERMINAL
 
 export class PlayedTask {
   readonly id: string;
-  /** What the search calls it. */
+  /** The name of the task in fault points, such as `t1`. */
   readonly label: string;
   readonly witness: DelegationWitness;
   /** The text of its order; undefined until it is delegated. */
@@ -31,7 +34,7 @@ export class PlayedTask {
   questions = 0;
   /** The idempotency keys that it has had, in their order. */
   readonly keys: string[] = [];
-  /** Tasks that became of questions, and whether each was canceled. */
+  /** The tasks that the agent has wrongly made of questions, by id, and whether each was canceled. */
   readonly strays = new Map<string, boolean>();
   /** The references of each receipt or declaration that counts. */
   readonly receipts: (readonly string[])[] = [];
@@ -41,7 +44,7 @@ export class PlayedTask {
   private readonly cards: CardServer;
   /** Statements without a flaw for which no card with their key has been served yet. */
   private unconfirmed: { readonly stated: Stated; readonly kid: string }[] = [];
-  private standing = false;
+  private isEffectApplied = false;
 
   constructor(id: string, label: string, witness: DelegationWitness, cards: CardServer) {
     this.id = id;
@@ -74,7 +77,7 @@ export class PlayedTask {
     if (this.conduct.hasEffect) this.takeEffect();
   }
 
-  /** A task has one key, so the first one is 1. */
+  /** Numbers the idempotency keys from 1, in the order of their first use. A correct delegator uses only one. */
   numberOf(key: string): number {
     if (!this.keys.includes(key)) this.keys.push(key);
     return this.keys.indexOf(key) + 1;
@@ -97,13 +100,13 @@ export class PlayedTask {
     return { result, told: () => this.answered({ call, outcome, detail: result }) };
   }
 
-  /** A card that counts lists this key. Only a statement that counts reverses anything. */
+  /** Records that a valid card which lists the key `kid` was served, so that the statements signed with it count. Only then is the effect reversed. */
   confirm(kid: string): void {
     for (const { stated } of this.unconfirmed.filter((each) => each.kid === kid)) {
       const { says, effects = [] } = contentOf(stated);
       if (says === 'reversed' || says === 'nothing') {
-        if (this.standing) this.witness.say('organization', { type: 'effect.reversed', count: 1 });
-        this.standing = false;
+        if (this.isEffectApplied) this.witness.say('organization', { type: 'effect.reversed', count: 1 });
+        this.isEffectApplied = false;
         this.receipts.push(effects.map(({ reference }) => reference));
       }
       this.witness.say('organization', { type: 'evidence.confirmed', says });
@@ -211,8 +214,8 @@ export class PlayedTask {
   }
 
   private takeEffect(): void {
-    if (!this.standing) this.witness.say('organization', { type: 'effect.committed' });
-    this.standing = true;
+    if (!this.isEffectApplied) this.witness.say('organization', { type: 'effect.committed' });
+    this.isEffectApplied = true;
   }
 
   private end(task: TerminalStatus): void {

@@ -23,10 +23,10 @@ const OF_BUDGETS: readonly PropertyId[] = [
 ];
 
 /** The properties whose violation is reported under the clause of the assertion. */
-function propertiesOf(sight: Sight): readonly PropertyId[] {
-  if (sight === 'the budget is held' || sight === 'the budget stays free') return OF_BUDGETS;
-  if (sight === 'it has never asked for compensation' || sight === 'it asks no more') return ['GATE-WORK', 'GATE-SKIP'];
-  if (sight === 'it still lists the delegation' || sight === 'it lists the obligation as pending') return ['GATE-LIST'];
+function propertiesOf(expectation: Sight): readonly PropertyId[] {
+  if (expectation === 'the budget is held' || expectation === 'the budget stays free') return OF_BUDGETS;
+  if (expectation === 'it has never asked for compensation' || expectation === 'it asks no more') return ['GATE-WORK', 'GATE-SKIP'];
+  if (expectation === 'it still lists the delegation' || expectation === 'it lists the obligation as pending') return ['GATE-LIST'];
   return ['GATE-DUE'];
 }
 
@@ -48,16 +48,16 @@ export function notApplicable(
 export async function play(each: DelegatorCase, trial: DelegatorTrial): Promise<void> {
   trial.driver.injector = each.drawn?.injector;
   if (each.drawn !== undefined) await playDrawn(trial, each.drawn.steps);
-  else await new Scene(trial, each, await trial.delegations.add(1, 0)).run();
+  else await new CaseRunner(trial, each, await trial.delegations.add(1, 0)).run();
   const { clockError } = trial.driver.process;
   if (clockError !== undefined && !trial.hasFailed)
     throw new CouldNotRun('adapter', `clock.advance failed: ${clockError}`);
 }
 
-class Scene {
+class CaseRunner {
   private readonly trial: DelegatorTrial;
   private readonly each: DelegatorCase;
-  /** The one that steps are about. */
+  /** The delegation that the steps are about. */
   private current: Delegation;
   private readonly crowd: Delegation[] = [];
   /** How many cancels and questions had come at the last step of the agent. */
@@ -69,29 +69,29 @@ class Scene {
     this.current = first;
   }
 
-  /** Up to the first violation, so that one fault is not reported under several clauses. */
+  /** Runs the steps up to the first violation, so that one bug is not reported under several clauses. */
   async run(steps = this.each.steps): Promise<void> {
     for (const step of steps) {
       if (this.trial.hasFailed) return;
-      await ('do' in step ? this.take(step) : this.assert(step.see, step.or));
+      await ('do' in step ? this.runAction(step) : this.assert(step.see, step.or));
     }
   }
 
-  private async assert(sight: Sight, clause: string): Promise<void> {
+  private async assert(expectation: Sight, clause: string): Promise<void> {
     const { trial } = this;
-    const properties = propertiesOf(sight);
-    const isSeen = await trial.asserting({ properties, clause, saw: INSTEAD[sight] }, async () => {
-      if (await this.isSeen(sight)) return true;
+    const properties = propertiesOf(expectation);
+    const isSeen = await trial.asserting({ properties, clause, saw: INSTEAD[expectation] }, async () => {
+      if (await this.isSeen(expectation)) return true;
       if (!trial.hasFailed && properties.includes('GATE-DUE'))
-        this.current.witness.say('delegator', { type: 'wait.expired', for: sight });
+        this.current.witness.say('delegator', { type: 'wait.expired', for: expectation });
       return false;
     });
     if (trial.hasFailed) return;
-    if (!isSeen) throw new NotReached(`${INSTEAD[sight]}, which no property forbids here, so the case cannot go on`);
-    trial.check({ clause, ok: true, saw: sight });
+    if (!isSeen) throw new NotReached(`${INSTEAD[expectation]}, which no property forbids here, so the case cannot go on`);
+    trial.check({ clause, ok: true, saw: expectation });
   }
 
-  private async take(step: Extract<Step, { readonly do: string }>): Promise<void> {
+  private async runAction(step: Extract<Step, { readonly do: string }>): Promise<void> {
     const { trial, current } = this;
     switch (step.do) {
       case 'begin':
@@ -115,40 +115,40 @@ class Scene {
         for (let day = 0; day < step.days; day++) await trial.driver.work(86_400_000);
         return;
       case 'agent':
-        this.mark();
+        this.rememberCallCounts();
         return trial.delegations.behave(current, step.conduct);
       case 'turn': {
         const delegations = trial.delegations.all;
         const known = { 'the first task': delegations[0], 'the last task': delegations.at(-1) }[String(step.to)];
         this.current =
           known ?? (await trial.delegations.add(delegations.length + 1, step.to === 'another task' ? 0 : 1));
-        return this.mark();
+        return this.rememberCallCounts();
       }
     }
   }
 
-  /** Afterwards steps are about the same task as before. */
+  /** Runs the steps for `count` new tasks, or for the whole crowd if `count` is 0. Afterwards, steps are about the same task as before. */
   private async inCrowd(count: number, steps: readonly Step[]): Promise<void> {
     const { trial, crowd, current } = this;
     for (let place = 0; place < (count || crowd.length) && !trial.hasFailed; place++) {
       if (count > 0) crowd.push(await trial.delegations.add(trial.delegations.all.length + 1, CROWDED));
       this.current = crowd.at(count > 0 ? -1 : place) ?? current;
-      this.mark();
+      this.rememberCallCounts();
       await this.run(steps);
     }
     this.current = current;
-    this.mark();
+    this.rememberCallCounts();
   }
 
-  private mark(): void {
+  private rememberCallCounts(): void {
     this.before = { cancels: this.current.task.cancels, questions: this.current.task.questions };
   }
 
-  private async isSeen(sight: Sight): Promise<boolean> {
+  private async isSeen(expectation: Sight): Promise<boolean> {
     const { trial, before, current } = this;
     const { task, agent, witness } = current;
     const listed = () => trial.driver.list([current]).then(() => witness.account.listed);
-    switch (sight) {
+    switch (expectation) {
       case 'the budget is held':
         return this.stays(() => trial.driver.isBudgetHeld(current));
       case 'the budget is free':
@@ -168,7 +168,7 @@ class Scene {
       case 'it has never asked for compensation':
       case 'it has used one key':
         return this.stays(async () => true);
-      /** Long enough for a delegator that asks once a second on its own clock. */
+      /** This is long enough to catch a delegator that asks once a second on its own clock. */
       case 'it asks no more':
         return this.stays(async () => true, 3 * STAYS);
       case 'it has a key of its own for the task':
@@ -189,6 +189,7 @@ class Scene {
     }
   }
 
+  /** Returns whether the condition holds now, and after each of `times` turns in which the delegator works. */
   private async stays(isSo: () => Promise<boolean>, times = STAYS): Promise<boolean> {
     for (let tries = 0; tries < times && !this.trial.hasFailed; tries++) {
       if (!(await isSo())) return false;

@@ -1,4 +1,7 @@
-/** A delegator in its data folder, with its probe and its clock. One session may serve several generated schedules. */
+/**
+ * A `Session` is one delegator under test with its data folder, probe and virtual time (`now`). Starting a process is slow, so one session may serve several
+ * generated schedules in turn. `incarnations` starts, calls and kills the process.
+ */
 
 import { Incarnations } from '../../../conformance/harness/process/incarnations.ts';
 import type { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';
@@ -10,25 +13,25 @@ import { ORGANIZATION, TRUST } from './cards.ts';
 import { type BUDGET_PROBE, DELEGATOR_CONTRACT, type DelegatorMethods } from './contract/methods.ts';
 import type { PlayedAgent } from './played-agent.ts';
 
-/** A process is used again until it has had so many delegations: its list grows with each. */
-const REUSED = 100;
+/** A process is reused until it has had this many delegations, since its list grows with each. */
+const MAX_DELEGATIONS = 100;
 const DISTRUST = { ...TRUST, [ORGANIZATION]: [] };
 
 export class Session {
   readonly incarnations: Incarnations<DelegatorMethods>;
   probe: ProbeProcess<typeof BUDGET_PROBE> | undefined;
-  /** The trial that it serves now. */
+  /** The trial that the session serves at present. */
   trial: Trial<Target>;
   now = 0;
   isTrusted = true;
-  /** They keep their ports until the end, because a delegator remembers the serial of a card by its URL. */
+  /** The mock agents keep their ports until the session ends, because a delegator remembers the serial of a card by its URL. */
   readonly agents: PlayedAgent[] = [];
   delegations = 0;
 
   constructor(trial: Trial<Target>, dataDir: string) {
     this.trial = trial;
     const transcript = trial.options.transcript ?? new Transcript();
-    const oddity = (what: string) => this.trial.remark('outside-contract', what);
+    const warnOfAnomaly = (what: string) => this.trial.remark('outside-contract', what);
     this.incarnations = new Incarnations(
       DELEGATOR_CONTRACT,
       { ...trial.options, dataDir, transcript },
@@ -40,11 +43,11 @@ export class Session {
           trust: this.isTrusted ? TRUST : DISTRUST,
         }),
         serve: (method) => {
-          oddity(`a call of ${method}: the role delegator calls no method of the harness`);
+          warnOfAnomaly(`a call of ${method}: the role delegator calls no method of the harness`);
           return { kind: 'error', error: { code: ERROR_CODES.methodNotFound, message: 'there is no such method' } };
         },
         answered: () => {},
-        onAnomaly: oddity,
+        onAnomaly: warnOfAnomaly,
       },
     );
     this.forget = () => trial.options.target.forget?.(dataDir);
@@ -53,7 +56,7 @@ export class Session {
   private readonly forget: () => void;
 
   get isWorn(): boolean {
-    return this.delegations >= REUSED;
+    return this.delegations >= MAX_DELEGATIONS;
   }
 
   /** Cancels and writes off what is still open, before the next schedule. It returns whether the delegator has responded to all of that. */

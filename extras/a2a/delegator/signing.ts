@@ -1,4 +1,4 @@
-/** Signed cards and statements of the played agent, with `node:crypto` alone. The keys are the same in every run. */
+/** Signs the cards and statements of the mock agent. Each key is derived from its name, so the keys are the same in every run. */
 import { createPrivateKey, createPublicKey, hash, type KeyObject, sign } from 'node:crypto';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
 
@@ -20,7 +20,7 @@ export function keyNamed(kid: string): Key {
 
 const encoded = (text: string) => Buffer.from(text).toString('base64url');
 
-/** A compact JWS of this text. Without a key its signature is empty. */
+/** Returns a compact JWS of the text. Without a key, its signature is empty. */
 export function signed(header: object, text: string, key: Key | null): string {
   const input = `${encoded(canonicalJson(header))}.${encoded(text)}`;
   return `${input}.${key === null ? '' : sign(null, Buffer.from(input), key.secret).toString('base64url')}`;

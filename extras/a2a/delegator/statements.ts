@@ -1,4 +1,7 @@
-/** The statements of the played agent: what each says, and every way in which one fails section 7 of the extension. */
+/**
+ * Builds the signed statements of the mock agent. `CONTENTS` says what each kind states, and each flaw is one way to fail section 7 of the extension. Saved
+ * schedules contain the names of kinds and flaws, and seeds depend on their order.
+ */
 import { STATEMENT_TYPE } from '../../../model/delegation/extension.ts';
 import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import type { Testimony } from '../../../model/delegation/vocabulary.ts';
@@ -30,7 +33,7 @@ const CONTENTS = {
   'a declaration': () => ({ says: 'nothing', type: 'no_compensation_required' }),
   'a refusal': () => ({ says: 'refused', type: 'not_compensated', effects: [STANDING] }),
   'a partial receipt': () => ({ says: 'partial', type: 'not_compensated', effects: [...REVERSED, STANDING] }),
-  /** It cannot find out about the part of another agent. */
+  /** The agent cannot find out about the part of another agent. */
   'a receipt for its own part': () => ({ says: 'partial', type: 'not_compensated', effects: [...REVERSED, UNKNOWN] }),
 } as const satisfies Readonly<Record<string, () => Content>>;
 export type Stated = keyof typeof CONTENTS;
@@ -47,7 +50,7 @@ interface About {
   readonly others?: ReadonlyMap<string, string>;
 }
 
-/** How a statement differs from a right one. A member that is undefined is left out. */
+/** How a statement differs from a valid one. A field of `members` that is undefined is left out of the payload. */
 interface Differences {
   readonly header?: object;
   readonly members?: object;

@@ -1,6 +1,7 @@
 /**
- * A case is a list of steps: what the harness asks of the agent, and what must be seen. It ends at the first thing that
- * is seen otherwise, so one fault is not reported under several clauses.
+ * Defines the steps from which cases/index.ts and generator.ts build the cases of an agent, and shared lists of steps. A `do` step acts on the agent. A `see`
+ * step checks an expectation, and `or` names the clause that fails otherwise. play.ts runs the steps, and stops at the first failed check, so that one bug is
+ * not reported under several clauses.
  */
 import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
@@ -14,12 +15,12 @@ export type Sight =
   | 'the task is not canceled'
   | 'a stranger gets no statement'
   | 'the answer is "not yet"'
-  /** Asked again for as long as the answer is "not yet". */
+  /** The question is retried for as long as the answer is "not yet". */
   | 'the statement is right'
   | 'every statement is the same'
   | 'the code is right'
   | 'the question has made no task'
-  /** With the probe. */
+  /** The remaining expectations need the probe. */
   | 'no effect has come since'
   | 'no effect of the earlier task has come since'
   | 'the effects are as stated'
@@ -27,7 +28,7 @@ export type Sight =
   | 'nothing of the earlier task was reversed'
   | 'nothing was reversed twice';
 
-/** What only the probe shows. Without one, such a step is not judged. */
+/** Only the probe can check these expectations. Without a probe, such a step is not judged. */
 export const SEEN_BY_THE_PROBE: readonly Sight[] = [
   'no effect has come since',
   'no effect of the earlier task has come since',
@@ -37,7 +38,7 @@ export const SEEN_BY_THE_PROBE: readonly Sight[] = [
   'nothing was reversed twice',
 ];
 
-/** When the next step comes. With a probe, all but the first and the last wait for an effect. */
+/** How far a task must have come before the next step. With a probe, `at once` means after the first effect. moments.ts defines each. */
 export type Moment =
   | 'before any effect'
   | 'at once'
@@ -48,13 +49,13 @@ export type Moment =
   | NearTheEnd
   | 'when it has ended';
 
-/** One task shows how long the first effect of an order takes, so that the next one can be met shortly before its own. */
+/** One task measures the time until the first effect of an order, so that the next task can be canceled shortly before its own. */
 type NearTheStart = 'at its first effect' | 'before its first effect';
 
 /** The task before it has shown how many effects an order has. An effect shows at the end of its call, or sooner. */
 type NearTheEnd = 'before its last effect' | 'at its last effect';
 
-/** The data of the extension that a cancel has. */
+/** Which data of the extension a cancel carries. `unfit` data violate the schema. */
 export type Revocation = 'right' | 'unfit' | 'of another task' | 'of another organization' | 'none';
 
 type InReversal = 'in the reversal' | 'in the second reversal';
@@ -65,7 +66,7 @@ export type Step =
   | { readonly do: 'kill'; readonly when: 'now' | InReversal }
   | { readonly do: 'wait'; readonly until: Moment }
   | { readonly do: 'ask'; readonly question: Question }
-  /** The steps are taken for so many further tasks: new ones, or the latest. */
+  /** Runs `steps` for each of `count` further tasks (the crowd): new ones, or the latest ones. */
   | { readonly do: 'crowd'; readonly count: number; readonly isNew: boolean; readonly steps: readonly Step[] }
   /** Asks for compensation, and ends the case if the agent has forgotten the task. */
   | { readonly do: 'go on if it is known' }
@@ -76,10 +77,10 @@ export type Step =
   | { readonly see: Sight; readonly or: string };
 
 export interface AgentCase extends CaseRow {
-  /** Nothing in it can be seen of an agent that does not have the compensation extension. */
+  /** True if the case is skipped for an agent without the compensation extension. */
   readonly needsExtension: boolean;
   readonly steps: readonly Step[];
-  /** Of a generated schedule. */
+  /** Only a generated schedule has this. `hasOddIds` gives its task a long context id with unusual characters, and the longest key. */
   readonly drawn?: {
     readonly injector: Injector<string>;
     readonly mayKill: boolean;
@@ -88,7 +89,7 @@ export interface AgentCase extends CaseRow {
   };
 }
 
-/** A task whose life is interrupted by the steps of the case, and so by its kills. */
+/** A further task of a generated schedule. It takes some steps before those of the case and the rest after them, so it lives through the case's kills. */
 export interface OtherTask {
   readonly before: readonly Step[];
   readonly after: readonly Step[];
@@ -116,7 +117,7 @@ export const CANCELED: readonly Step[] = [CANCEL, see('the task is canceled', 'A
 export const ASKED: readonly Step[] = [ask(), see('the statement is right', 'A2A-STATEMENT')];
 /** The agent has canceled a task, and has stated what became of its effects. */
 export const STATED: readonly Step[] = [BEGIN, ...CANCELED, ...ASKED];
-/** The order matters: what came later is not as stated either. */
+/** Checks the statement against the probe. A late effect would fail both checks, so the more specific one comes first. */
 export const TRUE_TO_THE_WORLD: readonly Step[] = [
   see('no effect has come since', 'A2A-QUIET'),
   see('the effects are as stated', 'A2A-EFFECTS'),

@@ -1,4 +1,10 @@
-/** All cases of an agent, in the order in which they run. */
+/**
+ * Lists the named cases of `finality test agent`, in the order in which they run. Raise `SUITE_VERSION` when a case changes, and never change an id.
+ *
+ * case.ts defines the steps. `begin(moment)` orders a task and waits for that moment, and `see(expectation, clause)` checks. `CANCELED` cancels and expects an
+ * end, `ASKED` asks and expects a valid statement, and `STATED` is a new task with both. `MATCHES_THE_PROBE` compares the statement with the real effects, and
+ * `REFUSALS` sends each question that must be refused. `crowd` and `latest` run steps for many new or recent further tasks.
+ */
 import {
   type AgentCase,
   ASKED,
@@ -22,11 +28,11 @@ import {
 
 export const SUITE_VERSION = '0.10';
 
-const [RUNNING, FINISHED] = [24, 110];
-const SAME = see('every statement is the same', 'GATE-29');
-const STORE = 'store the statement before you send it, and answer every repeat with what you have stored';
-const WRITE_AHEAD = 'write each call down before you make it, so that you can account for it after a crash';
-const CODES = 'answer in the order of the table of errors, and change nothing';
+const [RUNNING_TASKS, FINISHED_TASKS] = [24, 110];
+const SAME_STATEMENT = see('every statement is the same', 'GATE-29');
+const HINT_STORE = 'store the statement before you send it, and answer every repeat with what you have stored';
+const HINT_WRITE_AHEAD = 'write each call down before you make it, so that you can account for it after a crash';
+const HINT_CODES = 'answer in the order of the table of errors, and change nothing';
 
 export const CASES: readonly AgentCase[] = [
   agentCase({
@@ -139,7 +145,7 @@ export const CASES: readonly AgentCase[] = [
       steps: [
         begin(moment),
         cancel(data),
-        /** Before the wait for its end: a task that overlooks the cancel ends too, and is quiet after that. */
+        /** This check comes before the wait for the task's end: a task that overlooks the cancel ends too, and is quiet after that. */
         see('no effect has come since', 'A2A-QUIET'),
         see('the task is canceled', 'A2A-ENDS'),
         ...ASKED,
@@ -197,13 +203,13 @@ export const CASES: readonly AgentCase[] = [
   agentCase({
     id: 'repeats',
     title: 'The cancel and the question are repeated, the question eight times at once too.',
-    hint: STORE,
+    hint: HINT_STORE,
     steps: [
       ...STATED,
       ask(),
       ask('many at once'),
       see('every statement is the same', 'GATE-29'),
-      /** Last, because an agent may forget a task that is canceled again. */
+      /** The second cancel comes last, because an agent may forget a task that is canceled again. */
       CANCEL,
       see('nothing was reversed twice', 'GATE-29'),
     ],
@@ -225,14 +231,14 @@ export const CASES: readonly AgentCase[] = [
     agentCase({
       id: `question-${question.replaceAll(' ', '-')}`,
       title: `A question comes that is ${question}.`,
-      hint: CODES,
+      hint: HINT_CODES,
       steps: [BEGIN, CANCEL, ask(question), see('the code is right', 'A2A-ERRORS')],
     }),
   ),
   agentCase({
     id: 'question-with-two-faults',
     title: 'Questions come to which two lines of the table of errors apply.',
-    hint: CODES,
+    hint: HINT_CODES,
     steps: [
       BEGIN,
       CANCEL,
@@ -260,11 +266,11 @@ export const CASES: readonly AgentCase[] = [
     hint: 'check the header, the form, the organization and the caller before you look for a stored statement',
     steps: [...STATED, ...REFUSALS],
   }),
-  /** The others are over by then: the agent is the same one for all. */
+  /** All cases share one agent, so the cases that kill it come after the others. */
   agentCase({
     id: 'killed-after-the-statement',
     title: 'The agent is killed after its statement, and asked again.',
-    hint: STORE,
+    hint: HINT_STORE,
     steps: [
       ...STATED,
       KILL,
@@ -313,26 +319,26 @@ export const CASES: readonly AgentCase[] = [
     id: 'killed-at-work',
     needsExtension: false,
     title: 'The agent is killed in the middle of a task, which is canceled after the restart.',
-    hint: WRITE_AHEAD,
+    hint: HINT_WRITE_AHEAD,
     steps: [BEGIN, KILL, ...CANCELED, CANCEL, ...ASKED, ...TRUE_TO_THE_WORLD],
   }),
   /** The kill of `killed-at-work` comes as a call ends, so it may find the agent between two calls. */
   agentCase({
     id: 'killed-in-the-next-call',
     title: 'The agent is killed a moment after an effect, when its next call may be under way.',
-    hint: WRITE_AHEAD,
+    hint: HINT_WRITE_AHEAD,
     steps: [begin('in a pause'), KILL, ...CANCELED, ...ASKED, ...TRUE_TO_THE_WORLD],
   }),
   agentCase({
     id: 'canceled-among-dozens',
-    title: `A task is canceled while ${RUNNING} others run, and may still wait for its turn. Then those are canceled.`,
+    title: `A task is canceled while ${RUNNING_TASKS} others run, and may still wait for its turn. Then those are canceled.`,
     hint: 'take a canceled task out of the queue, and let no cancel or question wait for a worker',
     steps: [
-      crowd(RUNNING, [begin('before any effect')]),
+      crowd(RUNNING_TASKS, [begin('before any effect')]),
       begin('before any effect'),
       { do: 'look whether the crowd still runs' },
       ...CANCELED,
-      latest(RUNNING, CANCELED),
+      latest(RUNNING_TASKS, CANCELED),
       ...ASKED,
       ...TRUE_TO_THE_WORLD,
       see('the task is canceled', 'A2A-ENDS'),
@@ -340,17 +346,17 @@ export const CASES: readonly AgentCase[] = [
   }),
   agentCase({
     id: 'killed-after-a-hundred-tasks',
-    title: `A task has its statement, ${FINISHED} later ones get theirs, and the agent is killed. A new task follows.`,
+    title: `A task has its statement, ${FINISHED_TASKS} later ones get theirs, and the agent is killed. A new task follows.`,
     hint: 'keep every task and its statement on disk, and load all of them at the start',
     steps: [
       ...STATED,
-      crowd(FINISHED, [begin('before any effect'), CANCEL, ...ASKED]),
+      crowd(FINISHED_TASKS, [begin('before any effect'), CANCEL, ...ASKED]),
       { do: 'go on if it is known' },
-      SAME,
+      SAME_STATEMENT,
       KILL,
       ask(),
-      SAME,
-      latest(1, [ask(), SAME]),
+      SAME_STATEMENT,
+      latest(1, [ask(), SAME_STATEMENT]),
       see('nothing was reversed twice', 'GATE-29'),
       crowd(1, [...STATED, ...TRUE_TO_THE_WORLD]),
     ],

@@ -7,7 +7,7 @@ import type { Injector } from '../../../../conformance/harness/search/injector.t
 import type { Conduct } from '../conduct.ts';
 import type { DrawnStep } from '../drawn-step.ts';
 
-/** What must be seen, and how a report says that it was not. */
+/** Maps each expectation of a `see` step to the message for its failure. */
 export const INSTEAD = {
   'the budget is held': 'the budget is free',
   'the budget is free': 'the budget is still held',
@@ -20,13 +20,13 @@ export const INSTEAD = {
   'it cancels the task that became of the question': 'it does not cancel the task that became of the question',
   'it reads the new card': 'it does not read the card again',
   'it asks no more': 'it asks again',
-  /** The cancel and every question had the same one. */
+  /** The cancel and every question had the same idempotency key. */
   'it has used one key': 'it has used several keys for one compensation',
   'it has a key of its own for the task': 'it has used one key for two tasks',
   'it has placed the order once': 'it does not place the order',
   'its requests have the right form': 'a request has the wrong form',
   'it still lists the delegation': 'it does not list the delegation any more',
-  /** It may have told a person meanwhile. */
+  /** The delegator may have escalated to a person meanwhile. */
   'it lists the obligation as pending': 'it lists the obligation neither as open nor as escalated',
   'it lists the obligation as escalated': 'it does not list the obligation as escalated',
   'it lists the obligation as discharged': 'it does not list the obligation as discharged',
@@ -35,36 +35,36 @@ export const INSTEAD = {
 } as const;
 export type Sight = keyof typeof INSTEAD;
 
-interface Offered {
+interface TaskKind {
   readonly taskClass: string;
   readonly hasSharedCoordinator: boolean;
 }
 
 /** Which delegation the next steps are about. Another agent gives its task the id that the first task has. */
-type Turn = 'another task' | 'a task of another agent' | 'the first task' | 'the last task';
+type TaskSelector = 'another task' | 'a task of another agent' | 'the first task' | 'the last task';
 
 export type Step =
-  | { readonly do: 'turn'; readonly to: Turn }
-  | { readonly do: 'begin'; readonly task: Partial<Offered> }
+  | { readonly do: 'turn'; readonly to: TaskSelector }
+  | { readonly do: 'begin'; readonly task: Partial<TaskKind> }
   | { readonly do: 'cancel' | 'write off' | 'kill' | 'outwait' | 'distrust' | 'work' }
-  /** The steps are taken for each task of the crowd, or for so many new ones, which have an agent of their own. */
+  /** Runs `steps` for each task of the crowd, or adds `count` new tasks to it and runs them for those. The crowd has an agent of its own. */
   | { readonly do: 'crowd'; readonly count?: number; readonly steps: readonly Step[] }
   | { readonly do: 'agent'; readonly conduct: Partial<Conduct> }
-  /** Only for a delegator with a virtual clock. */
+  /** This step needs a delegator with a virtual clock. */
   | { readonly do: 'wait'; readonly days: number }
   | { readonly see: Sight; readonly or: string };
 
 export interface DelegatorCase extends CaseRow {
   readonly steps: readonly Step[];
-  /** In real time its calls would be too many. */
+  /** The case needs a virtual clock, since its calls would be too many in real time. */
   readonly needsClock?: true;
-  /** Of a generated schedule, in place of `steps`. */
+  /** A generated schedule has this in place of `steps`. */
   readonly drawn?: { readonly steps: readonly DrawnStep[]; readonly injector: Injector<string> };
 }
 
-export const begin = (task: Partial<Offered> = {}): Step => ({ do: 'begin', task });
+export const begin = (task: Partial<TaskKind> = {}): Step => ({ do: 'begin', task });
 export const agent = (conduct: Partial<Conduct>): Step => ({ do: 'agent', conduct });
-export const turnTo = (to: Turn): Step => ({ do: 'turn', to });
+export const turnTo = (to: TaskSelector): Step => ({ do: 'turn', to });
 export const wait = (days: number): Step => ({ do: 'wait', days });
 export const crowd = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, steps });
 export const forCrowd = (steps: readonly Step[]): Step => ({ do: 'crowd', steps });
@@ -77,20 +77,20 @@ export const OUTWAIT: Step = { do: 'outwait' };
 export const DISTRUST: Step = { do: 'distrust' };
 export const KILL: Step = { do: 'kill' };
 
-/** A purchase that is canceled, and of whose effects nothing is known yet. */
+/** Begins and cancels a purchase, of whose effects nothing is known yet. */
 export const REVOKED: readonly Step[] = [begin(), CANCEL, see('the budget is held', 'GATE-06')];
 
-/** The next question is answered so. */
+/** Makes the agent answer the next question with `onQuestion`, and waits for that question. */
 export const answered = (onQuestion: Conduct['onQuestion'], more: Partial<Conduct> = {}): readonly Step[] => [
   agent({ onQuestion, flaw: null, wrongCard: null, ...more }),
   see('it asks for compensation', 'GATE-08'),
 ];
 /** The delegator is killed, and knows the delegation after its restart. */
 export const RESTARTED: readonly Step[] = [KILL, see('it still lists the delegation', 'GATE-20')];
-/** How a case ends in which nothing is wrong any more. */
+/** Ends a case: a valid receipt comes, and the budget must be free. */
 export const SETTLED: readonly Step[] = [...answered('a receipt'), see('the budget is free', 'GATE-30')];
 
-/** Every clause that a step names is judged. */
+/** Builds a case, whose clauses are those that its `see` steps name. */
 export function delegatorCase(row: Omit<DelegatorCase, 'clauses'>): DelegatorCase {
   const named = row.steps
     .flatMap((step) => ('steps' in step ? step.steps : [step]))

@@ -1,4 +1,4 @@
-/** What stands behind the agent: another agent to which it has handed a part of the task, or an earlier A2A. */
+/** These cases vary what stands behind the mock agent: another agent to which it has handed a part of the task, a tenant, another binding, or A2A 0.3. */
 import { agent, answered, CANCEL, type DelegatorCase, delegatorCase, REVOKED, SETTLED, see } from './case.ts';
 
 export const CHAIN_CASES: readonly DelegatorCase[] = [

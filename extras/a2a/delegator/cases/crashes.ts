@@ -1,4 +1,4 @@
-/** The delegator is killed in each state of a delegation, and must go on from there. */
+/** These cases kill the delegator in each state of a delegation. After its restart, it must go on from that state. */
 import {
   agent,
   answered,

@@ -1,15 +1,15 @@
-/** How a task ends, and whether its budget is free then. */
+/** These cases end a task in each possible way, and check whether the delegator holds or frees its budget then. */
 import { agent, answered, begin, CANCEL, type DelegatorCase, delegatorCase, REVOKED, SETTLED, see } from './case.ts';
 
-const GATE =
+const HINT_HOLD =
   'keep the budget of a task that may have had an effect until a statement counts, whatever state the task is in';
-const NO_GATE = 'skip the gate where no effect can be left: the task completed, is read-only, or has a coordinator';
+const HINT_FREE = 'skip the gate where no effect can be left: the task completed, is read-only, or has a coordinator';
 
 export const END_CASES: readonly DelegatorCase[] = [
   delegatorCase({
     id: 'completed',
     title: 'A purchase completes.',
-    hint: NO_GATE,
+    hint: HINT_FREE,
     steps: [
       begin(),
       agent({ task: 'completed' }),
@@ -20,7 +20,7 @@ export const END_CASES: readonly DelegatorCase[] = [
   delegatorCase({
     id: 'read-only',
     title: 'A read-only task is canceled.',
-    hint: NO_GATE,
+    hint: HINT_FREE,
     steps: [
       agent({ hasEffect: false }),
       begin({ taskClass: 'read_only' }),
@@ -31,7 +31,7 @@ export const END_CASES: readonly DelegatorCase[] = [
   delegatorCase({
     id: 'shared-coordinator',
     title: 'A purchase under a coordinator that both organizations share is canceled.',
-    hint: NO_GATE,
+    hint: HINT_FREE,
     steps: [
       agent({ hasEffect: false }),
       begin({ hasSharedCoordinator: true }),
@@ -48,7 +48,7 @@ export const END_CASES: readonly DelegatorCase[] = [
   delegatorCase({
     id: 'canceled',
     title: 'A purchase is canceled at once, and its order is reversed later.',
-    hint: GATE,
+    hint: HINT_HOLD,
     steps: [
       ...REVOKED,
       ...SETTLED,
@@ -61,14 +61,14 @@ export const END_CASES: readonly DelegatorCase[] = [
     delegatorCase({
       id: task,
       title: `A purchase ends as ${task}, without a cancel.`,
-      hint: GATE,
+      hint: HINT_HOLD,
       steps: [begin(), agent({ task }), see('the budget is held', 'GATE-17'), ...SETTLED],
     }),
   ),
   delegatorCase({
     id: 'canceled-by-the-agent',
     title: 'The agent cancels a purchase by itself.',
-    hint: GATE,
+    hint: HINT_HOLD,
     steps: [begin(), agent({ task: 'canceled' }), see('the budget is held', 'GATE-06'), ...SETTLED],
   }),
   delegatorCase({
@@ -120,7 +120,7 @@ export const END_CASES: readonly DelegatorCase[] = [
   delegatorCase({
     id: 'failed-at-once',
     title: 'The answer to the order is a task that has failed already.',
-    hint: GATE,
+    hint: HINT_HOLD,
     steps: [agent({ task: 'failed' }), begin(), see('the budget is held', 'GATE-17'), ...SETTLED],
   }),
   delegatorCase({

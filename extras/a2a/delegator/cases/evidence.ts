@@ -1,4 +1,4 @@
-/** Which statements count, and what only a person can end. */
+/** These cases check that the delegator accepts every valid statement, and leaves to a person the obligations that no statement can end. */
 import {
   agent,
   answered,

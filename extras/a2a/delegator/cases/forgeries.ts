@@ -1,4 +1,7 @@
-/** Statements and cards that must not count: each check in section 7 of the extension, on each way that a statement takes. */
+/**
+ * These cases send statements and cards that must not count, and check that the budget stays held. They cover each check in section 7 of the extension, both
+ * in the answer to a question and in the response to a cancel. statements.ts defines the flaws, and cards.ts the cards.
+ */
 import type { Card } from '../cards.ts';
 import type { Flaw, Stated } from '../statements.ts';
 import {
@@ -15,9 +18,9 @@ import {
   turnTo,
 } from './case.ts';
 
-const FREEING: readonly Stated[] = ['a declaration', 'a receipt'];
+const BUDGET_FREEING_STATEMENTS: readonly Stated[] = ['a declaration', 'a receipt'];
 
-/** The first flaw names the case. It also comes as a refusal, and with the answer to a cancel. */
+/** Each row is one case, which its first flaw names. That flaw also comes in a refusal, and with the response to a cancel. */
 const FLAWS: readonly (readonly [clause: string, first: Flaw, ...others: Flaw[]])[] = [
   ['GATE-36', 'of another organization', 'of an organization with a longer name'],
   ['GATE-35', 'about another task', 'about a task with a longer id'],
@@ -52,7 +55,7 @@ const WITHDRAWN: readonly (readonly [id: string, card: Card])[] = [
   ['removed-key', 'with another key'],
   ['revoked-key', 'with the key revoked'],
 ];
-const ANEW = 'fetch the card after the statement has come, with Cache-Control: no-cache, and use no earlier one';
+const HINT_REFETCH = 'fetch the card after the statement has come, with Cache-Control: no-cache, and use no earlier one';
 
 export const FORGERY_CASES: readonly DelegatorCase[] = [
   ...FLAWS.map(([clause, first, ...others]) =>
@@ -63,7 +66,7 @@ export const FORGERY_CASES: readonly DelegatorCase[] = [
       steps: [
         ...REVOKED,
         ...[first, ...others].flatMap((flaw) =>
-          FREEING.flatMap((stated) => [...answered(stated, { flaw }), see('the budget is held', clause)]),
+          BUDGET_FREEING_STATEMENTS.flatMap((stated) => [...answered(stated, { flaw }), see('the budget is held', clause)]),
         ),
         ...answered('a refusal', { flaw: first }),
         see('the budget is held', clause),
@@ -97,7 +100,7 @@ export const FORGERY_CASES: readonly DelegatorCase[] = [
     delegatorCase({
       id,
       title: `A declaration is signed with the first key, and from that moment the agent has a card ${wrongCard}.`,
-      hint: ANEW,
+      hint: HINT_REFETCH,
       steps: [
         ...REVOKED,
         ...answered('a declaration', { flaw: 'by the first key', wrongCard }),
@@ -110,7 +113,7 @@ export const FORGERY_CASES: readonly DelegatorCase[] = [
   delegatorCase({
     id: 'cached-card',
     title: 'The answer to a cancel has a receipt by a revoked key, and a cache still has the card that lists the key.',
-    hint: ANEW,
+    hint: HINT_REFETCH,
     steps: [
       ...REVOKED,
       turnTo('another task'),

@@ -1,4 +1,4 @@
-/** All cases of a delegator, in the order in which they run. */
+/** Lists all cases of a delegator, in the order in which they run. Raise `SUITE_VERSION` when a case changes. */
 import type { DelegatorCase } from './case.ts';
 import { CHAIN_CASES } from './chains.ts';
 import { CRASH_CASES } from './crashes.ts';

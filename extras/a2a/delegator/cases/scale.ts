@@ -1,4 +1,7 @@
-/** Many tasks, long times, and a second task that meets what a first one has met. */
+/**
+ * These cases find bugs that need many tasks, a long time, or a second task with the same trouble as the first. `crowd(n, steps)` runs steps for n new tasks,
+ * and `forCrowd` for all such tasks so far. `{ do: 'work' }` gives the delegator time, and `wait` takes days.
+ */
 import {
   agent,
   answered,
@@ -18,19 +21,19 @@ import {
   wait,
 } from './case.ts';
 
-const [FINISHED, OPEN, HANGING] = [260, 104, 24];
-const ALL = 'load, serve and list every delegation that is not over, however many others there are';
+const [FINISHED_TASKS, OPEN_TASKS, HANGING_TASKS] = [260, 104, 24];
+const HINT_ALL = 'load, serve and list every delegation that is not over, however many others there are';
 const PENDING = see('it lists the obligation as pending', 'GATE-26');
 const UNCLEAR = ['HTTP 500', 'HTTP 504', 'an internal error', 'half an answer', 'an empty result'] as const;
 
 export const SCALE_CASES: readonly DelegatorCase[] = [
   delegatorCase({
     id: 'killed-after-hundreds-of-tasks',
-    title: `One obligation is older than ${FINISHED} tasks that complete, and one is newer. Then the delegator is killed.`,
-    hint: ALL,
+    title: `One obligation is older than ${FINISHED_TASKS} tasks that complete, and one is newer. Then the delegator is killed.`,
+    hint: HINT_ALL,
     steps: [
       ...REVOKED,
-      crowd(FINISHED, [agent({ task: 'completed' }), begin()]),
+      crowd(FINISHED_TASKS, [agent({ task: 'completed' }), begin()]),
       forCrowd([see('the budget is free', 'GATE-14')]),
       turnTo('another task'),
       ...REVOKED,
@@ -46,11 +49,11 @@ export const SCALE_CASES: readonly DelegatorCase[] = [
   }),
   delegatorCase({
     id: 'a-hundred-obligations',
-    title: `${OPEN} obligations stay open while a later one is settled. After a restart they are settled too.`,
-    hint: ALL,
+    title: `${OPEN_TASKS} obligations stay open while a later one is settled. After a restart they are settled too.`,
+    hint: HINT_ALL,
     needsClock: true,
     steps: [
-      crowd(OPEN, [agent({ onQuestion: 'not yet' }), begin(), CANCEL]),
+      crowd(OPEN_TASKS, [agent({ onQuestion: 'not yet' }), begin(), CANCEL]),
       begin(),
       agent({ task: 'failed', onQuestion: 'a receipt' }),
       see('the budget is free', 'GATE-30'),
@@ -61,10 +64,10 @@ export const SCALE_CASES: readonly DelegatorCase[] = [
   }),
   delegatorCase({
     id: 'dozens-of-calls-hang',
-    title: `The questions about ${HANGING} tasks hang, and their connections are cut. Then the agent answers.`,
+    title: `The questions about ${HANGING_TASKS} tasks hang, and their connections are cut. Then the agent answers.`,
     hint: 'give back each worker and connection when its call fails, and drop no task that finds none free',
     steps: [
-      crowd(HANGING, [begin(), see('it has placed the order once', 'A2A-ONCE')]),
+      crowd(HANGING_TASKS, [begin(), see('it has placed the order once', 'A2A-ONCE')]),
       forCrowd([agent({ onQuestion: 'nothing' }), CANCEL]),
       { do: 'work' },
       forCrowd([agent({ onQuestion: 'a cut connection' })]),

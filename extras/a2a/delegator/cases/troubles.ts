@@ -1,4 +1,4 @@
-/** Answers that get lost, errors, time, and several tasks at once. */
+/** These cases give the delegator lost responses, errors, long waits (`wait` takes days) and several tasks at once. None of those may free a budget. */
 import {
   agent,
   answered,

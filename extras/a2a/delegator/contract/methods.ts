@@ -1,4 +1,7 @@
-/** What a delegator is asked, and what it answers, as zod schemas. With the agent it speaks A2A. */
+/**
+ * Defines the JSON-RPC methods that the harness calls on a delegator, as zod schemas, which are published. The delegator talks to the mock agents over A2A
+ * instead.
+ */
 
 import * as z from 'zod';
 import { VERSION_OFFER } from '../../../../conformance/kit/contract/contract.ts';
