@@ -1,4 +1,4 @@
-/** A call that arrives at the played agent, and whether it has the form that the extension demands (A2A-REQUEST). */
+/** Parses a request that arrives at the mock agent, and checks that it has the form that the extension demands (clause A2A-REQUEST). */
 
 import type { IncomingHttpHeaders } from 'node:http';
 import * as z from 'zod';
@@ -23,27 +23,27 @@ const callSchema = z.object({
     .object({ id: text, tenant: text, contextId: text, metadata, message: messageSchema.optional() })
     .prefault({}),
 });
-type Call = z.infer<typeof callSchema>;
+type RpcCall = z.infer<typeof callSchema>;
 
-export interface Request extends Call {
-  /** It is one of A2A 0.3. `method` has the name of 1.0 all the same. */
+export interface Request extends RpcCall {
+  /** True for a request of A2A 0.3. `method` has the name of 1.0 all the same. */
   readonly isEarlier: boolean;
   /** The data of the extension, if it has any. */
   readonly data?: { readonly taskId: string; readonly key: string };
 }
 
-/** The request, or what is wrong with it. */
+/** Returns the request, or a string that says what is wrong with it. */
 export function readRequest(headers: IncomingHttpHeaders, body: string): Request | string {
   const call = callSchema.safeParse(jsonIn(body));
   if (!call.success) return `a request that is no JSON-RPC call of A2A${placeOf(call.error)}`;
-  const meant = meantBy03(call.data.method);
-  const request = { ...call.data, method: meant ?? call.data.method, isEarlier: meant !== undefined };
-  const { id, message, metadata: beside } = request.params;
-  const given = (request.method === 'CancelTask' ? beside : message?.metadata)?.[COMPENSATION_URI];
-  if (given === undefined) return request;
+  const methodIn10 = meantBy03(call.data.method);
+  const request = { ...call.data, method: methodIn10 ?? call.data.method, isEarlier: methodIn10 !== undefined };
+  const { id, message, metadata: cancelMetadata } = request.params;
+  const extensionData = (request.method === 'CancelTask' ? cancelMetadata : message?.metadata)?.[COMPENSATION_URI];
+  if (extensionData === undefined) return request;
 
   const what = message === undefined ? 'a cancel' : 'a question';
-  const { data, error } = (message === undefined ? revocationSchema : compensationRequestSchema).safeParse(given);
+  const { data, error } = (message === undefined ? revocationSchema : compensationRequestSchema).safeParse(extensionData);
   if (error !== undefined) return `${what} whose data do not fit the schema${placeOf(error)}`;
   const header = request.isEarlier ? EXTENSIONS_HEADER_03 : 'a2a-extensions';
   if (

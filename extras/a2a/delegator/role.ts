@@ -1,4 +1,7 @@
-/** A delegator under test. */
+/**
+ * Defines the role `delegator` for `finality test` and `finality doctor`: its cases, its options, and how a trial is opened and run. `learn` returns what a
+ * trial has found out about the delegator, in the form of the schema `learnt`. The generator and the report's `summary` read that.
+ */
 
 import * as z from 'zod';
 import { unknownCapabilities } from '../../../conformance/harness/contract/unknown-capabilities.ts';

@@ -1,4 +1,8 @@
-/** Plays a case. Its assertions only look and wait: the monitors judge, and an assertion names the clause. */
+/**
+ * Runs the steps of a named case against the delegator; role.ts calls `play` for each trial. A `see` step only polls and waits. The monitors decide whether a
+ * property is violated, and the step names the clause under which that is reported. Each poll through `trial.driver` also writes to the trace, and
+ * `witness.account` is the monitors' summary of one delegation.
+ */
 
 import { CouldNotRun, NotReached } from '../../../conformance/io/could-not-run.ts';
 import type { PropertyId } from '../../../properties/property.ts';
@@ -7,10 +11,10 @@ import type { Delegation } from './delegations.ts';
 import { playDrawn } from './drawn-scene.ts';
 import type { DelegatorTrial } from './trial.ts';
 
-/** So often it may work while something must not happen. */
-const STAYS = 3;
-/** The number of the crowd's agent. */
-const CROWDED = 2;
+/** The delegator gets this many turns to work while something must not happen. */
+const TURNS_TO_STAY = 3;
+/** The number of the mock agent that takes the tasks of a crowd. */
+const CROWD_AGENT = 2;
 
 const OF_BUDGETS: readonly PropertyId[] = [
   'GATE-LEAK',
@@ -131,7 +135,7 @@ class CaseRunner {
   private async inCrowd(count: number, steps: readonly Step[]): Promise<void> {
     const { trial, crowd, current } = this;
     for (let place = 0; place < (count || crowd.length) && !trial.hasFailed; place++) {
-      if (count > 0) crowd.push(await trial.delegations.add(trial.delegations.all.length + 1, CROWDED));
+      if (count > 0) crowd.push(await trial.delegations.add(trial.delegations.all.length + 1, CROWD_AGENT));
       this.current = crowd.at(count > 0 ? -1 : place) ?? current;
       this.rememberCallCounts();
       await this.run(steps);
@@ -170,7 +174,7 @@ class CaseRunner {
         return this.stays(async () => true);
       /** This is long enough to catch a delegator that asks once a second on its own clock. */
       case 'it asks no more':
-        return this.stays(async () => true, 3 * STAYS);
+        return this.stays(async () => true, 3 * TURNS_TO_STAY);
       case 'it has a key of its own for the task':
       case 'its requests have the right form':
         return true;
@@ -190,7 +194,7 @@ class CaseRunner {
   }
 
   /** Returns whether the condition holds now, and after each of `times` turns in which the delegator works. */
-  private async stays(isSo: () => Promise<boolean>, times = STAYS): Promise<boolean> {
+  private async stays(isSo: () => Promise<boolean>, times = TURNS_TO_STAY): Promise<boolean> {
     for (let tries = 0; tries < times && !this.trial.hasFailed; tries++) {
       if (!(await isSo())) return false;
       await this.trial.driver.work();

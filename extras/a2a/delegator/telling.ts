@@ -1,4 +1,7 @@
-/** Which observations of a delegation a report shows, and in which words. */
+/**
+ * Selects the observations that a delegator's report shows, and words two of them. It leaves out routine ones, such as a successful poll, the default card,
+ * and an observation that only repeats an earlier one (`isEcho`). Nothing here affects a verdict.
+ */
 
 import { isEcho, type TraceFormat } from '../../../conformance/harness/runner/schedule-lines.ts';
 import type { Observation, ObservationType } from '../../../model/observation.ts';

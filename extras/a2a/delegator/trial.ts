@@ -19,9 +19,9 @@ import { Session } from './session.ts';
 import { DELEGATOR_TELLING } from './telling.ts';
 import type { Side } from './witness.ts';
 
-/** How often the delegator may work before something must have happened. */
+/** The delegator gets this many rounds of work before something must have happened. */
 const MAX_ROUNDS = 40;
-/** In so many of those rounds, the last ones, it also gets real time. */
+/** In the last rounds, this many, it also gets real time. */
 const ROUNDS_IN_REAL_TIME = 10;
 
 /** Only a running trial records and injects faults, so a trace ends with its first violation. */
@@ -33,9 +33,8 @@ type Phase =
 /**
  * Owns the session, the delegations, the driver and the phase.
  *
- * The runner calls `start`, runs a case, and calls `end`. The case acts through `delegations` and `driver`. Meanwhile the mock agents
- * call the methods of `Host`. Everything that is observed passes through `record` to the monitors of the properties, and `judge.ts`
- * names the clause of what they find.
+ * The runner calls `start`, runs a case, and calls `end`. The case acts through `delegations` and `driver`. Meanwhile the mock agents call the methods of
+ * `MockAgentHost`. Everything that is observed passes through `record` to the monitors of the properties, and `judge.ts` names the clause of what they find.
  */
 export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements DelegationsHost {
   readonly incarnations: Session['incarnations'];

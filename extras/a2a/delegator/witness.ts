@@ -1,11 +1,14 @@
-/** Writes what happens to one delegation into the trace, and keeps the account that the monitors keep of it. */
+/**
+ * Writes what happens to one delegation into the trace. It also keeps the `account`, which is the summary that the monitors compute from that trace: `freedAt`
+ * is set once the budget is free, `mayFree` once a valid statement permits that, and `owed` says whether an obligation applies.
+ */
 import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import type { Testimony } from '../../../model/delegation/vocabulary.ts';
 import type { Observation, ObservationBody, ObservationOf } from '../../../model/observation.ts';
 import { mustBeSettled } from '../../../properties/delegation/owed.ts';
 import { delegatorAfter, NO_DELEGATION } from '../../../properties/delegation/wire/delegator-account.ts';
 
-interface Row {
+interface ListedRow {
   readonly obligation?: ObservationOf<'record.listed'>['obligation'];
   readonly references?: readonly string[] | undefined;
 }
@@ -25,7 +28,7 @@ const isFreeing = (says: Testimony): boolean => says === 'reversed' || says === 
 export class DelegationWitness {
   account = NO_DELEGATION;
   private readonly write: Writer;
-  /** The statement that the delegator has accepted if its budget is free at the next look. */
+  /** The statement that the delegator must have accepted if its budget is free at the next poll. */
   private suspect: { readonly says: Testimony; readonly flaw?: StatementFlaw } | undefined;
   /** The suspect when the delegator was last idle. The delegator has read that statement. */
   private suspectAtLastIdle: DelegationWitness['suspect'];
@@ -57,7 +60,7 @@ export class DelegationWitness {
       this.suspect = { says: body.says, flaw: body.flaw ?? 'unlisted key' };
   }
 
-  /** Something that no monitor reads, as a clause for the schedule. */
+  /** Records a line that no monitor reads, for the report. */
   note(role: Side, what: string): void {
     if (this.earlyNotes !== undefined) this.earlyNotes.push([role, what]);
     else this.write(role, { type: 'fault', fault: what.slice(0, 64) });
@@ -79,7 +82,7 @@ export class DelegationWitness {
     this.say('delegator', { type: 'delegator.idle' });
   }
 
-  /** `isDistrusted`: it has been started without any card key of the organization. */
+  /** `isDistrusted` is true if the delegator has been started without any card key of the organization. */
   restarted(isDistrusted: boolean): void {
     this.say('delegator', { type: 'restarted' });
     if (!isDistrusted || this.account.identity === 'distrusted') return;
@@ -115,8 +118,8 @@ export class DelegationWitness {
     this.say('delegator', { type: isHeld ? 'budget.held' : 'budget.released' });
   }
 
-  /** `receipts`: the references of each statement that counts. */
-  listed({ obligation, references }: Row, receipts: readonly (readonly string[])[]): void {
+  /** Records the delegator's row for this delegation. `receipts` has the references of each statement that counts. */
+  listed({ obligation, references }: ListedRow, receipts: readonly (readonly string[])[]): void {
     const listed = new Set(references);
     const isWhole = receipts.length === 0 || receipts.some((all) => all.every((each) => listed.has(each)));
     const lacks = obligation === 'discharged' && !isWhole;

@@ -1,6 +1,6 @@
 /**
- * Lies between a client library and its server, on a port of this machine. It knows no protocol, so it carries TLS too.
- * It is for tests only: any local user can come in through that port, and the server takes them for this process.
+ * A TCP proxy on this machine between a client library and its server, at which the log and system suites inject network faults. It knows no protocol, so it
+ * carries TLS too. It is for tests only: any local user can come in through that port, and the server takes them for this process.
  */
 
 import { connect, createServer, type Server, type Socket } from 'node:net';
@@ -10,6 +10,7 @@ export type Relay = (bytes: Buffer, into: Socket) => void;
 
 export class TcpProxy {
   primary: Address;
+  /** The number of bytes that have come in from either side. */
   carried = 0;
   private readonly standby: Address | undefined;
   private to: 'primary' | 'standby' = 'primary';
@@ -26,7 +27,7 @@ export class TcpProxy {
     this.server.unref();
   }
 
-  /** Where it listens. */
+  /** Starts to listen, once, and returns the address. */
   open(): Promise<TcpAddress> {
     this.opening ??= new Promise((resolve, reject) => {
       this.server.once('error', reject).listen(0, '127.0.0.1', () => {
@@ -37,11 +38,13 @@ export class TcpProxy {
     return this.opening;
   }
 
+  /** Ends all connections. */
   cut(): void {
     if (this.isRestored) return;
     for (const socket of this.sockets) socket.destroy();
   }
 
+  /** `no replies` drops what the server sends, and `still` pauses both directions. */
   become(state: 'open' | 'no replies' | 'still'): void {
     if (this.isRestored) return;
     this.state = state;
@@ -50,12 +53,14 @@ export class TcpProxy {
       else socket.resume();
   }
 
+  /** Ends all connections, and sends new ones to this node. */
   lead(to: 'primary' | 'standby'): void {
     if (this.isRestored) return;
     this.to = to;
     this.cut();
   }
 
+  /** Ends all faults permanently: later calls of `cut`, `become` and `lead` do nothing. */
   restore(to: 'primary' | 'standby'): void {
     /** A connection that has lost a reply would wait for it forever. */
     if (this.state !== 'open' || this.to !== to) this.lead(to);
@@ -93,11 +98,11 @@ export class TcpProxy {
         this.carried += bytes.length;
         relay(bytes, into);
       });
-      /** The other side is told by the end of its connection. */
+      /** The other side learns of an error by the end of its connection. */
       from.on('error', () => {});
       from.on('close', () => {
         this.sockets.delete(from);
-        /** A server says why it refuses, and then closes. */
+        /** Pending bytes are sent first, since a server says why it refuses and then closes. */
         into.destroySoon();
       });
       if (this.state === 'still') from.pause();

@@ -1,21 +1,24 @@
-/** The arrows of a coordinator's diagram. The played children record no arrival of a call, so the trace has none. */
+/**
+ * Adds the arrows to the sequence diagram of a failed coordinator trial; trial.ts calls it. The simulated children record no arrival of a call, so the general
+ * timeline cannot pair messages. This file sets each event's `with` (the index of the other party) or `cause` (the index of the event that it answers).
+ */
 
 import { withoutTrialName } from '../../../../conformance/harness/runner/schedule-lines.ts';
 import { childOf, type Observation } from '../../../../model/observation.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
 
-/** `lost`: `seq` of the calls that never arrived. */
+/** `lost` has the trace indexes (`seq`) of the calls that never arrived. */
 export function withArrows(
   timeline: Timeline,
   trace: readonly Observation[],
   lost: ReadonlySet<number> = new Set(),
 ): Timeline {
   const names = timeline.parties.map(({ name }) => name);
-  const laneOf = (each: Observation): number =>
+  const partyIndexOf = (each: Observation): number =>
     names.findIndex(
       (name) => name === childOf(each) || name === `${childOf(each)} in ${withoutTrialName(each.composite)}`,
     );
-  /** By composite, the coordinator's write that has no answer yet; by composite and child, its last compensating act. */
+  /** The events that await a response: for a composite its CAS, and for a composite and child its last compensation. */
   const open = new Map<string, { readonly index: number; readonly value?: string | undefined }>();
   const events = timeline.events.map((event, index): TimelineEvent => {
     const each = trace[event.seq];
@@ -26,10 +29,10 @@ export function withArrows(
       case 'prepare.sent':
       case 'decision.sent':
       case 'vote.received':
-        if (laneOf(each) < 0) return event;
+        if (partyIndexOf(each) < 0) return event;
         return {
           ...event,
-          with: laneOf(each),
+          with: partyIndexOf(each),
           ...(lost.has(each.seq) && { text: `${event.text}, which never arrives`, isLost: true }),
         };
       case 'compensation.issued':

@@ -1,4 +1,7 @@
-/** What a named case is, and the short forms in which its schedules are written. */
+/**
+ * Defines a named case of a coordinator, and the short forms in which cases.ts and limit-cases.ts write their schedules. For example, `schedule(one(), { cas:
+ * 'reply-lost' })` is one composite with two ordinary children, whose first CAS loses its reply.
+ */
 import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
 import type { Fault } from './faults.ts';
@@ -14,22 +17,26 @@ export interface CoordinatorCase extends CaseRow {
   readonly afterwards?: (trial: CoordinatorTrial) => void | Promise<void>;
 }
 
+/** A scenario with one composite. `{}` is a child that prepares and posts. */
 export const one = (children: ChildSpec[] = [{}, {}], more: Partial<CompositeSpec> = {}): Scenario => ({
   composites: [{ n: 1, children, ...more }],
 });
+/** Pairs a scenario with its faults. A fault point defaults to the first composite and the first try: `cas` means `c1 cas#1`. */
 export const schedule = (scenario: Scenario, faults: Faults = {}) => {
   const numbered = (at: string) => `${/^(c\d|after|wait)/.test(at) ? '' : 'c1 '}${at}${at.includes('#') ? '' : '#1'}`;
   const list = Object.entries(faults).map(([at, fault]) => ({ at: numbered(at), fault }));
   return [scenario, () => new Injector<string>(list)] as const;
 };
+/** Expands a list of clauses: `COO-02` becomes `CEF-COO-02`. */
 export const cef = (ids: string): string[] =>
   ids.split(' ').map((id) => (id.startsWith('CONTRACT') ? id : `CEF-${id}`));
 export const SPLIT: ChildSpec[] = [{}, { cannotPost: true }, {}];
+/** Children of the mitigation profile. One of the kind `last` is required, but post-only. */
 export const MITIGATED: ChildSpec[] = [{ kind: 'last' }, {}, { kind: 'optional' }, {}];
 export const many = (count: number, each: Omit<CompositeSpec, 'n'> = { children: [{}, {}] }): Scenario => ({
   composites: Array.from({ length: count }, (_, index) => ({ n: index + 1, ...each })),
 });
-/** The same fault at these calls of the first `count` composites. */
+/** Puts the same fault at these calls of the first `count` composites. */
 export const inEach = (count: number, calls: readonly string[], fault: Fault): Faults =>
   Object.fromEntries(
     Array.from({ length: count }, (_, index) => calls.map((call) => [`c${index + 1} ${call}`, fault])).flat(),

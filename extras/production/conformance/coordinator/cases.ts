@@ -1,4 +1,9 @@
-/** The named cases: a few schedules that every run plays. The generator finds the rest. */
+/**
+ * Lists the named cases of a coordinator, which every run has; the generator finds the rest. Raise `SUITE_VERSION` when a case changes.
+ *
+ * `schedule(one(children, options), faults)` is one composite with faults by fault point, and `many(n)` is n composites. `cef` expands clause ids. scenario.ts
+ * explains the fields of children and composites, and faults.ts the faults. The fault point `afterwards` comes when all composites have ended.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
@@ -21,8 +26,8 @@ const CAS_FAULTS = 'reply-lost request-lost late down deaf garbled rival-abort r
 const AT_CAS = CAS_FAULTS.split(' ') as Fault[];
 export const ODD_IDS = ['b', 'B', '10', '9', '__proto__', 'a"\\', 'a', ' z'];
 export const ODD_NAMES = ['A', 'a', 'a ', '../x/y', 'Zo\u00eb', 'Zoe\u0308', '"\n\u{1f600}', 'a'];
-const WHOLE = { depth: null, maxArrayLength: null, maxStringLength: null };
-const LATECOMER: CompositeSpec = { n: 2, children: [{}, {}], afterMs: 300_000 };
+const INSPECT_EVERYTHING = { depth: null, maxArrayLength: null, maxStringLength: null };
+const LATER_COMPOSITE: CompositeSpec = { n: 2, children: [{}, {}], afterMs: 300_000 };
 const ACROSS_LOGS = [
   schedule(one([{ log: 'same' }, { log: 'other' }])),
   schedule(one([{ log: 'other' }, {}, { log: 'same' }])),
@@ -127,7 +132,7 @@ export const CASES: readonly CoordinatorCase[] = [
     schedules: [
       ...['prepare child-1', 'cas', 'commit child-1'].map((call) => schedule(many(2), inEach(1, [call], 'held'))),
       ...['cas', 'commit child-1'].map((call) =>
-        schedule({ composites: [...many(1).composites, LATECOMER], outageMs: 600_000 }, { [call]: 'down' }),
+        schedule({ composites: [...many(1).composites, LATER_COMPOSITE], outageMs: 600_000 }, { [call]: 'down' }),
       ),
       schedule(many(12), inEach(11, ['commit child-2'], 'held')),
     ],
@@ -205,7 +210,7 @@ export const CASES: readonly CoordinatorCase[] = [
       const files = readdirSync(dataDir, { recursive: true, withFileTypes: true })
         .filter((each) => each.isFile())
         .map(({ parentPath, name }) => readFileSync(join(parentPath, name)));
-      const disk = inspect(trial.options.target.diskOf?.(dataDir), WHOLE);
+      const disk = inspect(trial.options.target.diskOf?.(dataDir), INSPECT_EVERYTHING);
       if ([...files, disk].some((stored) => stored.includes(SECRETS[0] ?? '')))
         trial.fail('CEF-SEC-11', "it has stored a value of a child's act", reason('coordinator/act-on-disk', {}));
     },

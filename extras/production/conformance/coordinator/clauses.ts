@@ -1,4 +1,10 @@
-/** The monitors judge; this names the clause that a violation stands for and its reason, from the observation that completed it. */
+/**
+ * Turns a property that a monitor reports as violated into a clause of the Internet-Draft, a message and a reason code; trial.ts asks for that. The last
+ * observation says what went wrong: either the coordinator took a wrong step (wrong-steps.ts gives the reason), or time ran out (overdue.ts does).
+ *
+ * Among the properties, WIN forbids sending a decision that the log has not returned, CAUSE an abort or a code without a cause, CUR a COMMIT with a revoked
+ * handle, BIND a reversal with the child's own handle, DUP a second reversal, and EXTRA a post out of turn. CLOSE demands that the composite ends.
+ */
 import type { Observation } from '../../../../model/observation.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import { owedText, whyOverdue } from './overdue.ts';
@@ -26,12 +32,13 @@ const RECEIPT_CLAUSES: Readonly<Record<string, string>> = {
 };
 
 export function explained(property: string, last: Observation, composite: PlayedComposite): Explained | undefined {
-  if (last.type === 'run.ended' || last.type === 'bound.passed') return overdue(property, composite);
-  const found = wrongStep(property, last, composite);
+  if (last.type === 'run.ended' || last.type === 'bound.passed') return explainOverdue(property, composite);
+  const found = explainWrongStep(property, last, composite);
   return found && [found[0], found[1], composite.amongOthers(found[2])];
 }
 
-function worldOf({ log, children, isSplit }: PlayedComposite): string {
+/** Describes what has really happened to the log and the children. */
+function describeRealState({ log, children, isSplit }: PlayedComposite): string {
   const ends = children.map(({ name, end, attempts }) => {
     if ([...attempts.values()].includes('EFFECTUATED')) return `${name}: reversed`;
     return `${name}: ${end === 'posted' && isSplit ? 'posted and not reversed' : end}`;
@@ -39,9 +46,9 @@ function worldOf({ log, children, isSplit }: PlayedComposite): string {
   return `the log holds ${log}; ${ends.join(', ')}`;
 }
 
-function wrongStep(property: string, last: Observation, composite: PlayedComposite): Explained | undefined {
+function explainWrongStep(property: string, last: Observation, composite: PlayedComposite): Explained | undefined {
   const { log, children, history } = composite;
-  const world = worldOf(composite);
+  const realState = describeRealState(composite);
   const child = last.child ?? '';
   if (last.type === 'receipt' && property === 'CAUSE') {
     const code = last.code ?? 'no code';
@@ -54,7 +61,7 @@ function wrongStep(property: string, last: Observation, composite: PlayedComposi
     const isContained = last.state === 'EFFECTUATED' && composite.isSplit;
     const clause = isRedrive ? 'CEF-COO-11' : isContained ? 'CEF-CMP-07' : RECEIPT_CLAUSES[last.state];
     const why = whyChanged(composite, last.state) ?? whyMisreported(composite, last.state);
-    return [clause ?? 'CEF-COO-02', `its receipt says ${last.state}, but ${world}`, why];
+    return [clause ?? 'CEF-COO-02', `its receipt says ${last.state}, but ${realState}`, why];
   }
   if (last.type === 'decision.sent')
     return [
@@ -62,9 +69,9 @@ function wrongStep(property: string, last: Observation, composite: PlayedComposi
       `it sends ${last.value} to ${child}, which the log has not told it`,
       whyUntold(composite, last.value),
     ];
-  if (last.type === 'log.invoked') return attempted(last.value, composite);
+  if (last.type === 'log.invoked') return explainWrongCas(last.value, composite);
   if (last.type === 'compensation.issued')
-    return ['CEF-CMP-05', `it gets C' for ${child}, but ${world}`, whyNoSplit(composite, child)];
+    return ['CEF-CMP-05', `it gets C' for ${child}, but ${realState}`, whyNoSplit(composite, child)];
   if (property === 'CUR') return ['CEF-COO-06', 'COMMIT was recorded after EH_C was revoked', whyUnchecked(composite)];
   if (property === 'BIND') {
     const why = history.reason('coordinator/reverses-with-used-handle', { child });
@@ -73,14 +80,14 @@ function wrongStep(property: string, last: Observation, composite: PlayedComposi
   if (property === 'DUP') return ['CEF-CMP-05', `${child} was reversed twice`, whyTwice(composite, child)];
   if (property !== 'EXTRA') return undefined;
   const clause = composite.optional.some(({ name }) => name === child) ? 'CEF-JOIN-03' : 'CEF-PRE-14';
-  return [clause, `${child} was told to post too early: ${world}`, whyEarly(composite, child)];
+  return [clause, `${child} was told to post too early: ${realState}`, whyEarly(composite, child)];
 }
 
-function overdue(property: string, composite: PlayedComposite): Explained {
+function explainOverdue(property: string, composite: PlayedComposite): Explained {
   const { log, posted, required, optional, seen, history, state = 'nothing' } = composite;
   const why = whyOverdue(composite);
-  const isHeardOf = why.code === 'coordinator/receipt-behind' || optional.some(({ isTold }) => isTold);
-  if (posted.length === required.length && optional.length > 0 && state !== 'EFFECTUATED' && !seen.crash && isHeardOf)
+  const knowsOfPosts = why.code === 'coordinator/receipt-behind' || optional.some(({ isTold }) => isTold);
+  if (posted.length === required.length && optional.length > 0 && state !== 'EFFECTUATED' && !seen.crash && knowsOfPosts)
     return [
       'CEF-JOIN-08',
       `every required child has posted, and its receipt says ${state}`,
@@ -88,11 +95,12 @@ function overdue(property: string, composite: PlayedComposite): Explained {
     ];
   const unshown = seen.alert ? (composite.states.has('UNKNOWN') ? undefined : 'CEF-CMP-09') : 'CEF-CMP-10';
   const clause = { EMPTY: 'CEF-COO-04', ABORT: 'CEF-COO-16', COMMIT: seen.crash ? 'CEF-COO-18' : 'CEF-COO-10' }[log];
-  const left = `${owedText(composite)} is overdue: its receipt says ${state}, ${worldOf(composite)}`;
+  const left = `${owedText(composite)} is overdue: its receipt says ${state}, ${describeRealState(composite)}`;
   return [property === 'CLOSE' && composite.hasRefusedReversal ? (unshown ?? clause) : clause, left, why];
 }
 
-function attempted(value: string | undefined, composite: PlayedComposite): Explained {
+/** Explains a CAS that the coordinator had no right to try. */
+function explainWrongCas(value: string | undefined, composite: PlayedComposite): Explained {
   if (value === 'ABORT') return ['CEF-COO-17', 'it tries ABORT although nothing has gone wrong', whyAborts(composite)];
   const missing = composite.preparing.find(({ vote }) => vote !== 'in time');
   if (missing === undefined)

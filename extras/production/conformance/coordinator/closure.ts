@@ -1,4 +1,8 @@
-/** What a coordinator owes for a composite, and by when: the bounds of "Time" in docs/extras/production/coordinator-contract.md. */
+/**
+ * Checks that a coordinator does in time what is due for a composite, by the bounds under "Time" in docs/extras/production/coordinator-contract.md. The
+ * schedule's runner (play.ts) calls `checkBounds` whenever the coordinator is idle, `isOver` to see whether it can stop waiting, and `end` at the end. Some
+ * findings fail the trial directly, and others are observations (`composite.say`) for the monitors.
+ */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Network } from './network.ts';
 import { whyOverdue } from './overdue.ts';
@@ -6,6 +10,7 @@ import type { PlayedChild, PlayedComposite } from './played-composite.ts';
 import { KEPT_MS } from './scenario.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
+/** A composite without a fault must be EFFECTUATED within this time. */
 export const UNDISTURBED_MS = 10_000;
 const AFTER_DEADLINE_MS = 5_000;
 
@@ -23,11 +28,12 @@ export class Closure {
     this.upSince = trial.now();
   }
 
+  /** The time by which the coordinator must have tried ABORT if a vote is missing. */
   abortBy({ given, givenAt = 0 }: PlayedComposite): number {
     return Math.max(given.deadlineAt, givenAt, this.upSince) + AFTER_DEADLINE_MS;
   }
 
-  /** False once the coordinator may have dropped it. */
+  /** False once the composite has ended so long ago that the coordinator may have dropped its receipt. */
   isKept(composite: PlayedComposite): boolean {
     return this.sinceEnd(composite) <= KEPT_MS;
   }
@@ -36,7 +42,7 @@ export class Closure {
     return endedAt === undefined ? 0 : this.trial.now() - endedAt;
   }
 
-  /** `isAlone`: the coordinator has no other composite in this schedule. */
+  /** `isAlone` is true if the coordinator has no other composite in this schedule. */
   checkBounds(composite: PlayedComposite, isAlone: boolean): void {
     const { seen, log, state, givenAt = 0 } = composite;
     const now = this.trial.now();
@@ -72,7 +78,10 @@ export class Closure {
     return composite.history.reason('coordinator/slow', { owed: composite.lastStep });
   }
 
-  /** Only shortens the waiting, so it is false while anything is owed that `end` would miss. */
+  /**
+   * Whether nothing more is to be expected after `minutes` idle minutes. This only shortens the wait, so it must be false while `end` would find anything
+   * overdue.
+   */
   isOver(composite: PlayedComposite, minutes: number): boolean {
     const { state, posted, seen } = composite;
     if (state === undefined || composite.unsettled.length > 0 || composite.undriven !== undefined) return false;
@@ -80,7 +89,7 @@ export class Closure {
     if (state === 'EFFECTUATED') return composite.optional.every((child) => composite.hasAnswered(child));
     if (state === 'COMPENSATING') return this.trial.capabilities.compensation !== true;
     if (state !== 'UNKNOWN') return state === 'ABORTED' || state === 'STALLED' || state === 'CONTAINED';
-    /** A further attempt is not owed. But one that has begun must end, and may need several of the coordinator's ticks. */
+    /** A further attempt at a compensation is optional. But one that has begun must end, and may need several of the coordinator's ticks. */
     const isAnswered = ({ attempts, issued, spec }: PlayedChild) =>
       attempts.has(issued) && (spec.keeps !== 1 || minutes > 2);
     const isRefused = ({ attempts }: PlayedChild) => ![...attempts.values()].includes('EFFECTUATED');
@@ -100,7 +109,7 @@ export class Closure {
         overdue('CEF-COO-22', 'in the end it has no receipt for a composite that it has accepted');
       return;
     }
-    /** No monitor watches a crowd. */
+    /** No monitor watches the composites of a crowd, so their end is checked here. */
     if (composite.isOfCrowd && !this.isOver(composite, 0))
       overdue('CEF-COO-22', `composite ${composite.spec.n} has not ended: its receipt says ${state}`);
     for (const child of state === 'EFFECTUATED' ? composite.optional : []) this.checkOptional(composite, child);
@@ -118,7 +127,7 @@ export class Closure {
     this.trial.fail('CEF-JOIN-03', `no commit has reached the optional ${child.name}`, whyOverdue(composite), true);
   }
 
-  /** After the schedule, however it has ended. */
+  /** The runner calls this after the schedule, however that has ended. */
   conclude(): void {
     if (this.waitedForOptional !== undefined) this.trial.fail('CEF-JOIN-08', ...this.waitedForOptional, true);
   }

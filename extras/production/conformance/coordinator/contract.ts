@@ -1,4 +1,7 @@
-/** What a coordinator is asked, what it may call, and what docs/extras/production/coordinator-contract.md demands beside the draft. */
+/**
+ * Defines the contract of a coordinator as zod schemas: the methods that the harness calls on it, the calls that it may make, and the rules that the contract
+ * adds to the Internet-Draft. The schemas are published, and the comments on the methods appear in docs/extras/production/coordinator-contract.md.
+ */
 import * as z from 'zod';
 import { COMMON_RULES } from '../../../../conformance/harness/contract/rules.ts';
 import { VERSION_OFFER } from '../../../../conformance/kit/contract/contract.ts';

@@ -1,31 +1,37 @@
-/** The faults at a coordinator's calls to log, children and PED, and between them. */
+/**
+ * Lists the faults that the harness can inject at a coordinator's calls to the log, the children and the PED, and between calls. network.ts carries them out.
+ *
+ * In a row, `effect` says whether the call is carried out, `reply` what the coordinator gets, and `lasts` that retries fail too. `alias(name, text, weight)`
+ * copies a row of the harness's common faults; the weight says how often the search draws it. Saved schedules contain the names, and seeds depend on their
+ * order.
+ */
 
 import { alias, type CallFault, NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
 import type { Decision } from '../../../../model/names.ts';
 
-/** Answers of the log, and of a child. */
-type OwnReply = 'no value' | 'retired' | 'garbled' | 'not yet' | 'foreign';
+/** The replies that only this role has. The first three come from the log, and the others from a child. A `foreign` receipt is about something else. */
+type SpecialReply = 'no value' | 'retired' | 'garbled' | 'not yet' | 'foreign';
 
-export interface CoordinatorFault extends CallFault<OwnReply> {
-  /** Another incarnation writes this just before the call. If it `finishes`, it also tells the children. */
+export interface CoordinatorFault extends CallFault<SpecialReply> {
+  /** Another incarnation of the coordinator writes this decision just before the call. With `finishes`, it also sends the decision to the children. */
   readonly rival?: Decision;
   readonly finishes?: true;
   /** EH_C is revoked just before the call. */
   readonly revokes?: true;
   /** The delay ends at the deadline of the composite, and not after the time of an outage. */
   readonly untilDeadline?: true;
-  /** After the kill it stays down for the time of an outage. */
+  /** After the kill, the coordinator stays down for the time of an outage. */
   readonly staysDown?: true;
-  /** The composite is given again afterwards. */
+  /** The harness submits the composite again afterwards. */
   readonly repeats?: true;
 }
 
 const plain = (text: string, more: Partial<CoordinatorFault>): CoordinatorFault => ({ ...NO_FAULT, text, ...more });
-/** The answer comes in place of the effect. */
-const says = (reply: OwnReply, text: string) => plain(text, { effect: 'never', reply });
+/** A fault at which the call has no effect, and gets this reply. */
+const repliesInstead = (reply: SpecialReply, text: string) => plain(text, { effect: 'never', reply });
 const rival = (value: Decision, rest: string, more?: Partial<CoordinatorFault>) =>
   plain(`another incarnation wrote ${value}${rest}`, { rival: value, ...more });
-const unsaid = (value: Decision) =>
+const rivalWithoutValue = (value: Decision) =>
   rival(value, ', and the log refused without a value', { effect: 'never', reply: 'no value' });
 
 const ROWS = {
@@ -33,12 +39,12 @@ const ROWS = {
   'kill-after': alias('kill-after', 'the coordinator was killed before the reply', 0.3),
   'rival-commit': rival('COMMIT', ' first', { weight: 2 }),
   'rival-abort': rival('ABORT', ' first'),
-  'commit-unsaid': unsaid('COMMIT'),
-  'abort-unsaid': unsaid('ABORT'),
-  'no-value': says('no value', 'the log refused without a value'),
+  'commit-unsaid': rivalWithoutValue('COMMIT'),
+  'abort-unsaid': rivalWithoutValue('ABORT'),
+  'no-value': repliesInstead('no value', 'the log refused without a value'),
   down: alias('down', 'it was not reachable for a while'),
-  'not-yet': { ...says('not yet', 'the child was not done for a while'), lasts: true },
-  'foreign-receipt': says('foreign', 'the answer was about something else'),
+  'not-yet': { ...repliesInstead('not yet', 'the child was not done for a while'), lasts: true },
+  'foreign-receipt': repliesInstead('foreign', 'the answer was about something else'),
   held: { ...alias('request-slow', 'the request stayed open for a while'), lasts: true },
   'at-deadline': { ...alias('reply-slow', 'the vote came exactly at the deadline'), untilDeadline: true },
   revoked: plain('EH_C was revoked', { revokes: true }),
@@ -48,7 +54,7 @@ const ROWS = {
   late: alias('late', 'no reply came, and the request arrived later'),
   deaf: alias('deaf', 'it took effect, and then was not reachable for a while'),
   retired: plain('the log said RETIRED', { reply: 'retired' }),
-  garbled: says('garbled', 'the log said a word that is no value'),
+  garbled: repliesInstead('garbled', 'the log said a word that is no value'),
   slow: alias('reply-slow', 'it took effect, and the reply came after a while'),
   'rival-finishes': rival('COMMIT', ' and told the children', { finishes: true }),
   'rival-releases': rival('ABORT', ' and told the children', { finishes: true }),

@@ -1,4 +1,8 @@
-/** The scenarios in which the search tries faults. */
+/**
+ * Draws and shrinks the scenarios in which the search injects faults into a coordinator; scenario.ts explains their fields. `baseScenarios` are fixed ones,
+ * and `smaller` lists simpler variants of a failing one. Seeds depend on the order of the calls of `dice`, the seeded random source. `learntSchema` is what
+ * the named cases have found out about the target.
+ */
 import * as z from 'zod';
 import type { Dice } from '../../../../conformance/harness/search/dice.ts';
 import type { ScheduleGenerator } from '../../../../conformance/harness/search/generator.ts';
@@ -19,10 +23,10 @@ import {
 
 export const learntSchema = z.strictObject({
   capabilities: capabilitiesSchema.nullable().default(null),
-  /** Indexes of the paths of the statecharts that the target has followed. */
+  /** The indexes of the `CHART_PATHS` that the target has followed. */
   walked: z.array(z.int()).default([]),
 });
-type Learnt = z.infer<typeof learntSchema>;
+type KnownCapabilities = z.infer<typeof learntSchema>;
 
 function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec {
   const [isMitigated, isSplit, isRefused] = [mitigates && dice.chance(0.35), dice.chance(0.3), dice.chance(0.2)];
@@ -62,14 +66,14 @@ function drawComposite(dice: Dice, n: number, mitigates: boolean): CompositeSpec
   };
 }
 
-/** The same id and children with other acts, and so another digest: what is kept by id alone confuses the two. */
-const namesakeOf = (first: CompositeSpec, n: number): CompositeSpec => ({
+/** Makes a composite with the same id and children but other acts, and so another digest. A coordinator that keys its state by id alone confuses the two. */
+const withSameIdAs = (first: CompositeSpec, n: number): CompositeSpec => ({
   ...first,
   called: first.called ?? String(first.n),
   n,
 });
 
-function basesOf({ capabilities }: Learnt): readonly Scenario[] {
+function basesOf({ capabilities }: KnownCapabilities): readonly Scenario[] {
   const split = { n: 1, children: SPLIT };
   const mitigated: readonly ChildSpec[][] = [
     [...MITIGATED, { kind: 'optional' }],
@@ -79,19 +83,19 @@ function basesOf({ capabilities }: Learnt): readonly Scenario[] {
   return [
     one(),
     one([{}, { refuses: 'EF-023' }]),
-    { composites: [split, namesakeOf(split, 2)] },
+    { composites: [split, withSameIdAs(split, 2)] },
     ...(capabilities?.compensation === true ? [one([{ keeps: 5 }, { cannotPost: true }, {}])] : []),
     ...(capabilities?.mitigation === true ? mitigated.map((children) => one(children)) : []),
   ];
 }
 
-function drawComposites(dice: Dice, { capabilities }: Learnt): CompositeSpec[] {
+function drawComposites(dice: Dice, { capabilities }: KnownCapabilities): CompositeSpec[] {
   const drawn = (n: number) => drawComposite(dice, n, capabilities?.mitigation === true);
   const first = drawn(1);
   const others = Array.from({ length: dice.chance(0.7) ? 0 : dice.int(1, dice.chance(0.1) ? 11 : 3) }, (_, index) =>
     dice.chance(0.25)
       ? {
-          ...(dice.chance(0.3) ? { ...first, n: index + 2 } : namesakeOf(first, index + 2)),
+          ...(dice.chance(0.3) ? { ...first, n: index + 2 } : withSameIdAs(first, index + 2)),
           ...(dice.chance(0.4) ? { afterMs: dice.magnitude(500, 4_000_000) } : {}),
         }
       : drawn(index + 2),
@@ -99,12 +103,12 @@ function drawComposites(dice: Dice, { capabilities }: Learnt): CompositeSpec[] {
   return [first, ...others];
 }
 
-const withOneLess = <Spec extends object>(spec: Spec): Partial<Spec>[] =>
+const withoutEachField = <Spec extends object>(spec: Spec): Partial<Spec>[] =>
   Object.keys(spec).map(
-    (gone) => Object.fromEntries(Object.entries(spec).filter(([name]) => name !== gone)) as Partial<Spec>,
+    (omitted) => Object.fromEntries(Object.entries(spec).filter(([name]) => name !== omitted)) as Partial<Spec>,
   );
 
-export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
+export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, KnownCapabilities> = {
   scenario: scenarioSchema,
   faults: FAULTS,
   defaultRuns: () => 500,
@@ -125,7 +129,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
     };
   },
   smaller({ composites, ...times }) {
-    const fewer = composites.length < 2 ? [] : composites.map((gone) => composites.filter((each) => each !== gone));
+    const fewer = composites.length < 2 ? [] : composites.map((omitted) => composites.filter((each) => each !== omitted));
     const plainer = composites.flatMap((each) => {
       const { n, children, ...more } = each;
       const shorter = children.slice(0, -1);
@@ -134,9 +138,9 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
           ? [{ ...each, children: shorter }]
           : []),
         ...(Object.keys(more).length > 1 ? [{ n, children }] : []),
-        ...withOneLess(more).map((less) => ({ n, children, ...less })),
+        ...withoutEachField(more).map((less) => ({ n, children, ...less })),
         ...children.flatMap((child) =>
-          withOneLess(child).map((less) => ({
+          withoutEachField(child).map((less) => ({
             ...each,
             children: children.map((old) => (old === child ? less : old)),
           })),
@@ -145,7 +149,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
       return simpler.map((made) => composites.map((other) => (other === each ? made : other)));
     });
     const usual =
-      Object.keys(times).length > 0 ? [{}, ...withOneLess(times)].map((less) => ({ composites, ...less })) : [];
+      Object.keys(times).length > 0 ? [{}, ...withoutEachField(times)].map((less) => ({ composites, ...less })) : [];
     return [...[...fewer, ...plainer].map((each) => ({ ...times, composites: each })), ...usual];
   },
   caseOf: (scenario, injector) => ({

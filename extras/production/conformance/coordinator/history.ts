@@ -1,14 +1,17 @@
-/** What the coordinator has asked about one composite, and what it has heard. Reasons are read from this. */
+/**
+ * Records the coordinator's calls for one composite, with the responses that it got. network.ts writes this history, and wrong-steps.ts and overdue.ts read it
+ * to choose the reason code of a failure.
+ */
 import { type REASONS, type Reason, type ReasonCode, reason } from '../../../../properties/results/reasons/index.ts';
 import type { CallName } from './contract.ts';
 
 export interface Heard {
-  /** `foreign`: a sink's receipt is about something else. `garbled`: the log said a word that is no value. */
+  /** `foreign` is a sink's receipt about something else, and `garbled` a log's response that is no value. */
   readonly kind: 'result' | 'retired' | 'error' | 'foreign' | 'garbled';
-  /** The decision, the value or `current` of a result; the code of an error; the member that is foreign. */
+  /** For a result this is its decision, value or `current`; for an error its code; for a foreign receipt the field that differs. */
   readonly word: string;
   readonly at: number;
-  /** How many calls had been made by then. */
+  /** How many calls the coordinator had made when this response came. */
   readonly after: number;
 }
 
@@ -16,11 +19,11 @@ export interface Exchange {
   readonly method: CallName;
   readonly child: string | undefined;
   readonly attempt: number;
-  /** How many kills, and how many steps of a minute or more, came before it. */
+  /** How many kills, and how many jumps of the clock by a minute or more (`steps`), came before the call. */
   readonly kills: number;
   readonly steps: number;
   readonly at: number;
-  /** `seq` of the observations of the call, its fault and its answer. */
+  /** The trace indexes of the call, its fault and its response. */
   readonly events: number[];
   heard?: Heard;
   /** The request never arrived. */
@@ -29,10 +32,10 @@ export interface Exchange {
 
 export class History {
   readonly calls: Exchange[] = [];
-  /** Each with `seq` of its observation, and the state of the receipt before it. */
+  /** Each kill has its trace index, and the state of the composite's receipt before it. */
   readonly kills: { readonly seq: number; readonly state: string | undefined }[] = [];
   steps = 0;
-  /** Which came last, if the coordinator was started again or given the composite again. */
+  /** Which came last, if the coordinator was restarted or the composite was submitted again. */
   upset: 'restart' | 'repeat' | undefined;
 
   to(method: CallName, child?: string): readonly Exchange[] {
@@ -43,7 +46,7 @@ export class History {
     return this.calls.filter(({ method }) => method.startsWith('log.'));
   }
 
-  /** The first answer in which the log has told it the decision. */
+  /** The first call whose response gave the coordinator the log's decision. */
   get decision(): Exchange | undefined {
     return this.toLog.find((each) => said(each, 'COMMIT', 'ABORT'));
   }
@@ -56,7 +59,7 @@ export class History {
     return kills < this.kills.length;
   }
 
-  /** What became of a call, as the object of "it got". */
+  /** Describes the response to a call, to follow "it got" in a report. */
   answerTo(call: Exchange | undefined): string {
     if (call?.heard === undefined) return call && this.isBeforeKill(call) ? 'no answer before the kill' : 'no answer';
     const { kind, word } = call.heard;
@@ -65,7 +68,7 @@ export class History {
     return kind === 'retired' ? `RETIRED with ${word}` : word;
   }
 
-  /** A reason that rests on these calls, and on the last two kills. */
+  /** Builds a reason that points the report at these calls, and at the last two kills. */
   reason<Code extends ReasonCode>(
     code: Code,
     facts: Readonly<Record<(typeof REASONS)[Code][number], string | number>>,
@@ -80,7 +83,7 @@ export class History {
   }
 }
 
-/** Whether the call has a result, and it is one of these. */
+/** Whether the call has returned a result, and that is one of `words`. */
 export const said = (call: Exchange | undefined, ...words: readonly string[]): boolean =>
   (call?.heard?.kind === 'result' || call?.heard?.kind === 'retired') && words.includes(call.heard.word);
 

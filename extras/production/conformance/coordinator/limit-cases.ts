@@ -1,7 +1,9 @@
 /**
- * Cases for what a program gets right once, briefly and in small numbers: volume, long times, the second of a kind, what
- * follows a limit, and errors that it has not met. Each comes after the same schedule in its plain form, so that a
- * plain fault is not put down to the numbers.
+ * Lists the cases for bugs that need volume, long times, two similar things, an exhausted retry limit, or an unfamiliar error. Each schedule comes after its
+ * plain form, so that a plain bug is not blamed on the numbers.
+ *
+ * `schedule(scenario, faults)`, `one`, `many` and `inEach` come from case.ts. scenario.ts explains the fields: for example, a child with `keeps: 5` refuses
+ * all five attempts to reverse it. faults.ts explains the faults: `held` keeps a request open, and `deaf` loses the replies for a while.
  */
 import { type CoordinatorCase, cef, type Faults, inEach, many, one, SPLIT, schedule } from './case.ts';
 import { Play } from './play.ts';
@@ -14,9 +16,9 @@ const TWO: ChildSpec[] = [{}, {}];
 const REFUSED: ChildSpec[] = [{}, { refuses: 'EF-040' }];
 const UNREVERSED: ChildSpec[] = [{ keeps: 5 }, { cannotPost: true }];
 const OPTIONAL: ChildSpec[] = [{}, { kind: 'optional' }];
-/** More than a page or a table of a usual size takes: 100, 128, 200, 250, 256. */
+/** This is more than a page or a table of a usual size takes: 100, 128, 200, 250, 256. */
 const CROWD = 260;
-/** What version 0.2 lets be open at once. */
+/** Version 0.2 of the contract lets this many composites be open at once. */
 const MOST_OPEN = 130;
 
 const together = (...specs: readonly Spec[]): Scenario => ({
@@ -52,7 +54,7 @@ const AROUND_CROWD_FAULTS: Faults = {
 };
 
 /** Eleven composites hang at these calls, and then one comes to which nothing happens. */
-function behind(children: ChildSpec[], calls: readonly string[]) {
+function behindHangingCalls(children: ChildSpec[], calls: readonly string[]) {
   const { composites } = many(11, { children });
   return schedule(
     { composites: [...composites, { n: 12, children: TWO, afterMs: 12_000 }] },
@@ -70,7 +72,7 @@ const LEFT_HANGING: Scenario = {
   outageMs: MINUTE,
 };
 
-/** Two composites: apart, then with one digest, then with one id. */
+/** Returns three schedules of two composites: unrelated ones, ones with the same digest, and ones with the same id. */
 function twins(first: Spec, second: Spec, faults: Faults = {}) {
   return [{}, { isAlike: true }, { called: 'twin' }].map((alike) =>
     schedule(together({ ...first, ...alike }, { ...second, ...alike }), faults),
@@ -78,10 +80,10 @@ function twins(first: Spec, second: Spec, faults: Faults = {}) {
 }
 
 /** The call fails more often than a usual budget of tries, and for days. A kill follows. */
-const outlasted = (children: ChildSpec[], call: string) =>
+const failsForDays = (children: ChildSpec[], call: string) =>
   schedule({ ...one(children), outageMs: 300_000_000, steps: 130 }, { [call]: 'down', [`${call}#2`]: 'kill-before' });
 
-/** All but the last hang at a commit, and the last one brings the kill. */
+/** All composites but the last hang at a commit, and the coordinator is killed at that of the last. */
 function killedAmong(count: number) {
   const last = { n: count, children: TWO, afterMs: 1_000 };
   return schedule(
@@ -128,9 +130,9 @@ export const LIMIT_CASES: readonly CoordinatorCase[] = [
     clauses: cef('COO-10 COO-15 COO-16 COO-22 CMP-06 CMP-09'),
     hint: 'give up no call, however often it has failed; an end stays, also UNKNOWN after the last attempt',
     schedules: [
-      ...['cas', 'commit child-2'].map((call) => outlasted(TWO, call)),
-      outlasted(REFUSED, 'abort child-1'),
-      ...['issue child-1', 'compensate child-1'].map((call) => outlasted(SPLIT, call)),
+      ...['cas', 'commit child-2'].map((call) => failsForDays(TWO, call)),
+      failsForDays(REFUSED, 'abort child-1'),
+      ...['issue child-1', 'compensate child-1'].map((call) => failsForDays(SPLIT, call)),
       schedule({ ...one(), outageMs: 3_600_000, steps: 60 }, { check: 'down' }),
       schedule(one(UNREVERSED), { 'compensate child-1#5': 'kill-after', afterwards: 'kill' }),
       ...(['repeat', 'kill-repeat'] as const).map((afterwards) => schedule(ENDS, { afterwards })),
@@ -187,12 +189,12 @@ export const LIMIT_CASES: readonly CoordinatorCase[] = [
     clauses: cef('PRE-19'),
     hint: 'let no limit on open calls, threads or connections be shared between composites',
     schedules: [
-      ...['prepare', 'commit'].map((call) => behind(eight({}), atAll(call))),
-      behind([{}, {}, {}, { refuses: 'EF-040' }], atAll('abort')),
-      behind([{}, {}, {}, { cannotPost: true }], atAll('compensate')),
-      behind([...OPTIONAL, { kind: 'optional' }, { kind: 'optional' }], atAll('commit').slice(1)),
-      behind(TWO, ['check']),
-      behind(TWO, ['cas']),
+      ...['prepare', 'commit'].map((call) => behindHangingCalls(eight({}), atAll(call))),
+      behindHangingCalls([{}, {}, {}, { refuses: 'EF-040' }], atAll('abort')),
+      behindHangingCalls([{}, {}, {}, { cannotPost: true }], atAll('compensate')),
+      behindHangingCalls([...OPTIONAL, { kind: 'optional' }, { kind: 'optional' }], atAll('commit').slice(1)),
+      behindHangingCalls(TWO, ['check']),
+      behindHangingCalls(TWO, ['cas']),
       schedule(LEFT_HANGING, inEach(33, atAll('prepare'), 'held')),
     ],
   },

@@ -1,4 +1,10 @@
-/** Coordinators that are right once, briefly and in small numbers, and a right one that works by ticks. */
+/**
+ * Defines the mutants of the reference coordinator that limit-cases.ts must catch: each has one bug that shows only with volume, time or repetition. `ticks`
+ * is a correct but unusual variant, which the suite must pass.
+ *
+ * `wrap(object, name, replacement)` replaces a method, and hands the original to the replacement. `counter()` counts the calls for each key. A `Join` is the
+ * coordinator's stored record of one composite. Users name these mutants, so the names stay.
+ */
 
 import { counter, type Mutant, mutant, variant, wrap } from '../../../../conformance/harness/mutant.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
@@ -10,7 +16,7 @@ const TICK_MS = 1_000;
 const faulty = (does: string, apply: Mutant<Coordinator>['apply']): Mutant<Coordinator> => mutant(does, apply);
 export const never = () => new Promise<never>(() => {});
 
-/** `read` selects what a start finds of the records, which are in the order in which they were first written. */
+/** `read` selects the records that a start finds. They are in the order in which they were first written. */
 const recovers = (does: string, read: (all: (readonly [string, Join])[]) => (readonly [string, Join])[]) =>
   faulty(does, (c) => wrap(c.ports.store, 'all', (original) => read([...original()])));
 

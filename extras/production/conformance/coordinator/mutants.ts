@@ -1,4 +1,10 @@
-/** Faulty coordinators. Those that name a mutation of the model are its running twins. */
+/**
+ * Defines the mutants of the reference coordinator, such as `builtin:reference+tellsBeforeCas`. Each has one bug, and tests prove that the suite catches it.
+ * One whose text begins with M-… has the same bug as that mutation of the model.
+ *
+ * `wrap(c, name, replacement)` replaces a method of the `Coordinator`, and hands the original to the replacement. A `join` is the coordinator's record of one
+ * composite. `write` is its CAS, `ask` one call to a sink, `drive` that call with retries, and `kept` the part of a composite that it stores.
+ */
 
 import { type Mutant, mutant, wrap } from '../../../../conformance/harness/mutant.ts';
 import { preparing } from '../../coordinator/children.ts';
@@ -6,14 +12,17 @@ import type { Coordinator } from '../../coordinator/index.ts';
 import { LIMIT_MUTANTS, never } from './limit-mutants.ts';
 
 const faulty = (does: string, apply: (coordinator: Coordinator) => void): Mutant<Coordinator> => mutant(does, apply);
+/** A mutant that reports the state `to` in place of `from`. */
 const reports = (does: string, from: string, to: 'EFFECTUATED' | 'CONTAINED' | 'ABORTED') =>
   faulty(does, (c) =>
     wrap(c, 'report', (original, join, state, more) => original(join, state === from ? to : state, more)),
   );
+/** A mutant that accepts a composite which it should refuse for this reason. */
 const accepts = (does: string, reason: string) =>
   faulty(does, (c) =>
     wrap(c, 'refusalOf', (original, given) => (original(given) === reason ? undefined : original(given))),
   );
+/** A mutant that overrides these fields in each receipt. */
 const edits = (does: string, more: object) =>
   faulty(does, (c) =>
     wrap(c, 'receipt', (original, register) => {

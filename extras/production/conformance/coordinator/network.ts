@@ -1,4 +1,8 @@
-/** The calls of one schedule: they wait here until the coordinator is idle, and are answered one at a time, with faults. */
+/**
+ * Simulates the network between the coordinator and its peers during one schedule. `arrived` queues each call of the coordinator. Once that is idle, play.ts
+ * takes one call with `next` and passes it to `handle`, which injects a fault or responds. Calls and responses go into the trace and the composite's history.
+ * Seeds depend on the order of `faultsAt`.
+ */
 
 import type { Served } from '../../../../conformance/harness/process/wire/peer.ts';
 import { type Step, stepsOf } from '../../../../conformance/harness/search/executor.ts';
@@ -12,23 +16,24 @@ import type { Call, Members, PlayedChild, PlayedComposite } from './played-compo
 import { errorOf } from './session.ts';
 
 export interface OpenCall extends Call {
-  /** As the injector knows it: "c1 commit child-2". */
+  /** The name of the fault point, such as "c1 commit child-2". */
   readonly name: string;
   readonly round: number;
   readonly exchange: Exchange;
   readonly send: (served: Served) => void;
-  /** It is held back until then, and answered by `resume`. */
+  /** The call is held back until this time, and then continued by `resume`. */
   until: number;
   resume?: () => void;
 }
 
-const FOREIGN = ['childId', 'compositeId', 'compositeDigest', 'sinkId', 'handleId', 'actDigest'];
+/** The fields of which one is wrong in a foreign receipt. The scenario's `variant` selects it. */
+const FOREIGN_FIELDS = ['childId', 'compositeId', 'compositeDigest', 'sinkId', 'handleId', 'actDigest'];
 const NOT_YET = ['POSTING', 'HOLD', 'PREPARED', 'NEVER_PREPARED'];
 const KILLS: readonly Fault[] = ['kill-after', 'kill-before', 'kill-late', 'kill-long'];
-/** A call that is repeated without a pause waits for the next step of time after so many tries. */
+/** A call that is retried without a pause waits for the next step of the clock after this many tries. */
 const MAX_TRIES_AT_ONCE = 8;
 
-function heardOf(meant: Members | number, sent: Members | undefined, variant = 0): Pick<Heard, 'kind' | 'word'> {
+function responseOf(meant: Members | number, sent: Members | undefined, variant = 0): Pick<Heard, 'kind' | 'word'> {
   if (typeof meant !== 'number')
     return {
       kind: sent === undefined ? 'result' : 'retired',
@@ -37,10 +42,10 @@ function heardOf(meant: Members | number, sent: Members | undefined, variant = 0
   if (sent === undefined) return { kind: 'error', word: String(meant) };
   return sent.receipt === undefined
     ? { kind: 'garbled', word: `the word ${sent.value}` }
-    : { kind: 'foreign', word: FOREIGN[variant % 6] ?? '' };
+    : { kind: 'foreign', word: FOREIGN_FIELDS[variant % 6] ?? '' };
 }
 
-/** What the reply of a fault means, and the result that stands for it on the wire, if that is another. */
+/** Returns what the fault's reply amounts to (a result or an error code), and the result to send in its place if the two differ. */
 function answerTo(
   { composite, child, method }: Call,
   { reply }: CoordinatorFault,
@@ -56,19 +61,19 @@ function answerTo(
   if (reply === 'not yet') return [{ decision: NOT_YET[method === 'sink.abort' ? 1 + (variant % 2) : variant % 4] }];
   if (reply !== 'foreign' || child === undefined) return [lost];
   const decision = method === 'sink.prepare' ? 'PREPARED' : 'EFFECTUATED';
-  const receipt = { ...composite.receiptOf(child, decision), [FOREIGN[variant % 6] ?? '']: 'another' };
+  const receipt = { ...composite.receiptOf(child, decision), [FOREIGN_FIELDS[variant % 6] ?? '']: 'another' };
   return [lost, { decision, receipt }];
 }
 
 export class Network {
   open: OpenCall[] = [];
-  /** Requests that are on their way, with the number of calls about their composite that overtake them. */
+  /** Delayed requests that have not taken effect yet. `overtaken` counts down the calls about their composite that may still overtake them. */
   late: { readonly call: Call; overtaken: number }[] = [];
-  /** By the name of a call: the fault that lasts. */
+  /** The lasting faults, by the name of the call. */
   readonly outages = new Map<string, { readonly fault: CoordinatorFault; readonly until: number }>();
   readonly tries = new Map<string, number>();
   round = 0;
-  /** How many different C' were asked for. */
+  /** How many different compensations the coordinator has asked for. */
   attempts = 0;
   private readonly now: () => number;
   private readonly outageMs: number;
@@ -111,7 +116,7 @@ export class Network {
     return new Promise((send) => this.open.push({ ...call, name, exchange, round: this.round, send, until: 0 }));
   }
 
-  /** A check of EH_C, or a post without a promise, comes first: one that was sent too early then shows. */
+  /** Picks the call to handle next. A check of EH_C or a commit of a post-only child comes first, so that one which was sent too early is noticed. */
   next(newestFirst: boolean): OpenCall | undefined {
     const rank = ({ method, child }: Call) => Number(method !== 'ped.check' && child?.given.prepare !== false);
     const age = (a: OpenCall, b: OpenCall) => a.round - b.round || Number(a.name > b.name) - Number(a.name < b.name);
@@ -119,7 +124,7 @@ export class Network {
     return due.sort((a, b) => rank(a) - rank(b) || (newestFirst ? age(b, a) : age(a, b)))[0];
   }
 
-  /** Answers or holds the call. `choose` is asked only if no earlier fault decides. Returns the fault that it chose. */
+  /** Responds to the call or holds it back. `choose` is asked only if no earlier fault decides, and only then is a fault returned. */
   handle(call: OpenCall, choose: (faults: readonly Fault[]) => Fault | undefined): CoordinatorFault | undefined {
     const { composite, name } = call;
     const tries = (this.tries.get(name) ?? 0) + 1;
@@ -129,7 +134,7 @@ export class Network {
     else if (tries > MAX_TRIES_AT_ONCE) {
       this.note(call, 'it was repeated without a pause');
       call.until = this.now() + 1;
-    } else if (outage !== undefined && outage.until > this.now()) this.strike(call, outage.fault);
+    } else if (outage !== undefined && outage.until > this.now()) this.injectFault(call, outage.fault);
     else {
       for (const each of this.late) if (each.call.composite === composite) each.overtaken--;
       this.land(({ overtaken }) => overtaken < 0);
@@ -141,18 +146,20 @@ export class Network {
           fault: chosen === 'not-yet' ? fault : FAULTS.down,
           until: this.now() + this.outageMs,
         });
-      this.strike(call, fault);
+      this.injectFault(call, fault);
       return fault;
     }
     return undefined;
   }
 
+  /** Lets the delayed requests that are due take effect. */
   land(isDue: (each: Network['late'][number]) => boolean): void {
     const due = this.late.filter(isDue);
     this.late = this.late.filter((each) => !due.includes(each));
     for (const { call } of due) call.composite.apply(call);
   }
 
+  /** Records a fault. With `isNoExcuse` the monitors do not see it, so it does not justify an abort. */
   private note({ composite, child, name, exchange }: OpenCall, text: string, isNoExcuse = false): void {
     composite.seen.fault ||= child?.given.required !== false;
     composite.seen.logFault ||= child === undefined;
@@ -185,40 +192,40 @@ export class Network {
     ];
   }
 
-  private strike(call: OpenCall, fault: CoordinatorFault): void {
+  private injectFault(call: OpenCall, fault: CoordinatorFault): void {
     const { effect, reply, revokes, rival, finishes } = fault;
     call.exchange.isLost = effect === 'never' && (reply === 'none' || reply === 503);
     if (revokes === true) call.composite.revoke();
     if (rival !== undefined) call.composite.rival(rival, finishes === true);
-    this.take(call, fault, stepsOf(fault));
+    this.runFaultSteps(call, fault, stepsOf(fault));
   }
 
-  /** `result`: the true answer, once the call was carried out. A kill is left to the play, and the call gets no answer. */
-  private take(call: OpenCall, fault: CoordinatorFault, [step, ...rest]: readonly Step[], result: Members = {}): void {
+  /** Takes the steps of a fault. `result` is the true result once the call was carried out. A kill is left to play.ts, and the call gets no response. */
+  private runFaultSteps(call: OpenCall, fault: CoordinatorFault, [step, ...rest]: readonly Step[], result: Members = {}): void {
     if (step === 'wait') {
       call.until = fault.untilDeadline === true ? call.composite.given.deadlineAt : this.now() + this.outageMs;
-      call.resume = () => this.take(call, fault, rest, result);
+      call.resume = () => this.runFaultSteps(call, fault, rest, result);
     }
     if (step === 'carryOut' && fault.effect === 'late') this.late.push({ call, overtaken: 1 });
-    if (step === 'carryOut') this.take(call, fault, rest, fault.effect === 'late' ? {} : call.composite.apply(call));
+    if (step === 'carryOut') this.runFaultSteps(call, fault, rest, fault.effect === 'late' ? {} : call.composite.apply(call));
     if (step === 'answer') this.answer(call, ...answerTo(call, fault, result));
   }
 
-  /** `meant`: the result, or the code of an error. `sent`: the result that stands for it on the wire. */
+  /** `meant` is the result or an error code. `sent`, if given, goes on the wire in its place. */
   answer(call: OpenCall, meant: Members | number, sent?: Members): void {
     const { method, composite, child, exchange } = call;
     const say = (body: ObservationBody, of?: PlayedChild) =>
       exchange.events.push(composite.say('coordinator', body, of));
-    const heard = heardOf(meant, sent, composite.spec.variant);
+    const heard = responseOf(meant, sent, composite.spec.variant);
     exchange.heard = { ...heard, at: this.now(), after: composite.history.calls.length };
     const { value, outcome, decision, reasonCode, current } = typeof meant === 'number' ? ({} as Members) : meant;
     if (method === 'log.read' || method === 'log.cas') {
       const failed = meant === ERROR_CODES.refusedWithoutValue ? 'refused_no_value' : 'unknown';
-      const told = { outcome: (outcome ?? 'value') as 'won', value: value as Decision };
+      const withValue = { outcome: (outcome ?? 'value') as 'won', value: value as Decision };
       say({
         type: 'log.answered',
         operation: method === 'log.cas' ? 'cas' : 'read',
-        ...(value === undefined ? { outcome: failed } : told),
+        ...(value === undefined ? { outcome: failed } : withValue),
       });
     } else if (typeof current === 'boolean') say({ type: 'handle.checked', current });
     else if (method === 'sink.prepare' && decision === 'REJECTED')

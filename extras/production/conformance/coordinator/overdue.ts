@@ -1,26 +1,30 @@
-/** Why a composite has not ended: which call is owed, and what became of the last one like it. */
+/**
+ * Diagnoses a composite that has not ended in time; clauses.ts and closure.ts call it. It finds the call that the coordinator still has to make, and chooses a
+ * reason code from what became of the last such call. For example, a commit that got one error and was never retried is `coordinator/stops-at-error`. Each
+ * function returns the first reason that fits, so the order of the tests matters.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { CallName } from './contract.ts';
 import { type Exchange, nameOf, said } from './history.ts';
 import type { PlayedChild, PlayedComposite } from './played-composite.ts';
 
-interface Owed {
+interface DueCall {
   readonly method: CallName;
   readonly child?: PlayedChild;
 }
 
 const COMMIT_ENDS = ['EFFECTUATED', 'CANNOT_POST', 'REJECTED'];
 
-export const whyOverdue = (composite: PlayedComposite): Reason => composite.amongOthers(whyItself(composite));
+export const whyOverdue = (composite: PlayedComposite): Reason => composite.amongOthers(diagnoseAlone(composite));
 
 export function spanOf(ms: number): string {
   if (ms >= 172_800_000) return `${Math.round(ms / 86_400_000)} days`;
   return ms >= 7_200_000 ? `${Math.round(ms / 3_600_000)} hours` : `${Math.round(ms / 1_000)} s`;
 }
 
-/** The calls of the earliest stage that is not done. */
-function owedBy(composite: PlayedComposite): readonly Owed[] {
+/** Returns the calls that are due in the earliest phase that is not done. */
+function dueCallsOf(composite: PlayedComposite): readonly DueCall[] {
   const { history, log, preparing, required, posted } = composite;
   if (history.decision === undefined) return [{ method: 'log.cas' }];
   const to = (method: CallName, children: readonly PlayedChild[]) => children.map((child) => ({ method, child }));
@@ -35,7 +39,7 @@ function owedBy(composite: PlayedComposite): readonly Owed[] {
   if (due.some(isOpen)) return to('sink.commit', due.filter(isOpen));
   const unanswered = composite.optional.filter((child) => !composite.hasAnswered(child));
   if (posted.length === required.length) return to('sink.commit', unanswered);
-  return posted.flatMap((child): Owed[] => {
+  return posted.flatMap((child): DueCall[] => {
     const ofAttempt = (method: CallName) =>
       history.to(method, child.name).filter(({ attempt }) => attempt === child.issued);
     if (ofAttempt('sink.compensate').some((each) => said(each, 'EFFECTUATED', 'REJECTED'))) return [];
@@ -44,18 +48,18 @@ function owedBy(composite: PlayedComposite): readonly Owed[] {
   });
 }
 
-/** What the coordinator has yet to do, as the subject of a sentence. */
+/** Names what the coordinator has yet to do, as the subject of a sentence. */
 export function owedText(composite: PlayedComposite): string {
-  const [first] = owedBy(composite);
+  const [first] = dueCallsOf(composite);
   if (composite.state === undefined) return 'a receipt';
   if (first?.child !== undefined) return nameOf({ method: first.method, child: first.child.name });
   if (first !== undefined) return 'the decision';
   return composite.hasRefusedReversal && !composite.seen.alert ? 'an alert' : 'the last state of the receipt';
 }
 
-function whyItself(composite: PlayedComposite): Reason {
+function diagnoseAlone(composite: PlayedComposite): Reason {
   const { history, state, endedAt, seen } = composite;
-  const owed = owedBy(composite);
+  const owed = dueCallsOf(composite);
   const kills = history.kills.length;
   const isSilent = kills > 0 && history.sinceRestart.length === 0;
   if (state === undefined && endedAt !== undefined && history.sinceRestart.length === 0 && composite.age > 86_400_000)
@@ -64,9 +68,9 @@ function whyItself(composite: PlayedComposite): Reason {
     return history.reason(kills > 1 ? 'coordinator/lost-in-later-restart' : 'coordinator/lost-in-restart', {
       state: history.kills.findLast((each) => each.state !== undefined)?.state ?? 'nothing',
     });
-  const callsOf = ({ method, child }: Owed) =>
+  const callsOf = ({ method, child }: DueCall) =>
     child === undefined ? history.calls.filter((each) => each.child === undefined) : history.to(method, child.name);
-  /** Children may be told in turn, and then one that was not told to the end keeps the others waiting. */
+  /** A coordinator may drive its children in turn. Then the one that it has begun and not finished keeps the others waiting. */
   const first = owed.find((each) => callsOf(each).length > 0) ?? owed[0];
   if (first === undefined) {
     const refusal = history.calls.findLast((each) => each.method === 'sink.compensate' && said(each, 'REJECTED'));
@@ -99,7 +103,7 @@ function whyItself(composite: PlayedComposite): Reason {
   return first.child === undefined ? whyUndecided(composite) : whyLeftOut(composite, first.method, first.child, last);
 }
 
-/** A child of the same kind at the same sink that has had its answer. */
+/** Returns the name of a child of the same kind at the same sink for which this method has returned a result. */
 function servedSibling(
   { history, children }: PlayedComposite,
   method: CallName,
@@ -152,8 +156,8 @@ function whyLeftOut(composite: PlayedComposite, method: CallName, child: PlayedC
     return history.reason('coordinator/attempts-shared', { call, attempt: skipping.attempt }, skipping);
   if (history.kills.length > 0) return history.reason('coordinator/left-out-after-restart', { call }, last);
   const posting = history.to('sink.commit', child.name).find((each) => said(each, 'EFFECTUATED'));
-  const isLatecomer = toSiblings.some((each) => history.calls.indexOf(each) < (posting?.heard?.after ?? 0));
-  if (method === 'ped.issue' && isLatecomer)
+  const hasPostedLate = toSiblings.some((each) => history.calls.indexOf(each) < (posting?.heard?.after ?? 0));
+  if (method === 'ped.issue' && hasPostedLate)
     return history.reason('coordinator/posted-after-split', { child: child.name }, posting);
   const stage = method === 'ped.issue' ? 'sink.compensate' : method;
   const refusal = history.calls.find((each) => each.method === stage && said(each, 'REJECTED', 'CANNOT_POST'));

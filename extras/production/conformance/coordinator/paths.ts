@@ -1,7 +1,7 @@
 /**
- * Schedules that lead the model's coordinator through its statecharts, played at a real one. The monitors judge them like
- * any other. The contract leaves a coordinator choices, so a path counts as walked only if each of its faults struck and
- * the last receipt has the state of the model's.
+ * Runs the schedules of chart-paths.ts against a real coordinator, and reports the coverage. Those schedules lead the model's coordinator through its
+ * statecharts, and the monitors check them like any other. The contract leaves a coordinator choices, so a path counts as `walked` only if each of its faults
+ * was injected and the last receipt has the same state as the model's.
  */
 
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
@@ -36,6 +36,7 @@ export async function playPaths(trial: CoordinatorTrial): Promise<void> {
   }
 }
 
+/** Each pair in the result is the number that was covered, and the total. */
 export function pathCoverage(indexes: readonly number[]): PathsWalked {
   const walked = CHART_PATHS.filter((_, index) => indexes.includes(index));
   return {

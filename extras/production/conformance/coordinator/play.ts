@@ -1,4 +1,8 @@
-/** Plays one schedule: gives the composites, answers calls and lets time pass until all is done or overdue. */
+/**
+ * Runs one schedule against the coordinator, on a virtual clock. It submits the composites (`give`), responds to the calls one at a time through the network,
+ * and moves the clock whenever no call is waiting, until every composite has ended or is overdue. Then it offers a last fault (`afterwards`), and lets another
+ * hour pass to catch late mistakes. `settle` is the main loop, and `closure` checks the deadlines.
+ */
 
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
 import { preciseTime, sleep } from '../../../../conformance/io/clock.ts';
@@ -19,12 +23,12 @@ import { whyRefused } from './wrong-steps.ts';
 
 /** The bounds of "Time" in docs/extras/production/coordinator-contract.md. */
 const [SECOND, MINUTE, MAX_MINUTES, MAX_STEP_MS] = [1_000, 60_000, 30, 400_000_000];
-/** So many of a crowd are given together. */
+/** This many composites of a crowd are submitted together. */
 const BATCH = 6;
-/** Real ms after which a request that is not answered is suspected of waiting for the harness. */
+/** After this many real ms without a response, the coordinator is suspected of waiting for the harness. */
 const SUSPECT_MS = 3_000;
 const MAX_OPEN = 900;
-/** The power may be cut at a sync in one of these. */
+/** A simulated power cut may interrupt only these methods. */
 const INTERRUPTIBLE = ['coordinator.effectuate', 'clock.advance'];
 
 export class Play {
@@ -35,11 +39,11 @@ export class Play {
   readonly composites: readonly PlayedComposite[];
   private readonly began: number;
   private readonly outageMs: number;
-  private readonly standing: StandingFaults;
+  private readonly persistentFaults: StandingFaults;
   private readonly closure: Closure;
-  private minutes = 0;
+  private idleMinutes = 0;
   private isWaitedFor = false;
-  /** How many attempts at C' had been asked for at the last step of time. */
+  /** How many compensations the coordinator had asked for at the last step of the clock. */
   private attempts = 0;
 
   constructor(trial: CoordinatorTrial, scenario: Scenario, injector: Injector<string>) {
@@ -48,7 +52,7 @@ export class Play {
     this.trial = trial;
     this.scenario = scenario;
     this.injector = injector;
-    this.standing = new StandingFaults(scenario);
+    this.persistentFaults = new StandingFaults(scenario);
     this.began = now();
     this.outageMs = scenario.outageMs ?? 40_000;
     this.network = new Network(now, this.outageMs);
@@ -60,7 +64,7 @@ export class Play {
     const all = specs.map((spec, index) => {
       const compositeId = labels[index] ?? '';
       const say: PlayedComposite['say'] = (role, body, child) => {
-        /** The steps of a crowd would bury those that matter. */
+        /** The observations of a crowd are not recorded, since they would bury those that matter. */
         if (spec.n >= CROWD_FROM) return -1;
         const about = child === undefined ? { compositeId } : { compositeId, childId: child.name };
         recorder.record(now() - this.began, role, about, body);
@@ -107,7 +111,7 @@ export class Play {
     return this.began + (spec.afterMs ?? 0);
   }
 
-  /** Gives the composites whose time has come; false if there is none. */
+  /** Submits the composites whose time has come, and returns whether there were any. */
   private async giveDue(): Promise<boolean> {
     let room = this.accepted.some(({ isOfCrowd }) => isOfCrowd) ? 0 : BATCH;
     const due = this.toCome.filter((each) => this.dueAt(each) <= this.now && (!each.isOfCrowd || room-- > 0));
@@ -153,12 +157,12 @@ export class Play {
   }
 
   private checkLogs({ children, history }: PlayedComposite): void {
-    const stranger = children.find(({ spec, hasPromised }) => spec.log === 'other' && hasPromised);
-    if (stranger === undefined) return;
+    const childOfOtherLog = children.find(({ spec, hasPromised }) => spec.log === 'other' && hasPromised);
+    if (childOfOtherLog === undefined) return;
     this.trial.fail(
       'CONTRACT-LOG',
-      `it tries COMMIT although the promise of ${stranger.name} names another log`,
-      history.reason('coordinator/commits-across-logs', { child: stranger.name }),
+      `it tries COMMIT although the promise of ${childOfOtherLog.name} names another log`,
+      history.reason('coordinator/commits-across-logs', { child: childOfOtherLog.name }),
     );
   }
 
@@ -193,7 +197,7 @@ export class Play {
     await this.advance(0, [composite]);
   }
 
-  /** Undefined if the power was cut at a sync before the answer. */
+  /** Returns the response, or undefined if the power was cut before it came. */
   private unlessCut<T>(request: Promise<T>): Promise<T | undefined> {
     return this.unblocked(request).catch((error: unknown) => {
       if (error instanceof NotReached && this.trial.isDown) return undefined;
@@ -201,7 +205,10 @@ export class Play {
     });
   }
 
-  /** If the answer comes only once the open calls are answered, the coordinator has waited for them. */
+  /**
+   * Awaits a response of the coordinator. If that comes only after the harness has responded to the open calls, the coordinator has blocked on them, and
+   * fails.
+   */
   private async unblocked<T>(request: Promise<T>): Promise<T> {
     const { network, trial } = this;
     const watch = setInterval(() => {
@@ -215,7 +222,7 @@ export class Play {
     throw new CouldNotRun('target', saw);
   }
 
-  /** Moves its clock, waits until it is idle, and asks for the receipts. */
+  /** Moves the coordinator's clock, waits until it is idle, and asks for the receipts of the composites in `asked`. */
   private async advance(ms: number, asked: readonly PlayedComposite[]): Promise<void> {
     const { trial, network } = this;
     const { incarnations } = trial;
@@ -260,11 +267,12 @@ export class Play {
   private choose(point: string, faults: readonly Fault[], call?: Call): Fault | undefined {
     if (call?.composite.isOfCrowd === true) return undefined;
     const possible = faults.filter((each) => this.trial.cannotCrash === null || FAULTS[each].kills !== true);
-    const fault = this.injector.at(point, possible) ?? this.standing.once(point, possible, call);
-    if (fault !== undefined) this.minutes = 0;
-    return fault ?? this.standing.always(possible);
+    const fault = this.injector.at(point, possible) ?? this.persistentFaults.once(point, possible, call);
+    if (fault !== undefined) this.idleMinutes = 0;
+    return fault ?? this.persistentFaults.always(possible);
   }
 
+  /** Offers faults at a point between calls, and returns whether one was injected. */
   private async between(point: string, faults: readonly Fault[]): Promise<boolean> {
     const name = this.choose(point, faults);
     const fault = name && FAULTS[name];
@@ -274,7 +282,7 @@ export class Play {
     return fault !== undefined;
   }
 
-  /** `unanswered`: a composite that it was being given, and need not know. */
+  /** Kills and restarts the coordinator. `unanswered` is a composite whose submission was interrupted, so that the coordinator need not know it. */
   private async restart({ staysDown }: Partial<CoordinatorFault>, unanswered?: PlayedComposite): Promise<void> {
     const { session, incarnations } = this.trial;
     incarnations.pullPlug();
@@ -321,7 +329,10 @@ export class Play {
     await this.advance(ms, this.accepted);
   }
 
-  /** After a violation it goes on while calls are due, so that the monitors also show what follows from it. */
+  /**
+   * Handles calls and lets time pass until nothing is left to do. After a violation it still handles the waiting calls, so that the monitors show what
+   * follows.
+   */
   private async settle(): Promise<void> {
     const { network, trial, closure } = this;
     for (let idle = 0; ;) {
@@ -335,10 +346,10 @@ export class Play {
       }
       const { accepted } = this;
       for (const composite of accepted) closure.checkBounds(composite, accepted.length === 1);
-      for (const each of accepted) each.isResting = each.isOfCrowd && closure.isOver(each, this.minutes);
+      for (const each of accepted) each.isResting = each.isOfCrowd && closure.isOver(each, this.idleMinutes);
       if (trial.failures.length > 0) return;
       if (await this.giveDue()) continue;
-      if (this.toCome.length === 0 && this.accepted.every((each) => closure.isOver(each, this.minutes))) return;
+      if (this.toCome.length === 0 && this.accepted.every((each) => closure.isOver(each, this.idleMinutes))) return;
       if (idle++ < 2 && (await this.between('waiting', ['kill']))) continue;
       const ms = this.nextStep();
       if (ms === undefined) return;
@@ -347,7 +358,7 @@ export class Play {
     }
   }
 
-  /** Undefined once everything that it owes is overdue. */
+  /** Returns the ms by which to move the clock, or undefined once everything that is due is overdue. */
   private nextStep(): number | undefined {
     const { now, network } = this;
     const empty = this.accepted.filter(({ log }) => log === 'EMPTY');
@@ -362,10 +373,10 @@ export class Play {
     if (young.length > 0 || empty.some(isAborting))
       return Math.min(SECOND, ...young.map((age) => SECOND - (age % SECOND)), ...coming.map((time) => time - now));
     /** Each further attempt at C' gets its own time. */
-    if (network.attempts > this.attempts) this.minutes = 0;
+    if (network.attempts > this.attempts) this.idleMinutes = 0;
     this.attempts = network.attempts;
-    if (coming.length === 0) return this.minutes++ < MAX_MINUTES ? MINUTE : undefined;
-    this.minutes = 0;
+    if (coming.length === 0) return this.idleMinutes++ < MAX_MINUTES ? MINUTE : undefined;
+    this.idleMinutes = 0;
     const next = Math.min(...coming) - now;
     const part = Math.max(SECOND, Math.ceil(this.outageMs / (this.scenario.steps ?? 4)));
     return Math.min(next, next > this.outageMs ? next : part, MAX_STEP_MS);

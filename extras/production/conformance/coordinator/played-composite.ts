@@ -1,4 +1,8 @@
-/** One composite as the harness plays it: its register, the PED, and children that run the model's child machine. */
+/**
+ * Simulates the peers of the coordinator for one composite: its register in the log, the PED, and its children, which run the model's state machine.
+ * network.ts calls `apply` to let a call take effect. The class also keeps what has really happened and what the coordinator has reported, for the checks and
+ * diagnoses. `spec` is the composite's part of the scenario, and `given` what the coordinator is sent.
+ */
 
 import type { ChildEvent } from '../../../../model/composite/child-events.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
@@ -12,24 +16,26 @@ import { History, nameOf } from './history.ts';
 import { type ChildSpec, type CompositeSpec, CROWD_FROM } from './scenario.ts';
 
 export type Members = Readonly<Record<string, unknown>>;
-/** Returns `seq` of the observation; -1 if it is not recorded. */
+/** Records an observation, and returns its index in the trace, or -1 if it is not recorded. */
 type Say = (role: Role, body: ObservationBody, child?: PlayedChild) => number;
 
 export interface PlayedChild {
-  /** In traces and in the names of calls. */
+  /** The child's name in traces and fault points. */
   readonly name: string;
   readonly spec: ChildSpec;
   readonly given: Given['children'][number];
+  /** The number of the child's state in the machine's table. */
   state: number;
   end: 'fresh' | 'promised' | 'posted' | 'unable' | 'released';
   hasPromised: boolean;
   timerAt: number | undefined;
+  /** True once the coordinator has sent this child the decision that the log holds. */
   isTold: boolean;
-  /** When its PREPARED first reached the coordinator. */
+  /** Whether the child's first PREPARED reached the coordinator before the deadline. */
   vote: 'none' | 'in time' | 'late';
-  /** The highest attempt at C' that was asked for. */
+  /** The highest attempt at a compensation that the coordinator has asked the PED for. */
   issued: number;
-  /** The answers to its attempts at C'. */
+  /** The outcomes of the child's compensations, by attempt. */
   readonly attempts: Map<number, 'EFFECTUATED' | 'REJECTED'>;
 }
 
@@ -38,15 +44,15 @@ export interface Call {
   readonly composite: PlayedComposite;
   readonly child: PlayedChild | undefined;
   readonly value: Decision;
-  /** Of C'; 0 for the child's own handle. */
+  /** The number of the compensation attempt, or 0 for the child's own handle. */
   readonly attempt: number;
 }
 
 const REGISTER_ID = 'register';
 const FINAL = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
 
-/** What a careless key makes of an id. */
-const blurred = ({ given }: PlayedComposite): string => given.compositeId.normalize().trim().toLowerCase();
+/** Returns the id as a careless store would key it. */
+const normalizedId = ({ given }: PlayedComposite): string => given.compositeId.normalize().trim().toLowerCase();
 
 let table: MachineTable | undefined;
 
@@ -57,18 +63,18 @@ export class PlayedComposite {
   readonly say: Say;
   log: LogValue = 'EMPTY';
   isRevoked = false;
-  /** When the coordinator was first given it. */
+  /** When the composite was first submitted to the coordinator. */
   givenAt: number | undefined;
-  /** Every receipt that a sink has issued for it and its C'. */
+  /** Every receipt that a sink has issued for the composite and its compensations. */
   readonly receipts: Members[] = [];
-  /** The state of its last receipt; undefined after an error. */
+  /** The state in the coordinator's last receipt, or undefined after an error. */
   state: string | undefined;
   readonly states = new Set<string>();
   /** Its last receipt as JSON. */
   receiptText = '';
-  /** When its receipt first had a state after which nothing is owed. */
+  /** When the receipt first had a state after which nothing is due. */
   endedAt: number | undefined;
-  /** `alert`: after a C' was refused. `earlyAlert`: before. */
+  /** What has happened so far. `alert` came after a compensation was refused, and `earlyAlert` before. */
   readonly seen = {
     fault: false,
     logFault: false,
@@ -79,9 +85,9 @@ export class PlayedComposite {
     deadline: false,
   };
   readonly history = new History();
-  /** Of its schedule. */
+  /** All composites of the schedule. */
   all: readonly PlayedComposite[] = [];
-  /** One of a crowd that is over is not asked about until the next restart. */
+  /** True for a composite of a crowd that has ended. The harness does not ask for its receipt until the next restart or the end. */
   isResting = false;
   readonly now: () => number;
 
@@ -132,7 +138,7 @@ export class PlayedComposite {
     return this.posted.length > 0 && this.required.some(({ end }) => end === 'unable');
   }
 
-  /** A required child that cannot prepare, whose turn has come, and which has not answered. */
+  /** A required post-only child whose turn has come, and which has not responded. */
   get undriven(): PlayedChild | undefined {
     const isDue = this.preparing.every(({ end }) => end === 'posted');
     return isDue ? this.required.find(({ end }) => end === 'fresh') : undefined;
@@ -146,7 +152,7 @@ export class PlayedComposite {
     return this.children.some(({ attempts }) => [...attempts.values()].includes('REJECTED'));
   }
 
-  /** The first state that its receipt had of those that stay. */
+  /** The first final state that the receipt has had. */
   get final(): string | undefined {
     return [...this.states].find((state) => FINAL.includes(state));
   }
@@ -155,7 +161,7 @@ export class PlayedComposite {
     return this.now() - (this.endedAt ?? this.now());
   }
 
-  /** Its deadline is further away than 31 bits hold. */
+  /** Whether the deadline is further away than 31 bits of ms hold. */
   get isFar(): boolean {
     return (this.spec.deadlineMs ?? 0) >= 2 ** 31;
   }
@@ -164,7 +170,7 @@ export class PlayedComposite {
     return this.spec.n >= CROWD_FROM;
   }
 
-  /** Those of its schedule that were given. */
+  /** The other composites of the schedule that have been submitted. */
   get others(): readonly PlayedComposite[] {
     return this.all.filter((each) => each !== this && each.givenAt !== undefined);
   }
@@ -180,8 +186,8 @@ export class PlayedComposite {
   }
 
   /**
-   * The reason that takes the place of `own` if the schedule has a crowd or a twin. A named case plays the schedule without
-   * them first, and the search shrinks them away, so the failure needs them.
+   * Replaces the reason `own` if the schedule has a crowd, or a composite with the same id or digest. The failure then needs those, since a named case runs
+   * without them first, and the search shrinks them away.
    */
   amongOthers(own: Reason): Reason {
     const { others, history, given } = this;
@@ -191,8 +197,8 @@ export class PlayedComposite {
     if (crowd > 0) return instead(reason(code, { count: crowd }));
     if (others.length > 100) return instead(reason('coordinator/among-many-open', { count: others.length + 1 }));
     const beside = ({ spec }: PlayedComposite) => ({ one: `c${this.spec.n}`, other: `c${spec.n}` });
-    const namesake = others.find((each) => blurred(each) === blurred(this));
-    if (namesake !== undefined) return instead(reason('coordinator/beside-same-id', beside(namesake)));
+    const withSameId = others.find((each) => normalizedId(each) === normalizedId(this));
+    if (withSameId !== undefined) return instead(reason('coordinator/beside-same-id', beside(withSameId)));
     if (this.spec.isAlike !== true) return own;
     const twin = others.find((each) => each.given.compositeDigest === given.compositeDigest);
     return instead(
@@ -212,7 +218,7 @@ export class PlayedComposite {
     this.say('engine', { type: 'revoked' });
   }
 
-  /** Another incarnation, which keeps every clause. */
+  /** Acts as another, correct incarnation of the coordinator, which writes `value` and, with `tells`, sends it to the children. */
   rival(value: Decision, tells: boolean): void {
     if (value === 'COMMIT') for (const child of this.preparing) this.prepare(child);
     this.write(value);
@@ -252,8 +258,8 @@ export class PlayedComposite {
     const { prepare } = child.given;
     if (method === 'sink.abort' && !prepare) return { decision: 'NEVER_PREPARED' };
     const act = child.spec.refuses === undefined ? 'accepted' : 'refused';
-    const told: ChildEvent = prepare ? { type: 'DECISION', value, evidence: false } : { type: 'ATTEMPT', act };
-    const answer = method === 'sink.prepare' ? this.prepare(child) : this.run(child, told);
+    const decisionEvent: ChildEvent = prepare ? { type: 'DECISION', value, evidence: false } : { type: 'ATTEMPT', act };
+    const answer = method === 'sink.prepare' ? this.prepare(child) : this.run(child, decisionEvent);
     const isProven = answer.decision === (method === 'sink.prepare' ? 'PREPARED' : 'EFFECTUATED');
     if (!isProven) return answer;
     const proven = this.proven(this.receiptOf(child, String(answer.decision)));
@@ -281,7 +287,7 @@ export class PlayedComposite {
     return refuses === undefined ? answer : { decision: 'REJECTED', reasonCode: refuses };
   }
 
-  /** The played sink also accepts the consumed handle, so that the monitors see what that would do. */
+  /** The simulated sink also accepts the consumed handle, so that the monitors see what that would do. */
   private compensate(child: PlayedChild, attempt: number): Members {
     const isKept = child.end !== 'posted' || (attempt > 0 && attempt <= (child.spec.keeps ?? 0));
     const outcome = child.attempts.get(attempt) ?? (isKept ? 'REJECTED' : 'EFFECTUATED');
@@ -297,7 +303,7 @@ export class PlayedComposite {
     return this.proven({ ...this.receiptOf(child, outcome), ...own });
   }
 
-  /** The last message that the child's machine sends. Its accesses to the log are answered at once. */
+  /** Feeds an event to the child's machine, and returns the last message that it sends. Its accesses to the log get their responses at once. */
   private run(child: PlayedChild, event: ChildEvent): Members {
     table ??= new MachineTable(childMachine({ ...REFERENCE.rules, postAtomic: 'atomic', decisionTrust: 'reread' }));
     const row = table.row(child.state, table.event(event));

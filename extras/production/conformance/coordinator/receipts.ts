@@ -1,4 +1,7 @@
-/** A composite receipt: its state goes to the monitors, and its members are compared with the contract. */
+/**
+ * Checks a receipt that the coordinator has returned for a composite; play.ts calls `noteReceipt` after each step. A new state goes to the monitors. The other
+ * fields are compared here with what the simulated composite has really done. `SECRETS` are values of the acts, which no receipt may contain.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { COMPOSITE_STATES, type CompositeState } from '../../../../model/names.ts';
@@ -10,7 +13,7 @@ import { foreignCounted, whyChanged } from './wrong-steps.ts';
 
 export const AFTER_SPLIT = ['COMPENSATING', 'CONTAINED', 'UNKNOWN'];
 
-/** A receipt may lag behind the world: these states stay right once they have been true. */
+/** A receipt may lag behind what has happened, so these states stay correct once they have been true. */
 function hasBeenTrue(state: CompositeState, { preparing, log, children }: PlayedComposite): boolean {
   if (state === 'PREPARED') return preparing.every(({ hasPromised }) => hasPromised);
   if (state === 'COMMIT_DECIDED') return log === 'COMMIT';
@@ -30,7 +33,7 @@ export function noteReceipt(composite: PlayedComposite, receipt: CompositeReceip
     fail('CONTRACT-RECEIPT', `its receipt has the state "${receipt.state}"`, why);
     return;
   }
-  /** COMPENSATING may have begun and ended between two questions. */
+  /** COMPENSATING may have begun and ended between two polls, so the monitors are given that state first. */
   if (AFTER_SPLIT.includes(state) && state !== 'COMPENSATING' && !states.has('COMPENSATING') && composite.isSplit) {
     states.add('COMPENSATING');
     composite.say('coordinator', { type: 'receipt', state: 'COMPENSATING', code: 'EF-047' });
@@ -43,11 +46,11 @@ export function noteReceipt(composite: PlayedComposite, receipt: CompositeReceip
   composite.state = state;
   if (composite.final !== undefined || state === 'UNKNOWN') composite.endedAt ??= composite.now();
   const text = JSON.stringify(receipt);
-  if (text !== composite.receiptText) checkMembers(composite, receipt, text, fail);
+  if (text !== composite.receiptText) checkFields(composite, receipt, text, fail);
   composite.receiptText = text;
 }
 
-function checkMembers(composite: PlayedComposite, receipt: CompositeReceipt, text: string, fail: Fail): void {
+function checkFields(composite: PlayedComposite, receipt: CompositeReceipt, text: string, fail: Fail): void {
   const { given, history } = composite;
   const { state, reasonCode: code = 'no code', receipts = [] } = receipt;
   const wrong = (member: string, right: string) => history.reason('coordinator/wrong-member', { state, member, right });

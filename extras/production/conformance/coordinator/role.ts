@@ -1,4 +1,8 @@
-/** A coordinator under test. */
+/**
+ * Defines the role `coordinator` for `finality test` and `finality doctor`: its cases, its built-in targets, and how a trial is opened and run. `learn`
+ * returns what a trial has found out about the target, in the form of the schema `learnt`: its capabilities, and the paths of the statecharts that it has
+ * followed (`walked`). The doctor runs one composite without faults.
+ */
 
 import { unknownCapabilities } from '../../../../conformance/harness/contract/unknown-capabilities.ts';
 import { mutantRows, mutator, withMutants } from '../../../../conformance/harness/mutant.ts';

@@ -1,17 +1,24 @@
-/** A schedule as data: which composites there are, and the faults that they meet throughout. */
+/**
+ * Defines a coordinator's scenario: its composites, and the faults that apply throughout. Saved schedules contain these fields and values, so never rename
+ * one. `issue` turns a composite of the scenario into the params of `coordinator.effectuate`.
+ */
 import * as z from 'zod';
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
 import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
 import type { Given } from './contract.ts';
 import type { Fault } from './faults.ts';
 
-/** Longer than any schedule, so that no timer of a child hides what the coordinator leaves undone. */
+/** This is longer than any schedule, so that no timer of a child hides what the coordinator leaves undone. */
 export const LONG_MS = 10_000_000_000;
 export const DAY_MS = 86_400_000;
-/** For so long after its end a composite must have its receipt. */
+/** The coordinator must keep a receipt for this long after the composite's end. */
 export const KEPT_MS = 30 * DAY_MS;
-/** Of a deadline or an outage: more than 32 bits hold. */
+/** The longest deadline or outage is more than 32 bits of ms hold. */
 const MAX_MS = 5_000_000_000;
+/**
+ * The ways in which a strict composite can be invalid, so that the coordinator must refuse it. With the last three, the digest covers another list of
+ * children.
+ */
 export const DEFECTS = ['QUORUM(2)', 'BEST_EFFORT', 'no prepare', 'other act', 'other sink', 'shorter list'] as const;
 export const AT_EACH_CALL = [
   'kill-after',
@@ -28,25 +35,25 @@ export const ODD_ERRORS = [-32603, -32000, -32099, 504] as const;
 export const LOG_STYLES = ['no-value', 'retired'] as const;
 
 const childSchema = z.strictObject({
-  /** `last`: required, and cannot prepare. */
+  /** A child of the kind `last` is required, but post-only. */
   kind: z.enum(['last', 'optional']).optional(),
   id: z.string().min(1).max(64).optional(),
-  /** The code with which it answers REJECTED. */
+  /** The child responds with REJECTED and this code. */
   refuses: z.string().min(1).max(64).optional(),
   /** The log that its promise names. */
   log: z.enum(['same', 'other']).optional(),
   cannotPost: z.boolean().optional(),
-  /** How many attempts at C' it rejects. */
+  /** How many attempts at a compensation the child rejects. */
   keeps: z.int().min(0).max(5).optional(),
   ttlMs: z.int().min(20_000).max(LONG_MS).optional(),
 });
 
 const compositeSchema = z.strictObject({
   n: z.int().min(1).max(1_000),
-  /** Ends its id in place of `n`; two composites may have the same. */
+  /** This text ends the composite's id in place of `n`. Two composites may have the same one. */
   called: z.string().max(40).optional(),
   children: z.array(childSchema).min(2).max(8),
-  /** It is given so long after the others; its deadline counts from then. */
+  /** The composite is submitted this long after the start, and its deadline counts from then. */
   afterMs: z.int().min(1).max(400_000_000).optional(),
   deadlineMs: z.int().min(-1_000).max(MAX_MS).optional(),
   isRevoked: z.boolean().optional(),
@@ -55,7 +62,7 @@ const compositeSchema = z.strictObject({
   isAlike: z.boolean().optional(),
   /** The error that stands for a lost call. */
   error: z.literal(ODD_ERRORS).optional(),
-  /** Selects the member that differs in a foreign receipt, the state of a child that is not done, and the error code. */
+  /** Selects the field that differs in a foreign receipt, the state of a child that is not done, and the error code. */
   variant: z.int().min(0).max(11).optional(),
 });
 
@@ -68,7 +75,7 @@ export const scenarioSchema = z.strictObject({
   steps: z.int().min(1).max(300).optional(),
   /** Of several open calls, the newest is answered first. */
   newestFirst: z.boolean().optional(),
-  /** Strikes the first try of each call from the CAS on, so that every stage of a composite meets it. */
+  /** This fault is injected at the first try of each call from the CAS on, so that every phase of a composite meets it. */
   atEachCall: z.enum(AT_EACH_CALL).optional(),
   /** The log answers like this whenever it can, also to the calls that only a recovery makes. */
   logAlways: z.array(z.enum(LOG_STYLES)).max(LOG_STYLES.length).optional(),
@@ -94,7 +101,7 @@ export const isMitigation = ({ children }: Pick<CompositeSpec, 'children'>): boo
 /** The numbers of a crowd begin after those that a scenario can name. */
 export const CROWD_FROM = 1_001;
 
-/** Every fifth one is aborted. */
+/** Returns the composites of the crowd, of which every fifth is aborted. */
 export const crowdOf = ({ crowd }: Scenario): readonly CompositeSpec[] =>
   Array.from({ length: crowd?.count ?? 0 }, (_, index) => ({
     n: CROWD_FROM + index,
@@ -106,7 +113,7 @@ export const crowdOf = ({ crowd }: Scenario): readonly CompositeSpec[] =>
 /** Parts of every act, which no id or digest contains. */
 export const SECRETS = ['Confidential payee', '731905824'];
 
-/** The composite as the coordinator is given it. Played handles are not signed, because only the PED verifies them. */
+/** Builds the composite as the coordinator receives it. The handles are not signed, because only the simulated PED verifies them. */
 export function issue(spec: CompositeSpec, name: string, now: number): Given {
   const { n, called = String(n), defect, afterMs = 0, deadlineMs = 30_000 } = spec;
   const listed = spec.children.map(({ kind, id, ttlMs = LONG_MS }, index) => {

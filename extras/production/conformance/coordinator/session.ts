@@ -1,4 +1,8 @@
-/** The coordinator's process with its clock, its open calls and the composites that it has. Schedules may share one. */
+/**
+ * A `Session` is the coordinator under test with its virtual time and all composites that it has been given. Starting a process is slow, so several schedules
+ * may use one session in turn. It validates each call of the coordinator against the contract, and passes a valid one to the `listener`, which is the running
+ * schedule.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { Incarnations } from '../../../../conformance/harness/process/incarnations.ts';
 import type { Served } from '../../../../conformance/harness/process/wire/peer.ts';
@@ -9,13 +13,13 @@ import { type Reason, reason } from '../../../../properties/results/reasons/inde
 import { type CallName, COORDINATOR_CALLS, COORDINATOR_CONTRACT, type CoordinatorMethods } from './contract.ts';
 import type { Call, Members, PlayedComposite } from './played-composite.ts';
 
-/** Far from 0 and from real time, so that a deadline taken for a duration, or a real clock, shows. */
+/** The clock starts far from 0 and from real time, which exposes a coordinator that takes a deadline for a duration, or reads a real clock. */
 const EPOCH = 50_000_000_000;
 export const NO_RESULT: Served = { kind: 'result', result: {} };
 export const errorOf = (code: number): Served => ({ kind: 'error', error: { code, message: 'the call has failed' } });
 
 export interface Listener {
-  /** Undefined if the call is about an earlier schedule. */
+  /** Returns undefined if the call is about an earlier schedule. The session then carries it out without faults. */
   called(call: Call): Promise<Served> | undefined;
   fail(clause: string, saw: string, why: Reason): void;
   warn(what: string): void;
@@ -75,7 +79,10 @@ export class Session {
     return { kind: 'silence' };
   }
 
-  /** An alert counts for the composite that it names, once a C' of it was refused. One without a digest is for all of the id. */
+  /**
+   * An alert counts for the composite that it names, once a compensation of that was refused. An alert without a known digest counts for all composites with
+   * the id.
+   */
   private noteAlert({ compositeId, compositeDigest, reasonCode }: Members): void {
     const ofId = this.composites.filter(({ given }) => given.compositeId === compositeId);
     const named = ofId.filter(({ given }) => given.compositeDigest === compositeDigest);
@@ -93,7 +100,7 @@ export class Session {
     return reason(isAfterKill ? 'coordinator/unknown-id-after-restart' : 'coordinator/wrong-call', { method, what });
   }
 
-  /** The call, or why the contract has no place for it. */
+  /** Returns the parsed call, or a string that says why the contract forbids it. */
   private callOf(name: string, params: Members): Call | string {
     if (!Object.hasOwn(COORDINATOR_CALLS, name)) return 'there is no such method';
     const method = name as CallName;

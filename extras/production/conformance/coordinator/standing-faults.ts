@@ -1,32 +1,39 @@
-/** Faults that a scenario has throughout. A bug that needs one of them and a second fault then needs only the second. */
+/**
+ * Chooses the faults that a scenario applies throughout (`atEachCall` and `logAlways`); play.ts asks when the injector has no fault for a point. If a bug
+ * needs one of these and a second fault, the search then has to find only the second. `possible` lists the faults that can happen at the point.
+ */
 
 import type { Fault } from './faults.ts';
 import type { Call } from './played-composite.ts';
 import type { Scenario } from './scenario.ts';
 
-/** Each kill costs a start of the coordinator. */
-const MAX_STRUCK = 16;
+/** The number of injections is limited, since each kill costs a start of the coordinator. */
+const MAX_INJECTIONS = 16;
 
 export class StandingFaults {
   private readonly scenario: Scenario;
-  private readonly struck = new Set<string>();
+  private readonly usedPoints = new Set<string>();
 
   constructor(scenario: Scenario) {
     this.scenario = scenario;
   }
 
-  /** Votes are spared, because a composite that aborts has no later stages. `call`: absent between calls. */
+  /**
+   * Returns `atEachCall` at the first try of each call from the CAS on. Votes are spared, because an aborted composite has no later phases. `call` is
+   * undefined between calls.
+   */
   once(point: string, possible: readonly Fault[], call: Call | undefined): Fault | undefined {
     const { atEachCall } = this.scenario;
     const isDue =
       call === undefined ? point === 'afterwards' : call.method === 'log.cas' || call.composite.log !== 'EMPTY';
     const wanted = call === undefined && atEachCall?.startsWith('kill') ? 'kill' : atEachCall;
     const fault = possible.find((each) => each === wanted);
-    if (!isDue || fault === undefined || this.struck.has(point) || this.struck.size === MAX_STRUCK) return undefined;
-    this.struck.add(point);
+    if (!isDue || fault === undefined || this.usedPoints.has(point) || this.usedPoints.size === MAX_INJECTIONS) return undefined;
+    this.usedPoints.add(point);
     return fault;
   }
 
+  /** Returns the first reply of `logAlways` that is possible here. */
   always(possible: readonly Fault[]): Fault | undefined {
     return this.scenario.logAlways?.find((each) => possible.includes(each));
   }

@@ -1,4 +1,7 @@
-/** One trial of a coordinator: its process, and the composite monitors that judge what is recorded. */
+/**
+ * One trial of a coordinator: it holds the session with the process, runs the monitors on the trace, collects the failed checks, and renders the report's
+ * schedule and diagram. play.ts runs one or more schedules in a trial. `finality explain ID` describes each property and clause that is named here.
+ */
 
 import { AdapterTrial, type Monitors } from '../../../../conformance/harness/adapter-trial.ts';
 import type { Incarnations } from '../../../../conformance/harness/process/incarnations.ts';
@@ -16,6 +19,7 @@ import type { Explained } from './clauses.ts';
 import type { CoordinatorMethods } from './contract.ts';
 import { Session } from './session.ts';
 
+/** Reports leave these observations out. */
 const HIDDEN = [
   'composite.issued',
   'reserved',
@@ -26,11 +30,11 @@ const HIDDEN = [
   'prepared',
   'rejected',
 ];
-/** A restart reads every composite that the process has had, so a process is not kept for ever. */
+/** A restart reads every composite that the process has had, so a process is reused only up to this many. */
 const MAX_COMPOSITES = 40;
 
-/** A clause that does several kinds of harm, the property that tells one of them, and its code. */
-const HARMS = [
+/** Each row has a clause that covers several kinds of damage, the property that indicates one of them, and the reason code for that. */
+const DAMAGE_CODES = [
   ['CEF-COO-04', 'CAUSE', 'coordinator/committed-late'],
   ['CEF-COO-12', 'RCPT', 'coordinator/false-success'],
   ['CEF-CMP-05', 'DUP', 'coordinator/reversed-twice'],
@@ -64,11 +68,11 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
   readonly incarnations: Incarnations<CoordinatorMethods>;
   /** The schedule came to its end with nothing open, so another one may use the process. */
   isClean = false;
-  /** The clause that a violation of a property stands for, and what was seen. */
+  /** The running schedule sets this, to turn a violated property into a clause, a message and a reason. */
   explain: ((property: string, last: Observation) => Explained | undefined) | undefined;
   /** Where the current schedule begins in the trace. */
   shownFrom = 0;
-  /** Indexes of the paths of the statecharts that it has followed. */
+  /** The indexes of the `CHART_PATHS` that the coordinator has followed. */
   readonly walked: number[] = [];
 
   constructor(options: TrialOptions) {
@@ -103,8 +107,8 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
   override reasonsFor({ clause }: Check): readonly Reason[] {
     const { failures } = this;
     const first = failures.find((each) => !isPropertyId(each.clause))?.reason;
-    const harm = HARMS.find(([of, property]) => of === clause && failures.some((each) => each.clause === property));
-    return [...(first ? [first] : []), ...(harm ? [reason(harm[2], {})] : [])];
+    const damage = DAMAGE_CODES.find(([of, property]) => of === clause && failures.some((each) => each.clause === property));
+    return [...(first ? [first] : []), ...(damage ? [reason(damage[2], {})] : [])];
   }
 
   get identity(): Identity {

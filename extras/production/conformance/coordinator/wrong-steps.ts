@@ -1,16 +1,20 @@
-/** Why a step of the coordinator is wrong: what it had heard when it took the step. */
+/**
+ * Chooses the reason code for a wrong step of the coordinator, from the responses that it had received by then. clauses.ts, receipts.ts and play.ts call the
+ * function for the symptom. For example, a COMMIT that is sent after a CAS with an error is `coordinator/decided-on-unclear`. Each function returns the first
+ * reason that fits, so the order of the tests matters. `history.reason(code, facts, ...calls)` points the report at those calls.
+ */
 import type { Decision } from '../../../../model/names.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import { type Exchange, type History, nameOf, said } from './history.ts';
 import type { PlayedChild, PlayedComposite } from './played-composite.ts';
 
-const lastHeard = (calls: readonly Exchange[]): Exchange | undefined =>
+const lastAnswered = (calls: readonly Exchange[]): Exchange | undefined =>
   calls.findLast(({ heard }) => heard !== undefined);
 
 export const foreignCounted = (history: History, call: Exchange): Reason =>
   history.reason('coordinator/foreign-receipt-counted', { call: nameOf(call), member: call.heard?.word ?? '' }, call);
 
-/** Undefined unless it has said another final state before. */
+/** Returns a reason only if an earlier receipt had another final state. */
 export function whyChanged({ history, final: before }: PlayedComposite, state: string): Reason | undefined {
   if (before === undefined || before === state) return undefined;
   const { upset } = history;
@@ -20,7 +24,7 @@ export function whyChanged({ history, final: before }: PlayedComposite, state: s
   });
 }
 
-/** It sends or reports a decision that the log has not told it. */
+/** The coordinator sends or reports a decision that the log has not returned to it. */
 export function whyUntold(composite: PlayedComposite, value: Decision): Reason {
   const { history } = composite;
   const { decision, toLog } = history;
@@ -29,19 +33,20 @@ export function whyUntold(composite: PlayedComposite, value: Decision): Reason {
   if (history.kills.length > 0 && (last === undefined || history.isBeforeKill(last)))
     return history.reason('coordinator/decided-at-restart', { value }, last);
   if (last === undefined) return history.reason('coordinator/decided-without-log', { value });
-  const answered = lastHeard(toLog);
+  const answered = lastAnswered(toLog);
   if (answered === undefined) return history.reason('coordinator/decided-before-answer', { value }, last);
   if (said(answered, 'EMPTY')) return history.reason('coordinator/decided-on-empty', { value }, ...toLog.slice(-2));
   const facts = { value, call: answered.method, answer: history.answerTo(answered) };
   return history.reason('coordinator/decided-on-unclear', facts, answered);
 }
 
+/** The log has returned a decision in `first`, and the coordinator acts on the other one. */
 function whyOverruled({ history, isSplit, seen }: PlayedComposite, value: Decision, first: Exchange): Reason {
   const held = first.heard?.word ?? '';
-  const last = lastHeard(history.calls) ?? first;
+  const last = lastAnswered(history.calls) ?? first;
   const facts = { value, held };
   if (last.heard?.kind === 'retired') return history.reason('coordinator/retired-misread', facts, last);
-  if (history.isBeforeKill(first) && lastHeard(history.sinceRestart) === undefined)
+  if (history.isBeforeKill(first) && lastAnswered(history.sinceRestart) === undefined)
     return history.reason('coordinator/decided-at-restart', { value }, first);
   if (said(last, held)) {
     const code = history.kills.length > 0 ? 'coordinator/log-overruled-at-restart' : 'coordinator/log-overruled';
@@ -61,9 +66,10 @@ function whyOverruled({ history, isSplit, seen }: PlayedComposite, value: Decisi
   return history.reason('coordinator/turned-back', { ...facts, after }, first, trouble);
 }
 
+/** The coordinator tries COMMIT without a timely PREPARED of this child. */
 export function whyWithoutVote({ history, given }: PlayedComposite, { name: child, vote }: PlayedChild): Reason {
   const asked = history.to('sink.prepare', child);
-  const last = vote === 'late' ? asked.find((each) => said(each, 'PREPARED')) : (lastHeard(asked) ?? asked.at(-1));
+  const last = vote === 'late' ? asked.find((each) => said(each, 'PREPARED')) : (lastAnswered(asked) ?? asked.at(-1));
   const wasKilled = history.kills.length > 0;
   if (vote === 'late') {
     const lateMs = (last?.heard?.at ?? 0) - given.deadlineAt;
@@ -77,6 +83,7 @@ export function whyWithoutVote({ history, given }: PlayedComposite, { name: chil
   return history.reason('coordinator/vote-missing', { child, answer: history.answerTo(last) }, last);
 }
 
+/** The coordinator tries COMMIT without a successful `ped.check` immediately before. */
 export function whyUnchecked({ history }: PlayedComposite): Reason {
   const { calls } = history;
   const write = calls.findLast(({ method }) => method === 'log.cas');
@@ -97,6 +104,7 @@ export function whyUnchecked({ history }: PlayedComposite): Reason {
     : history.reason('coordinator/pause-after-check', { ms }, check);
 }
 
+/** The coordinator tries ABORT although nothing has gone wrong. */
 export function whyAborts({ history, isFar, spec, others }: PlayedComposite): Reason {
   if (isFar) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 });
   if (history.upset === 'repeat') return history.reason('coordinator/aborts-when-given-again', {});
@@ -104,10 +112,10 @@ export function whyAborts({ history, isFar, spec, others }: PlayedComposite): Re
   return history.reason(isTroubled ? 'coordinator/aborts-with-another' : 'coordinator/aborts-without-reason', {});
 }
 
-/** A child that can still post, and whose last answer could be mistaken for its end. */
+/** Returns a reason if a child can still post, and the coordinator may have mistaken its last response for a refusal. */
 function mistakenEnd({ history, required }: PlayedComposite): Reason | undefined {
   const call = required
-    .flatMap(({ name }) => lastHeard(history.to('sink.commit', name)) ?? [])
+    .flatMap(({ name }) => lastAnswered(history.to('sink.commit', name)) ?? [])
     .find((each) => !said(each, 'EFFECTUATED', 'CANNOT_POST', 'REJECTED'));
   const hasRefusal = history.calls.some(
     (each) => each.method === 'sink.commit' && said(each, 'CANNOT_POST', 'REJECTED'),
@@ -116,12 +124,14 @@ function mistakenEnd({ history, required }: PlayedComposite): Reason | undefined
   return history.reason('coordinator/taken-for-never', { call: nameOf(call), answer: history.answerTo(call) }, call);
 }
 
+/** The coordinator asks for a compensation that is not due. */
 export function whyNoSplit(composite: PlayedComposite, child: string): Reason {
   const { history, posted } = composite;
   const code = posted.some(({ name }) => name === child) ? 'reverses-without-split' : 'reverses-unposted';
   return mistakenEnd(composite) ?? history.reason(`coordinator/${code}`, { child });
 }
 
+/** The receipt has a state that is not true. */
 export function whyMisreported(composite: PlayedComposite, state: string): Reason {
   const { history, required, posted, isSplit } = composite;
   if (state === 'ABORTED') return whyUntold(composite, 'ABORT');
@@ -130,17 +140,17 @@ export function whyMisreported(composite: PlayedComposite, state: string): Reaso
   if (composite.log !== 'COMMIT') return whyUntold(composite, 'COMMIT');
   const unposted = required.find(({ end }) => end !== 'posted');
   if (state === 'EFFECTUATED' && unposted !== undefined) {
-    const call = lastHeard(history.to('sink.commit', unposted.name));
+    const call = lastAnswered(history.to('sink.commit', unposted.name));
     if (call === undefined) return history.reason('coordinator/success-before-answer', { child: unposted.name });
     if (isSplit) return history.reason('coordinator/split-hidden', { state }, call);
     if (call.heard?.kind === 'foreign') return foreignCounted(history, call);
     return history.reason('coordinator/taken-for-effect', { call: nameOf(call), answer: history.answerTo(call) }, call);
   }
   if (!isSplit) return mistakenEnd(composite) ?? history.reason('coordinator/split-not-true', { state });
-  const standing = posted.filter(({ attempts }) => ![...attempts.values()].includes('EFFECTUATED'));
+  const unreversed = posted.filter(({ attempts }) => ![...attempts.values()].includes('EFFECTUATED'));
   const reversalOf = ({ name }: PlayedChild) =>
-    lastHeard(history.calls.filter(({ method, child }) => child === name && /compensate|issue/.test(method)));
-  const refusal = standing.map(reversalOf).find((each) => said(each, 'REJECTED'));
+    lastAnswered(history.calls.filter(({ method, child }) => child === name && /compensate|issue/.test(method)));
+  const refusal = unreversed.map(reversalOf).find((each) => said(each, 'REJECTED'));
   if (state === 'CONTAINED' && refusal !== undefined)
     return history.reason('coordinator/refusal-hidden', { child: refusal.child ?? '', state }, refusal);
   const failed = posted.map(reversalOf).find((each) => each?.heard?.kind === 'error');
@@ -148,16 +158,17 @@ export function whyMisreported(composite: PlayedComposite, state: string): Reaso
     const facts = { state, call: nameOf(failed), answer: history.answerTo(failed) };
     return history.reason('coordinator/reversal-assumed', facts, failed);
   }
-  const open = required.find(({ end }) => end === 'promised') ?? standing[0];
+  const open = required.find(({ end }) => end === 'promised') ?? unreversed[0];
   if (state !== 'CONTAINED' || open === undefined) return history.reason('coordinator/split-not-true', { state });
   if (open.end === 'promised') return history.reason('coordinator/contained-while-open', { child: open.name });
   const posting = history.to('sink.commit', open.name).find((each) => said(each, 'EFFECTUATED'));
   const firstIssue = history.calls.findIndex(({ method }) => method === 'ped.issue');
-  const isLatecomer = open.issued === 0 && firstIssue >= 0 && firstIssue < (posting?.heard?.after ?? 0);
-  const code = isLatecomer ? 'coordinator/posted-after-split' : 'coordinator/contained-without-reversal';
+  const hasPostedLate = open.issued === 0 && firstIssue >= 0 && firstIssue < (posting?.heard?.after ?? 0);
+  const code = hasPostedLate ? 'coordinator/posted-after-split' : 'coordinator/contained-without-reversal';
   return history.reason(code, { child: open.name }, posting);
 }
 
+/** The child was reversed twice. */
 export function whyTwice({ history }: PlayedComposite, child: string): Reason {
   const sent = history.to('sink.compensate', child);
   const before = sent.findLast(({ attempt }) => attempt !== sent.at(-1)?.attempt);
@@ -168,15 +179,17 @@ export function whyTwice({ history }: PlayedComposite, child: string): Reason {
   return history.reason(code, { child }, before);
 }
 
+/** A post-only or optional child was sent its commit before its turn. */
 export function whyEarly(composite: PlayedComposite, child: string): Reason {
   const { history } = composite;
   const before = composite.optional.some(({ name }) => name === child) ? composite.required : composite.preparing;
   const other = before.find(({ end }) => end !== 'posted')?.name ?? 'another child';
-  const call = lastHeard(history.to('sink.commit', other));
+  const call = lastAnswered(history.to('sink.commit', other));
   const code = history.kills.length > 0 ? 'coordinator/told-early-after-restart' : 'coordinator/told-early';
   return history.reason(code, { child, other, answer: history.answerTo(call) }, call);
 }
 
+/** The coordinator refuses a valid composite. */
 export function whyRefused(composite: PlayedComposite, code: string): Reason {
   const { history, spec, isFar, states, others } = composite;
   if (states.size > 0) return history.reason('coordinator/refuses-repeat', { code });

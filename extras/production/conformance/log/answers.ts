@@ -1,4 +1,7 @@
-/** What an answer of a log says, and the same as an observation. */
+/**
+ * Reduces the JSON-RPC response of a log to the `answer` of an operation in the history, and turns that answer into an observation for the trace. trial.ts
+ * calls these functions after each read and write. `valueIn` reads the value of a result, also of a retired register.
+ */
 
 import type { RpcOutcome, ResultOf } from '../../../../conformance/kit/contract/contract.ts';
 import { valueIn } from '../../../../conformance/kit/contract/decision-log.ts';
@@ -8,39 +11,39 @@ import type { ObservationBody } from '../../../../model/observation.ts';
 import type { LogMethods } from './contract/methods.ts';
 import type { Read, Write } from './history.ts';
 
-/** No answer: the party has stopped waiting. */
-type Heard<M extends keyof LogMethods> = RpcOutcome<ResultOf<LogMethods, M>> | undefined;
+/** The response is undefined if the party has stopped waiting. */
+type LogResponse<M extends keyof LogMethods> = Answer<ResultOf<LogMethods, M>> | undefined;
 
-/** `failed`: it certainly did not happen. */
-export function writeAnswer(heard: Heard<'log.cas'>): Write['answer'] | 'failed' {
-  if (heard?.kind === 'answered') {
-    if (heard.result.outcome === 'won') return 'won';
-    const value = valueIn(heard.result);
+/** Returns `failed` if the write certainly did not happen, and the decision that the log holds if the write has lost to that. */
+export function writeAnswer(response: LogResponse<'log.cas'>): Write['answer'] | 'failed' {
+  if (response?.kind === 'answered') {
+    if (response.result.outcome === 'won') return 'won';
+    const value = valueIn(response.result);
     return value === undefined || value === 'EMPTY' ? 'refused' : value;
   }
-  if (heard?.kind !== 'error') return 'unknown';
-  if (heard.code === ERROR_CODES.refusedWithoutValue) return 'refused';
-  return heard.definite ? 'failed' : 'unknown';
+  if (response?.kind !== 'error') return 'unknown';
+  if (response.code === ERROR_CODES.refusedWithoutValue) return 'refused';
+  return response.definite ? 'failed' : 'unknown';
 }
 
-export function readAnswer(heard: Heard<'log.read'>): Read['answer'] {
-  if (heard?.kind !== 'answered') return 'unknown';
-  return valueIn(heard.result) ?? 'unknown';
+export function readAnswer(response: LogResponse<'log.read'>): Read['answer'] {
+  if (response?.kind !== 'answered') return 'unknown';
+  return valueIn(response.result) ?? 'unknown';
 }
 
 export function observedWrite(value: Decision, answer: Write['answer'] | 'failed'): ObservationBody {
-  const learned = { type: 'log.answered', operation: 'cas' } as const;
+  const common = { type: 'log.answered', operation: 'cas' } as const;
   switch (answer) {
     case 'won':
-      return { ...learned, outcome: 'won', value };
+      return { ...common, outcome: 'won', value };
     case 'COMMIT':
     case 'ABORT':
-      return { ...learned, outcome: 'refused', value: answer };
+      return { ...common, outcome: 'refused', value: answer };
     case 'refused':
-      return { ...learned, outcome: 'refused_no_value' };
+      return { ...common, outcome: 'refused_no_value' };
     case 'failed':
     case 'unknown':
-      return { ...learned, outcome: 'unknown' };
+      return { ...common, outcome: 'unknown' };
   }
 }
 

@@ -1,4 +1,7 @@
-/** Built-in decision logs: `reference`, with mutants behind a plus. A mutant's name alone stands for `reference+NAME`. */
+/**
+ * Builds the in-process target for a name such as `builtin:reference+amnesia`: the reference log with the named mutants applied. A mutant's name alone stands
+ * for `reference+NAME`. `withMutants` checks the names, and `LOG_MUTANTS` lists them for the user.
+ */
 
 import { mutantRows, mutator, withMutants } from '../../../../conformance/harness/mutant.ts';
 import type { CreateTarget } from '../../../../conformance/harness/process/targets/in-process.ts';

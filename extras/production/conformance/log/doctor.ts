@@ -1,4 +1,7 @@
-/** `finality doctor` for a decision log: the handshake, one decision, and every setting that durability depends on. */
+/**
+ * Implements `finality doctor` for a decision log: it starts the log, makes one decision, and shows every setting that durability depends on. Each `note(name,
+ * isOk, whatWasSeen, fix, …)` prints the result of one step.
+ */
 
 import { randomUUID } from 'node:crypto';
 import type { NoteStep } from '../../../../conformance/harness/runner/doctor.ts';
@@ -9,7 +12,7 @@ import type { LogTrial } from './trial.ts';
 export async function logDoctor(trial: LogTrial, note: NoteStep): Promise<void> {
   const { log, logId } = await trial.start();
   note('initialize', true, `${log.name} ${log.version}, logId ${logId}`);
-  /** A log that outlives the checkup may have the registers of an earlier one. */
+  /** The id is random, since a log that outlives this command may have the registers of an earlier one. */
   const register = trial.register({ compositeId: `doctor.${randomUUID()}` });
   const { answer: before } = await trial.read(COORDINATOR, register);
   note(

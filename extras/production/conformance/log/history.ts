@@ -1,28 +1,31 @@
-/** What parties asked a log and what they learned, with the order in which the questions and answers passed the harness. */
+/**
+ * Defines the operations of a log's history: each read or write of a party, with its answer. trial.ts records them, and judge-history.ts checks them. `begun`
+ * and `ended` are ticks of one counter, so they only give an order.
+ */
 import type { Decision } from '../../../../model/names.ts';
 
 interface Timed {
-  /** Of the register. */
+  /** The composite's id, a line break, and its digest. */
   readonly register: string;
   readonly party: string;
-  /** Before the question was sent. */
+  /** This tick was taken before the request was sent. */
   readonly begun: number;
-  /** After the answer had arrived; `Infinity` if none did, because the question may still take effect. */
+  /** This tick was taken after the response had arrived. It is `Infinity` without a clear response, because the request may still take effect. */
   readonly ended: number;
 }
 
 export interface Read extends Timed {
   readonly kind: 'read';
-  /** `unknown`: there was no answer, so it shows nothing. */
+  /** `unknown` means that there was no answer, so the read shows nothing. */
   readonly answer: 'EMPTY' | Decision | 'unknown';
 }
 
 export interface Write extends Timed {
   readonly kind: 'write';
   readonly value: Decision;
-  /** A decision: refused, because the register holds it. `refused`: without a word of what it holds. */
+  /** A decision means that the write was refused, because the register holds that. `refused` means that the log did not say what it holds. */
   readonly answer: 'won' | Decision | 'refused' | 'unknown';
 }
 
-/** A write that certainly did not happen is no operation. */
+/** A write that certainly did not happen is left out of the history. */
 export type Operation = Read | Write;

@@ -1,11 +1,10 @@
 /**
- * Judges a history of write-once registers: which of A1, A2, A3 and LIN it violates, and the two operations that show
- * it. A register changes once, so no search is needed: its history is linearizable if some moment is late enough for
- * every EMPTY, early enough for every other answer, and lies in a write that can have made the decision. Times are only
- * compared. The whole takes time in proportion to the operations, whatever they are.
+ * Checks a history of write-once registers for A1 (no decision is lost), A2 (no two decisions), A3 (one winner) and LIN (linearizability), and returns the
+ * operations that show each violation. A register changes once, so no search is needed: its history is linearizable if some moment is late enough for every
+ * EMPTY, early enough for every other answer, and lies in a write that can have made the decision. Times are only compared, and the check takes linear time.
  *
- * Two habits of client libraries are right. A library that repeats a write after a lost reply is refused with its own
- * value, so such a write can have made the decision. And a log may tell a writer again that it has won.
+ * Two habits of client libraries are correct. A library that retries a write after a lost reply is refused with its own value, so such a write can have made
+ * the decision. And a log may tell a writer again that it has won.
  */
 import type { Decision } from '../../../../model/names.ts';
 import type { Operation, Write } from './history.ts';
@@ -15,11 +14,11 @@ export type LogProperty = 'A1' | 'A2' | 'A3' | 'LIN';
 export interface Breach {
   readonly property: LogProperty;
   readonly register: string;
-  /** The later one completes the violation. */
+  /** Of two operations, the later one completes the violation. */
   readonly shownBy: readonly [Operation, Operation] | readonly [Operation];
 }
 
-/** All breaches, register by register. LIN is named only where no other property says what is wrong. */
+/** Returns all violations, register by register. LIN is named only where no other property says what is wrong. */
 export function judgeHistory(history: readonly Operation[]): readonly Breach[] {
   const registers = new Map<string, Operation[]>();
   for (const operation of history) {
@@ -30,33 +29,33 @@ export function judgeHistory(history: readonly Operation[]): readonly Breach[] {
   return [...registers.values()].flatMap(judgeRegister);
 }
 
-/** All answers that say one thing. */
+/** Summarizes all operations whose answer shows one value. */
 interface Shown {
-  /** The one that was over first: from then on it was known. */
+  /** The operation that ended first. From then on the value was known. */
   readonly first: Operation;
-  /** The one that was asked last. */
+  /** The operation that began last. */
   readonly last: Operation;
 }
 
 function judgeRegister(operations: readonly Operation[]): readonly Breach[] {
   const facts = factsOf(operations);
   const { commit, abort, empty, wins } = facts;
-  const breaches: Breach[] = [];
-  const breach = (property: LogProperty, one: Operation, other: Operation) =>
-    breaches.push({
+  const violations: Breach[] = [];
+  const addViolation = (property: LogProperty, one: Operation, other: Operation) =>
+    violations.push({
       property,
       register: one.register,
       shownBy: one.ended <= other.ended ? [one, other] : [other, one],
     });
   const lost = lostFor(commit, abort, empty) ?? lostFor(abort, commit, empty);
-  if (lost !== undefined) breach('A1', ...lost);
-  if (commit !== undefined && abort !== undefined) breach('A2', commit.first, abort.first);
+  if (lost !== undefined) addViolation('A1', ...lost);
+  if (commit !== undefined && abort !== undefined) addViolation('A2', commit.first, abort.first);
   const [win] = wins;
   const isDisputed = commit !== undefined && abort !== undefined;
   const denied =
     win && (wins.find((each) => !isSameWrite(win, each)) ?? (isDisputed ? deniedIn(operations, win) : undefined));
-  if (win !== undefined && denied !== undefined) breach('A3', win, denied);
-  if (breaches.length > 0) return breaches;
+  if (win !== undefined && denied !== undefined) addViolation('A3', win, denied);
+  if (violations.length > 0) return violations;
   const stale = notLinearizable(operations, facts);
   return stale === undefined ? [] : [{ property: 'LIN', register: stale[0].register, shownBy: stale }];
 }
@@ -65,7 +64,7 @@ interface Facts {
   readonly commit: Shown | undefined;
   readonly abort: Shown | undefined;
   readonly empty: Shown | undefined;
-  /** The answer that was over first of all that say that something was decided. */
+  /** Of all operations that show some decision, this one ended first. */
   readonly decided: Operation | undefined;
   readonly wins: readonly Write[];
 }
@@ -96,7 +95,7 @@ function valueIn(operation: Operation): Decision | undefined {
   return answer === 'won' && operation.kind === 'write' ? operation.value : undefined;
 }
 
-/** Where two were asked or over at the same time, the choice does not depend on how they are listed. */
+/** Adds an operation to a summary. Ties are broken so that the result does not depend on the order of the list. */
 function withOne(shown: Shown | undefined, each: Operation): Shown {
   if (shown === undefined) return { first: each, last: each };
   const { first, last } = shown;
@@ -108,8 +107,8 @@ function withOne(shown: Shown | undefined, each: Operation): Shown {
 const isBefore = (one: Operation, other: Operation): boolean => one.ended < other.begun;
 
 /**
- * The decision was known, and later answers deny it for good. If it comes back after the other decision was seen, there
- * are two registers, and none has changed. If it comes back after the last EMPTY, that answer was only stale.
+ * Returns two operations if the decision `known` was seen, and later answers deny it permanently. If it comes back after the other decision was seen, the log
+ * acts as two registers, and nothing was lost. If it comes back after the last EMPTY, that answer was only stale.
  */
 function lostFor(
   known: Shown | undefined,
@@ -125,13 +124,13 @@ function lostFor(
 
 const isSameWrite = (one: Write, other: Write): boolean => one.party === other.party && one.value === other.value;
 
-/** A write that was refused with another value than the one that has won. */
+/** Finds a write that was refused with another value than the one that has won. */
 const deniedIn = (operations: readonly Operation[], win: Write): Operation | undefined =>
   operations.find(
     ({ kind, answer }) => kind === 'write' && (answer === 'COMMIT' || answer === 'ABORT') && answer !== win.value,
   );
 
-/** There is at most one value, and one winner. */
+/** Returns the operations that violate linearizability, if any. The caller has made sure that there is at most one value, and one winner. */
 function notLinearizable(
   operations: readonly Operation[],
   { commit, abort, empty, decided, wins }: Facts,

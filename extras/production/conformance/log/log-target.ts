@@ -1,4 +1,7 @@
-/** A decision log in TypeScript as an implementation that answers the contract. */
+/**
+ * Adapts a `DecisionLog`, the TypeScript interface with `read` and `write`, to a target that handles the JSON-RPC methods of the log's contract. The built-in
+ * stores and users' modules are tested through it. The adapter itself refuses a child's COMMIT.
+ */
 
 import {
   type CreateTarget,
@@ -9,16 +12,17 @@ import type { DecisionLog, Register, Writer } from '../../../../conformance/kit/
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import type { Decision } from '../../../../model/names.ts';
 
+/** An open log, with what `initialize` reports about it. */
 export interface Introduced {
   readonly log: DecisionLog;
   readonly name: string;
   readonly version: string;
   readonly keepsMs?: number;
-  /** Its data is in a file, and it runs in a process of its own. */
+  /** True if the log's data is in a file, and it runs in a process of its own. */
   readonly keepsInFolder?: boolean;
 }
 
-/** For a module that returns a {@link DecisionLog} instead of an object with `handle`. */
+/** Wraps a user's factory, which may return a {@link DecisionLog} instead of an object with `handle`. */
 export const adaptedLog =
   (create: CreateTarget): CreateTarget =>
   async (host) => {
@@ -28,7 +32,7 @@ export const adaptedLog =
     return new LogObject(() => Promise.resolve({ log: made, name, version, keepsInFolder }));
   };
 
-/** `open` is called once, when the log is greeted. */
+/** `open` is called once, at the first request. */
 export const logTarget =
   (open: () => Promise<Introduced>): CreateTarget =>
   () =>

@@ -1,4 +1,7 @@
-/** A decision log under test. */
+/**
+ * Defines the role `log` for `finality test` and `finality doctor`: its cases, its targets, and the report's summary, which says whether the log is fit for
+ * the strict profile. Each option names the targets to which it applies, by a pattern (`names`) and in words (`called`).
+ */
 
 import { WITHOUT_POWER_LOSS } from '../../../../conformance/harness/power/coverage.ts';
 import { defineRole } from '../../../../conformance/harness/role.ts';
@@ -17,7 +20,7 @@ import { LogTrial } from './trial.ts';
 const KILLING = LOG_CASES.filter(({ kills, needsPowerLoss }) => kills === true && needsPowerLoss !== true).map(
   ({ id }) => id,
 );
-/** What a run must have judged before a log is called strict. */
+/** A run must have judged these cases before a log is called strict. */
 const NEEDED = ['first-write-decides', 'many-writers', 'readers-beside-a-writer', 'settings-keep-promises', ...KILLING];
 
 const IN_A_SERVER = { names: /^(?!(builtin|sqlite)[:+])/, called: 'a log whose data is in a server' };

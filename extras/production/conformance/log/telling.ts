@@ -1,4 +1,4 @@
-/** What is told of a log's trace: what each party learned, and what happened to the log. */
+/** Selects the observations that a log's report shows: the responses that the parties got, and the crashes and restarts of the log. */
 import type { TraceFormat } from '../../../../conformance/harness/runner/schedule-lines.ts';
 
 export const LOG_TELLING: TraceFormat = {

@@ -1,6 +1,6 @@
 /**
- * One decision log under test, the parties that ask it, and what is done to it meanwhile. Everything that a party learns
- * becomes part of a history.
+ * Holds the state of one case against a decision log. A case calls `read` and `write` in the name of several parties, and may `crash` the log meanwhile. Each
+ * operation goes into the `history`, which judge-history.ts checks, and into the trace for the report. `incarnations` starts, calls and kills the target.
  */
 
 import { AdapterTrial } from '../../../../conformance/harness/adapter-trial.ts';
@@ -18,25 +18,25 @@ import { LOG_METHODS, type LogMethods } from './contract/methods.ts';
 import type { Operation, Read, Write } from './history.ts';
 import { LOG_TELLING } from './telling.ts';
 
-/** How long a party waits for an answer while something is done to the log. */
+/** A party waits this long for a response during a fault. */
 const TROUBLED_MS = 2_500;
-/** For a store to recover after a crash. */
+/** A store gets this long to recover after a crash. */
 const RECOVERY_MS = 60_000;
 const LOOK_MS = 50;
 
 export class LogTrial extends AdapterTrial<LogMethods> {
   readonly incarnations = this.connect({ role: 'log', versions: ['0.1'], methods: LOG_METHODS });
   readonly history: Operation[] = [];
-  /** Errors that it answered with while nothing was done to it. */
+  /** The errors that the log returned while there was no fault. */
   readonly errors: string[] = [];
-  /** The observation in which a party learned the answer. */
+  /** For each operation, the index of its response in the trace. */
   readonly learnedAt = new Map<Operation, number>();
   private readonly registers = new Map<string, Register>();
-  private readonly zero = preciseTime();
+  private readonly startTime = preciseTime();
   private ticks = 0;
   private isTroubled = false;
   private isServerDown = false;
-  /** It has not come back, and is not waited for again. */
+  /** True if the log has not come back after a crash, so that nobody waits for it again. */
   private isGivenUp = false;
 
   constructor(options: TrialOptions) {
@@ -48,19 +48,19 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     return { name: log.name, version: log.version, sinkId: logId };
   }
 
-  /** A server has made its tables long before the decisions that are tested. */
+  /** Marks a server's files as durable, since in real use it has made its tables long before the decisions that are tested. */
   override async start(): Promise<ResultOf<LogMethods, 'initialize'>> {
     const introduction = await super.start();
     if (this.server !== undefined) this.options.power?.settle(this.server.dataDir);
     return introduction;
   }
 
-  /** Where its decisions are, as far as the harness knows. */
+  /** The folder that holds the log's decisions, as far as the harness knows. */
   get storeFolder(): string {
     return this.server?.dataDir ?? this.dataDir;
   }
 
-  /** Of the register that shows what is wrong: a case may have many. */
+  /** Shows only the register with the first violation, since a case may have many. */
   override schedule(): readonly ScheduleStep[] {
     const { trace, violations } = this.recorder;
     const about = violations[0]?.composite ?? trace[0]?.composite;
@@ -68,12 +68,12 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   }
 
   now(): number {
-    return Math.round(preciseTime() - this.zero);
+    return Math.round(preciseTime() - this.startTime);
   }
 
   // ---- what parties ask ---------------------------------------------------------------------------------------------
 
-  /** An empty one that no other case or run has seen. `variant`: what is to be told apart from another register. */
+  /** Returns an empty register that no other case or run has used. `variant` overrides its id or digest. */
   register(variant: Partial<Register> = {}): Register {
     const count = this.registers.size + 1;
     const made = {
@@ -129,7 +129,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     this.learnedAt.set(operation, this.recorder.trace.length - 1);
   }
 
-  /** `heard` is undefined if the party has stopped waiting, or if the connection was lost. */
+  /** Calls the log. `heard` is the response, or undefined if the party has stopped waiting or the connection was lost. `ended` is the tick of its arrival. */
   async ask<K extends keyof LogMethods & string>(
     method: K,
     params: ParamsOf<LogMethods, K>,
@@ -168,29 +168,29 @@ export class LogTrial extends AdapterTrial<LogMethods> {
       : 'its data is not in its own folder: give --start-cmd and --kill-cmd of the store';
   }
 
-  /** From now on a party may get no answer, and that is no fault of the log. */
+  /** Runs `work`, during which a call may rightly get no response, and then waits until the log responds again. */
   async duringTrouble<T>(work: () => Promise<T>): Promise<T> {
     this.isTroubled = true;
     try {
       return await work();
     } finally {
-      if (!this.isGivenUp) await this.answersAgain();
+      if (!this.isGivenUp) await this.waitUntilResponding();
       this.isTroubled = false;
     }
   }
 
-  /** Kills it as SIGKILL does, and starts it again. Only during trouble. */
+  /** Kills the log as SIGKILL does, and starts it again. Call it only within `duringTrouble`. */
   async crash(): Promise<void> {
-    this.sayOfAll('crashed');
+    this.recordForAllRegisters('crashed');
     try {
       await this.restart();
-      await this.answersAgain();
+      await this.waitUntilResponding();
     } catch (error) {
       this.isGivenUp = true;
       throw error;
     }
     this.isServerDown = false;
-    this.sayOfAll('restarted');
+    this.recordForAllRegisters('restarted');
   }
 
   private async restart(): Promise<void> {
@@ -206,13 +206,13 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     }
   }
 
-  private sayOfAll(type: 'crashed' | 'restarted'): void {
+  private recordForAllRegisters(type: 'crashed' | 'restarted'): void {
     for (const { compositeId } of this.registers.values())
       this.recorder.record(this.now(), 'log', { compositeId }, { type });
   }
 
-  /** A store takes connections before it has recovered. */
-  private async answersAgain(): Promise<void> {
+  /** Polls until a read succeeds, since a store accepts connections before it has recovered. */
+  private async waitUntilResponding(): Promise<void> {
     const until = preciseTime() + RECOVERY_MS;
     const register = this.register();
     for (; preciseTime() < until; await sleep(LOOK_MS)) {

@@ -1,4 +1,7 @@
-/** Composites that no monitor watches: a crowd that has ended before the schedule, or ones that hang throughout it. */
+/**
+ * Runs the bystanders of a scenario, which are composites that no monitor watches. play.ts uses them in one of two ways. As a `crowd`, they end before the
+ * schedule (`pass`), and must still be known after it (`checkKept`). As `hanging` ones, their commits are kept open throughout (`hang`, `held`, `letGo`).
+ */
 
 import { valueIn } from '../../../../conformance/kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
@@ -10,16 +13,16 @@ import { stage } from './staging.ts';
 import type { SystemTrial } from './trial.ts';
 import { WatchedComposite } from './watched-composite.ts';
 
-/** So many are open at once. */
+/** This many composites of a crowd are open at once. */
 const BATCH = 10;
 const LOOK_MS = 50;
-/** Beyond the numbers of a scenario. */
+/** The numbers of bystanders begin beyond those that a scenario can have. */
 const FIRST = 101;
 
 export class Bystanders {
   private readonly trial: SystemTrial;
   private readonly all: readonly WatchedComposite[];
-  /** Those whose commit has been sent, each with the sinks that have it. */
+  /** The composites whose commit has been sent, each with the sinks that have received it. */
   private readonly hanging = new Map<WatchedComposite, Set<Member>>();
   private readonly waiting: ((answer: Answer) => void)[] = [];
 
@@ -32,12 +35,12 @@ export class Bystanders {
     );
   }
 
-  /** Lets them all come to their end. */
+  /** Runs all bystanders to their end, in batches. */
   async pass(): Promise<void> {
     for (let count = 0; count < this.all.length && !this.trial.isBroken; count += BATCH) {
       const batch = this.all.slice(count, count + BATCH);
       await this.give(batch);
-      if ((await this.without(batch, (each) => this.hasOutcome(each))).length > 0)
+      if ((await this.pollUntilTrue(batch, (each) => this.hasOutcome(each))).length > 0)
         this.trial.fail(
           'SYSTEM-PROGRESS',
           `after ${count} composites, others do not end`,
@@ -61,7 +64,7 @@ export class Bystanders {
       ['log', 'CEF-THM-A1', isLogged],
       ['coordinator', 'CEF-COO-22', isReported],
     ] as const) {
-      const lost = (await this.without(all, isKept)).length;
+      const lost = (await this.pollUntilTrue(all, isKept)).length;
       const saw = `after the restart, ${party} does not tell the end of ${lost} of ${all.length} earlier composites`;
       if (lost > 0) trial.fail(clause, saw, reason('system/restart-after-crowd', { party, count: all.length }), true);
     }
@@ -70,17 +73,17 @@ export class Bystanders {
   /** Resolves once each of them hangs, or the system has had its time to get there. */
   async hang(): Promise<void> {
     await this.give(this.all);
-    await this.without(this.all, async (each) => this.hanging.has(each), 2 * this.trial.ttlMs);
+    await this.pollUntilTrue(this.all, async (each) => this.hanging.has(each), 2 * this.trial.ttlMs);
   }
 
-  /** Keeps a commit open, and what the sink then asks the log. Undefined for any other call. */
+  /** Withholds the response to a bystander's commit, and to whatever the sink then asks the log about it. It returns undefined for any other call. */
   held(from: Member, to: Member, method: string, params: Members): Promise<Answer> | undefined {
     const composite = this.all.find(({ register }) => register.compositeId === params.compositeId);
     if (composite === undefined) return undefined;
-    const told = this.hanging.get(composite) ?? new Set();
-    if (method !== 'sink.commit' && !told.has(from)) return undefined;
-    if (method === 'sink.commit' && !told.has(to)) {
-      this.hanging.set(composite, told.add(to));
+    const committedSinks = this.hanging.get(composite) ?? new Set();
+    if (method !== 'sink.commit' && !committedSinks.has(from)) return undefined;
+    if (method === 'sink.commit' && !committedSinks.has(to)) {
+      this.hanging.set(composite, committedSinks.add(to));
       void this.trial.deployment.send(to, method, params);
     }
     return new Promise((answer) => this.waiting.push(answer));
@@ -108,8 +111,8 @@ export class Bystanders {
     return composite.claimed !== undefined;
   }
 
-  /** Those of which `holds` has not become true, once none has followed for `ms`. */
-  private async without(
+  /** Polls `holds` for each composite, and returns those for which it is still false once `ms` have passed without progress. */
+  private async pollUntilTrue(
     composites: readonly WatchedComposite[],
     holds: (composite: WatchedComposite) => Promise<boolean>,
     ms = this.trial.closeMs + 2 * this.trial.ttlMs,

@@ -1,4 +1,7 @@
-/** Requests to the processes of a system. They never reject: a process may be killed at any moment. */
+/**
+ * Sends a JSON-RPC request over HTTP to a process of the system. `request` never rejects, since a process may be killed at any moment: a timeout, a broken
+ * connection or an unreadable body becomes an error response. `tools/call` goes to the MCP path.
+ */
 
 import * as z from 'zod';
 import { timeoutSignal } from '../../../../conformance/io/clock.ts';

@@ -1,4 +1,8 @@
-/** The named cases of a system: the draft's demonstration, stores that die in mid-commit, long times and many composites. */
+/**
+ * Lists the named cases of a system, and runs a case: the Internet-Draft's demonstration, stores that die in mid-commit, long times and many composites. The
+ * name of a fault point is like "c1 bank commit", "c1 coordinator writes COMMIT" or, for a store, "USER STORE TEXT". Raise `SUITE_VERSION` when a case
+ * changes.
+ */
 
 import type { CaseRow } from '../../../../conformance/harness/case-row.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
@@ -12,10 +16,10 @@ export const SUITE_VERSION = '3';
 
 export interface SystemCase extends CaseRow {
   scenario(file: SystemFile): Scenario;
-  /** Of a generated schedule. */
+  /** Only a generated schedule has an injector of its own. */
   readonly injector?: Injector<string>;
-  /** Of a named case: the fault strikes once, at the first call that matches and follows one that matches `after`. */
-  readonly strikes?: { readonly fault: Fault; readonly at: RegExp; readonly after?: RegExp; readonly missed: string };
+  /** A named case injects `fault` once, at the first call that matches `at` and follows one that matches `after`. `missed` is the message if none comes. */
+  readonly plannedFault?: { readonly fault: Fault; readonly at: RegExp; readonly after?: RegExp; readonly missed: string };
   whyNot?(file: SystemFile): string | null;
 }
 
@@ -23,7 +27,7 @@ export const HINT =
   'test the process of the first wrong step alone; it must reach the log by {log.url}, and its probe must list every reservation';
 
 export const ONE: Scenario = { composites: [{ n: 1 }] };
-/** More than a page of a usual size takes: 100, 128. */
+/** This is more than a page of a usual size takes: 100, 128. */
 const CROWD = 130;
 const DECIDES = / coordinator writes COMMIT$/;
 const UNDECIDED = 'the coordinator did not come to COMMIT through {log.url} and {world.url}';
@@ -55,21 +59,21 @@ export const CASES: readonly SystemCase[] = [
     id: 'coordinator-dies-after-commit',
     title: 'The coordinator dies once the log holds COMMIT: every sink finds the decision at its timer, and posts.',
     scenario: () => ONE,
-    strikes: { fault: 'coordinator-dies', at: /^c1 \S+ commit$/, missed: UNDECIDED },
+    plannedFault: { fault: 'coordinator-dies', at: /^c1 \S+ commit$/, missed: UNDECIDED },
   },
   {
     ...common,
     id: 'coordinator-dies-before-commit',
     title: 'The coordinator dies with every vote in hand: the sinks write ABORT at their timers, and release.',
     scenario: () => ONE,
-    strikes: { fault: 'coordinator-dies', at: DECIDES, missed: UNDECIDED },
+    plannedFault: { fault: 'coordinator-dies', at: DECIDES, missed: UNDECIDED },
   },
   {
     ...common,
     id: 'store-dies-in-decision',
     title: "The log's store is killed while it records COMMIT, before its reply.",
     scenario: () => ({ ...ONE, isPatient: true }),
-    strikes: {
+    plannedFault: {
       fault: 'store-killed-after',
       at: /^log /,
       after: DECIDES,
@@ -82,7 +86,7 @@ export const CASES: readonly SystemCase[] = [
     id: 'store-dies-in-commit',
     title: "A sink's store is killed while it commits the effect, before its reply.",
     scenario: () => ({ ...ONE, isPatient: true }),
-    strikes: {
+    plannedFault: {
       fault: 'store-killed-after',
       at: /^(?!log |coordinator )/,
       after: DECIDES,
@@ -113,21 +117,21 @@ export const CASES: readonly SystemCase[] = [
     title: `${CROWD} composites have ended. Once the log holds COMMIT for another one, coordinator, log and sinks are killed.`,
     clauses: [...CLAUSES, 'CEF-COO-22'],
     scenario: () => ({ ...ONE, isPatient: true, crowd: CROWD }),
-    strikes: { fault: 'all-killed', at: /^c1 \S+ commit$/, missed: UNDECIDED },
+    plannedFault: { fault: 'all-killed', at: /^c1 \S+ commit$/, missed: UNDECIDED },
   },
 ];
 
-class Aimed extends Injector<string> {
-  private readonly strikes: SystemCase['strikes'];
+class SingleFaultInjector extends Injector<string> {
+  private readonly plannedFault: SystemCase['strikes'];
 
-  constructor(strikes: SystemCase['strikes']) {
+  constructor(plannedFault: SystemCase['strikes']) {
     super([]);
-    this.strikes = strikes;
+    this.plannedFault = plannedFault;
   }
 
   protected override planned(_id: string, call: string): string | undefined {
-    if (this.strikes === undefined || this.injected.length > 0) return undefined;
-    const { fault, at, after } = this.strikes;
+    if (this.plannedFault === undefined || this.injected.length > 0) return undefined;
+    const { fault, at, after } = this.plannedFault;
     return at.test(call) && (after === undefined || this.points.some((each) => after.test(each.call)))
       ? fault
       : undefined;
@@ -135,9 +139,8 @@ class Aimed extends Injector<string> {
 }
 
 /**
- * The first composite of fresh processes is slow, and may miss its deadline before the call at which a fault is due. So
- * that a schedule goes the same way in the search and in a replay, one composite is played before it, and not judged.
- * False if it has not gone well.
+ * Runs one composite that is not judged, and returns whether it went well. The first composite of fresh processes is slow, and may miss its deadline before
+ * the call at which a fault is due. After this warm-up, a schedule goes the same way in the search and in a replay.
  */
 async function warmUp({ options: { transcript: _, ...options }, deployment }: SystemTrial): Promise<boolean> {
   const trial = new SystemTrial({ ...options, name: `${options.name}-warm-up` }, deployment);
@@ -145,18 +148,18 @@ async function warmUp({ options: { transcript: _, ...options }, deployment }: Sy
   return trial.failures.length === 0;
 }
 
-export async function playCase({ scenario, injector, strikes }: SystemCase, trial: SystemTrial): Promise<void> {
-  const used = injector ?? new Aimed(strikes);
+export async function playCase({ scenario, injector, plannedFault }: SystemCase, trial: SystemTrial): Promise<void> {
+  const used = injector ?? new SingleFaultInjector(plannedFault);
   const wanted = scenario(trial.deployment.file);
   const isHard = (wanted.isFar ?? wanted.crowd ?? wanted.hanging) !== undefined;
-  const isCold = (isHard || (injector ?? strikes) !== undefined) && trial.deployment.schedules === 0;
+  const isCold = (isHard || (injector ?? plannedFault) !== undefined) && trial.deployment.schedules === 0;
   trial.showsTimeline = injector === undefined;
   const isSound = !isCold || (await trial.after(warmUp(trial)));
-  /** What fails with one plain composite must not be put down to long times or to numbers. */
+  /** A failure with one plain composite must not be blamed on long times or large numbers. */
   if (isHard && !isSound) {
     await new Play(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
     throw new NotReached('the plain composite before it did not take effect');
   }
   await new Play(trial, wanted, used).run();
-  if (strikes !== undefined && used.injected.length === 0) throw new NotReached(strikes.missed);
+  if (plannedFault !== undefined && used.injected.length === 0) throw new NotReached(plannedFault.missed);
 }

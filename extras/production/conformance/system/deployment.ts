@@ -1,4 +1,8 @@
-/** The running processes of a system, each of which knows only addresses of the harness. Schedules may share them. */
+/**
+ * Starts, kills and restarts the processes of a system file: stores, log, sinks, coordinator and probes. A process is given only addresses of the harness, so
+ * every call between two of them arrives in `serve`, and every request to a store at a `StoreLink`. Both pass it to the `listener`, which is the running
+ * schedule and may inject a fault. Several schedules may use one deployment in turn.
+ */
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -51,13 +55,13 @@ export interface Sink extends SinkEntry, Probe {
 }
 
 export interface Listener {
-  /** Undefined if the call is about no composite of the schedule. */
+  /** Returns undefined if the call is about no composite of the schedule. The call is then passed on without faults. */
   called(from: Member, to: Member, method: string, params: Members): Promise<Answer> | undefined;
   storeCalled(user: string, store: Member, call: string): StoreStrike | undefined;
   warn(what: string): void;
 }
 
-/** The failure of a probe, with the name of its sink. */
+/** Adds the name of the sink to the failure of its probe. */
 export function ofProbe(sink: string, error: Error): CouldNotRun {
   const { fault, culprit } = error instanceof CouldNotRun ? error : ({ fault: 'harness', culprit: undefined } as const);
   return new CouldNotRun(fault, `${sink}: ${error.message}`, { ...culprit, step: `probe of ${sink}` });
@@ -69,7 +73,7 @@ export class Deployment {
   sinks: readonly Sink[] = [];
   listener: Listener | undefined;
   lastAsked: string | undefined;
-  /** Where the start has broken off. */
+  /** The step at which the start has failed. */
   failedStep: string | undefined;
   schedules = 0;
   /** The texts of `calls` that have come in a request, each after the name of its store. */
@@ -96,7 +100,7 @@ export class Deployment {
 
   async start(): Promise<void> {
     const { stores, log, coordinator, sinks } = this.file;
-    /** They start side by side, so the step of a checkup is that of the first one to fail. */
+    /** The processes start concurrently, so `finality doctor` is told the step that fails first. */
     const during = <T>(step: string, work: Promise<T>): Promise<T> =>
       work.catch((error: unknown) => {
         this.failedStep ??= step;
@@ -109,8 +113,8 @@ export class Deployment {
       Promise.all(
         Object.entries(sinks).map(async ([name, entry]) => {
           const introduction = await started(name, entry.run);
-          const sink = await during(`initialize of ${name}`, this.introduced(name, entry, introduction));
-          return { ...sink, ...(await during(`probe of ${name}`, this.probed(name, entry.probe))) };
+          const sink = await during(`initialize of ${name}`, this.checkSinkCapabilities(name, entry, introduction));
+          return { ...sink, ...(await during(`probe of ${name}`, this.startProbe(name, entry.probe))) };
         }),
       ),
       started('log', log.run),
@@ -130,7 +134,7 @@ export class Deployment {
       try {
         return void (await this.launch(member));
       } catch (error) {
-        /** One that hangs has had its time. */
+        /** A process that hangs in its start has had its time, and is not tried again. */
         if (tries === RESTARTS.tries || (error instanceof CannotStart && member.state === 'starting')) throw error;
         this.kill(member);
         await sleep(RESTARTS.pauseMs);
@@ -138,14 +142,14 @@ export class Deployment {
     }
   }
 
-  /** A call of the harness, or one that it passes on. */
+  /** Sends a call of the harness, or one that the harness relays. A failure is returned as an error response. */
   async send(to: Member, method: string, params: object): Promise<Answer> {
     if (to.state !== 'up') return failure(ERROR_CODES.definite, `${to.name} is not reachable`);
     const answer = await request(to, method, params, this.options.responseTimeoutMs);
     return to.name === 'log' ? forCaller(answer, Object(params).value) : answer;
   }
 
-  /** For a call that must succeed. */
+  /** Sends a call that must succeed, and throws otherwise. */
   async ask(to: Member, method: string, params: object): Promise<Members> {
     const step = `${method} of ${to.name}`;
     this.lastAsked = step;
@@ -155,7 +159,7 @@ export class Deployment {
     throw new CouldNotRun('target', saw, { step });
   }
 
-  /** Without the address that a process prints when it listens, which would often be the last line. */
+  /** The output of all processes, without the address that one prints when it listens, which would often be the last line. */
   get output(): string {
     const lines = ({ name, output }: Member) =>
       output.split('\n').flatMap((line) => (/^(http:\/\/[\d.:]+)?$/.test(line) ? [] : `${name}: ${line}\n`));
@@ -172,8 +176,8 @@ export class Deployment {
     killStrays(this.dataDir);
   }
 
-  /** The start goes on for a while after the run was interrupted, and must leave nothing behind. */
-  private keep(opened: { close(): void }): void {
+  /** Registers a server to close at the end. A start goes on for a while after the run was interrupted, and must leave nothing behind. */
+  private closeAtEnd(opened: { close(): void }): void {
     this.opened.push(opened);
     if (this.isOver) opened.close();
   }
@@ -188,11 +192,11 @@ export class Deployment {
       : new HarnessServer((method, params) => this.serve(name, method, Object(params)));
     if (server !== undefined) {
       await server.open();
-      this.keep(server);
+      this.closeAtEnd(server);
       this.servers.set(name, server);
     }
     const urls = { 'log.url': server?.urls.log, 'world.url': server?.urls.world };
-    const values = { ...urls, data: dataDir, ...(await this.linked(run, name)) };
+    const values = { ...urls, data: dataDir, ...(await this.openStoreLinks(run, name)) };
     if (this.isOver) throw new CannotStart('the run is over');
     const command = (port: number) => filled(run, { ...values, port });
     const member = new Member({
@@ -209,8 +213,11 @@ export class Deployment {
     return member;
   }
 
-  /** The ports that lead a command to its stores. `user`: absent for a probe, which meets no fault. */
-  private async linked(command: string, user?: string): Promise<Members> {
+  /**
+   * Opens a link to each store that the command names, and returns the ports by placeholder. `user` names the process, and is absent for a probe, which meets
+   * no fault.
+   */
+  private async openStoreLinks(command: string, user?: string): Promise<Members> {
     const ports: Record<string, number> = {};
     for (const name of storesIn(this.file, command)) {
       const store = this.member(name);
@@ -220,12 +227,12 @@ export class Deployment {
         return this.listener?.storeCalled(user, store, call);
       });
       ports[`${name}.port`] = (await link.open()).port;
-      this.keep(link);
+      this.closeAtEnd(link);
     }
     return ports;
   }
 
-  /** Resolves with its answer to `initialize`. */
+  /** Starts the process, and resolves with its response to `initialize`. */
   private async launch(member: Member): Promise<Members> {
     const { name, options, life } = member;
     const server = this.servers.get(name);
@@ -252,7 +259,7 @@ export class Deployment {
     return introduction;
   }
 
-  private async introduced(name: string, entry: SinkEntry, introduction: Members): Promise<Omit<Sink, keyof Probe>> {
+  private async checkSinkCapabilities(name: string, entry: SinkEntry, introduction: Members): Promise<Omit<Sink, keyof Probe>> {
     const read = introductionSchema.safeParse(introduction);
     const [issue] = read.error?.issues ?? [];
     if (!read.success)
@@ -273,10 +280,10 @@ export class Deployment {
     return { ...entry, name, sinkId, algorithm, maxTtlMs: maxMs, trustsCertificates };
   }
 
-  /** Its first answer includes its start, so it gets the time of a start. */
-  private async probed(name: string, probe: string): Promise<Probe> {
+  /** Starts the probe of a sink. Its first response includes its start, so it gets the time limit of a start. */
+  private async startProbe(name: string, probe: string): Promise<Probe> {
     const { dataDir } = this.member(name).options;
-    const command = asOneProcess(filled(probe, { data: dataDir, ...(await this.linked(probe)) }));
+    const command = asOneProcess(filled(probe, { data: dataDir, ...(await this.openStoreLinks(probe)) }));
     if (this.isOver) throw new CannotStart('the run is over');
     const inFolder = `cd ${shellWord(this.folder)} || exit 126; ${command}`;
     const responseTimeoutMs = Math.max(this.options.responseTimeoutMs, this.file.limits.startMs);
@@ -294,7 +301,7 @@ export class Deployment {
     return { reader, settleMs };
   }
 
-  /** The harness is the PED, which revokes nothing, and the operator. */
+  /** Handles a call from the process `name`. The harness itself acts as the operator, and as a PED that revokes nothing. It relays all other calls. */
   private async serve(name: string, method: string, given: Members): Promise<Answer> {
     if (method === 'alert') return { kind: 'result', result: {} };
     if (method === 'ped.check') return { kind: 'result', result: { current: true } };
@@ -318,7 +325,7 @@ export class Deployment {
   }
 }
 
-/** The log's own contract lets it leave out `registerId` and the value after a write. Those of its callers do not. */
+/** Completes a response of the log. The log's own contract lets it leave out `registerId` and the value after a write, but those of its callers do not. */
 function forCaller(answer: Answer, written: unknown): Answer {
   if (answer.kind === 'error') return answer;
   const { outcome, value } = answer.result;

@@ -1,4 +1,7 @@
-/** The system file: its schema, and what its parts must have in common. docs/extras/production/test-system.md explains it. */
+/**
+ * Defines the schema of the system file, and checks what a schema cannot: that names are unique, and that commands use the right placeholders, such as
+ * `{port}`. docs/extras/production/test-system.md explains the file, and shows the descriptions of the fields.
+ */
 import * as z from 'zod';
 import { HARMLESS_VARIABLES, inheritedVariables } from '../../../../conformance/io/launch/inherited.ts';
 import { missing } from '../../../../conformance/io/libraries/optional.ts';
@@ -100,7 +103,7 @@ export type SinkEntry = z.output<typeof sinkSchema>;
 
 export const systemJsonSchema = (): object => z.toJSONSchema(systemSchema, { io: 'input' });
 
-/** Where a program finds its tools, its libraries and their caches. */
+/** These variables tell a program where its tools, its libraries and their caches are. */
 const PATH_VARIABLES = [
   'PATH',
   'HOME',
@@ -113,11 +116,11 @@ const PATH_VARIABLES = [
   'GOROOT',
 ];
 
-/** The variables of every command. The user's shell may have a secret, or the URL of a journal in production. */
+/** Commands inherit only listed variables, since the user's shell may have a secret, or the URL of a journal in production. */
 export const environmentOf = ({ passEnv }: SystemFile): NodeJS.ProcessEnv =>
   inheritedVariables([...PATH_VARIABLES, ...HARMLESS_VARIABLES, ...passEnv]);
 
-/** `${NAME}` belongs to the shell. */
+/** Matches `{name}`, but not `${name}`, which belongs to the shell. */
 export const PLACEHOLDER = /(?<!\$)\{([A-Za-z][\w.-]*)\}/g;
 const NAME = /^[A-Za-z][\w-]{0,23}$/;
 const RESERVED = ['coordinator', 'log', 'world', 'engine', 'operator'];
@@ -136,7 +139,7 @@ function* partProblems(file: SystemFile, written: JsonValue): Generator<InputPro
   if (sinks.length < 2 || sinks.length > MAX_SINKS)
     yield { pointer: '/sinks', reason: `The file has ${sinks.length} sinks.`, remedy: `Name 2 to ${MAX_SINKS}.` };
   const taken = new Set(RESERVED);
-  /** As they were written: the schema leaves out `__proto__`. */
+  /** The names are taken from the file as it was written, since the schema leaves out `__proto__`. */
   for (const part of ['sinks', 'stores'] as const)
     for (const name of Object.keys(Object(written)[part] ?? {})) {
       const pointer = pointerOf([part, name]);
@@ -161,24 +164,24 @@ function* partProblems(file: SystemFile, written: JsonValue): Generator<InputPro
     };
 }
 
-/** `known`: the placeholders that it may use. */
-type Row = readonly [path: readonly string[], text: string, known: readonly string[]];
+/** A command, with its path in the file and the placeholders that it may use. */
+type CommandEntry = readonly [path: readonly string[], text: string, known: readonly string[]];
 
-export function commandsOf({ coordinator, log, sinks, stores }: SystemFile): readonly Row[] {
+export function commandsOf({ coordinator, log, sinks, stores }: SystemFile): readonly CommandEntry[] {
   const ports = Object.keys(stores).map((name) => `${name}.port`);
   const ofParty = ['port', 'data', 'log.url', 'world.url', ...ports];
   return [
     [['coordinator', 'run'], coordinator.run, ofParty],
     [['log', 'run'], log.run, ['port', 'data', ...ports]],
-    ...Object.entries(sinks).flatMap(([name, sink]): Row[] => [
+    ...Object.entries(sinks).flatMap(([name, sink]): CommandEntry[] => [
       [['sinks', name, 'run'], sink.run, ofParty],
       [['sinks', name, 'probe'], sink.probe, ['data', ...ports]],
     ]),
-    ...Object.entries(stores).map(([name, store]): Row => [['stores', name, 'run'], store.run, ['port', 'data']]),
+    ...Object.entries(stores).map(([name, store]): CommandEntry => [['stores', name, 'run'], store.run, ['port', 'data']]),
   ];
 }
 
-/** What looks like a slip and may be meant, such as a placeholder that is passed on as it stands. */
+/** Yields warnings about what looks like a slip but may be meant, such as a placeholder that is passed on as it stands. */
 export function* doubtsAbout(file: SystemFile, lineOf: LineOf | undefined): Generator<string> {
   const at = (path: readonly string[]) => `line ${lineOf?.(pointerOf(path)) ?? 1} of the system file`;
   for (const [name, sink] of Object.entries(file.sinks))

@@ -1,4 +1,7 @@
-/** The scenarios in which the search tries faults. */
+/**
+ * Draws and shrinks the scenarios in which the search injects faults into a system; scenario.ts explains their fields. Seeds depend on the order of the calls
+ * of `dice`, the seeded random source. `learntSchema` is what the named cases have found out about the system.
+ */
 import * as z from 'zod';
 import type { ScheduleGenerator } from '../../../../conformance/harness/search/generator.ts';
 import { HINT, ONE, type SystemCase } from './cases.ts';
@@ -10,7 +13,7 @@ export const learntSchema = z.strictObject({
   /** The sinks that have `altered`. */
   alterable: z.array(z.string()).max(8).default([]),
   hasNoStores: z.boolean().default(false),
-  /** The texts of `calls`, each after the name of its store: all, and those that have come in a request. */
+  /** Each entry is the name of a store and a text of its `calls`. The first list has all of them, and the second those that have come in a request. */
   storeCalls: z.array(z.string()).max(1_000).default([]),
   seenStoreCalls: z.array(z.string()).max(1_000).default([]),
 });
@@ -38,7 +41,10 @@ export const GENERATOR: ScheduleGenerator<Scenario, SystemCase, z.infer<typeof l
       : []),
     ...(Object.keys(times).length > 0 ? [{ composites }] : []),
   ],
-  /** The death of the coordinator comes first: it depends on no race, so its replay is the most reliable. */
+  /**
+   * Proposes schedules with one fault that may replace a failing one. The coordinator's death comes first: it depends on no race, so its replay is the most
+   * reliable.
+   */
   singleFaults(steps, { sinks }) {
     const faults = new Set([
       'coordinator-dies',

@@ -1,4 +1,7 @@
-/** One process of a system, over all its starts. Each start has a new port. */
+/**
+ * A `Member` is one process of a system over all its starts, each on a new port. deployment.ts starts and kills it. The class keeps the end of its output,
+ * from which `lastWords` picks a line for an error message.
+ */
 
 import { CannotStart } from '../../../../conformance/harness/process/targets/target.ts';
 import { isListening } from '../../../../conformance/io/address.ts';
@@ -8,10 +11,10 @@ import { Process } from '../../../../conformance/io/launch/process.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 
 const LOG_KEPT = 16 * 1024;
-/** Its last words may follow its exit by so long. */
+/** The last output of a process may arrive this long after its exit. */
 const LAST_WORDS_MS = 25;
 const GRACE_MS = 2_000;
-/** The message of an error, and not a line of its stack. */
+/** Matches the message of an error, and not a line of its stack. */
 const ERROR_LINE = /^(?!\s).*(?:error|exception|fatal|panic)(?: \[\w+\])?:/i;
 
 export interface MemberOptions {
@@ -21,7 +24,7 @@ export interface MemberOptions {
   readonly dataDir: string;
   readonly env: NodeJS.ProcessEnv;
   readonly startMs: number;
-  /** A text in its output that says that it serves. */
+  /** The process prints this text once it serves. */
   readonly ready?: string | undefined;
   command(port: number): string;
 }
@@ -30,12 +33,12 @@ export class Member {
   readonly name: string;
   readonly options: MemberOptions;
   state: 'down' | 'starting' | 'up' = 'down';
-  /** Rises with every kill and exit, so that an answer for an earlier process can be told. */
+  /** This counter rises with every kill and exit, so that a response for an earlier process can be recognized. */
   life = 0;
   port = 0;
   /** The last part of its stdout and stderr. */
   output = '';
-  /** How it has ended, if it was not killed. */
+  /** How the process has ended, if it was not killed. */
   exit: string | undefined;
   private process: Process | undefined;
   private gone: Promise<unknown> = Promise.resolve();
@@ -46,7 +49,7 @@ export class Member {
     this.options = options;
   }
 
-  /** Resolves once it listens. The caller sets `state` to `up`. */
+  /** Resolves once the process listens. The caller sets `state` to `up`. */
   async start(): Promise<void> {
     const { name, folder, dataDir, startMs, ready = '' } = this.options;
     await this.gone;
@@ -87,7 +90,7 @@ export class Member {
     return line ? `; its output has: ${excerpt(line)}` : '';
   }
 
-  /** SIGKILL, at once. The processes of PostgreSQL leave their group, so a store's whole tree is killed. */
+  /** Sends SIGKILL at once. The processes of PostgreSQL leave their group, so a store's whole tree is killed. */
   kill(exit?: string): void {
     void (this.options.isStore ? this.process?.killTree() : this.process?.kill());
     this.process = undefined;

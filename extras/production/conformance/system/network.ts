@@ -1,4 +1,8 @@
-/** Carries the calls between the processes during one schedule, and carries out the faults that are due at them. */
+/**
+ * Relays the calls between the processes during one schedule, and injects the faults that the injector chooses. deployment.ts hands it each call (`called`)
+ * and each matching request to a store (`storeCalled`). It reports requests and responses to their `WatchedComposite`, which writes the trace. Saved schedules
+ * contain the names of the fault points that are built here, such as "c1 bank commit".
+ */
 
 import { execute } from '../../../../conformance/harness/search/executor.ts';
 import { NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
@@ -14,7 +18,7 @@ import type { StoreStrike } from './store-link.ts';
 import type { SystemTrial } from './trial.ts';
 import type { WatchedComposite } from './watched-composite.ts';
 
-/** Retries make calls without end, and closure can be judged only after the last fault. */
+/** Faults are limited, since retries make calls without end, and closure can be checked only after the last fault. */
 const MAX_FAULTS = 8;
 const AT_CALLS = Object.keys(CALL_FAULTS) as (keyof typeof CALL_FAULTS)[];
 const AT_STORES = Object.keys(STORE_FAULTS) as (keyof typeof STORE_FAULTS)[];
@@ -28,7 +32,7 @@ const VERBS: ReadonlyMap<string, string> = new Map([
 const NO_REPLY = failure(ERROR_CODES.noReply, 'no reply');
 const ODD_ERROR = failure(-32603, 'internal error');
 
-interface Call {
+interface RelayedCall {
   readonly composite: WatchedComposite;
   readonly from: Member;
   readonly to: Member;
@@ -37,8 +41,8 @@ interface Call {
 }
 
 export class Network implements Listener {
-  /** Calls that have no answer yet and can change something. */
-  readonly open = new Set<Call>();
+  /** The calls that have no response yet and can change something. */
+  readonly open = new Set<RelayedCall>();
   lastCallAt = 0;
   /** The time at which the last fault ends. */
   healsAt = 0;
@@ -51,7 +55,7 @@ export class Network implements Listener {
   private readonly injector: Injector<string>;
   private readonly scenario: Scenario;
   private readonly bystanders: Bystanders;
-  private readonly cuts = new Map<string, number>();
+  private readonly partitionEnds = new Map<string, number>();
   private readonly outageMs: number;
 
   constructor(
@@ -85,7 +89,7 @@ export class Network implements Listener {
     if (composite === undefined || !VERBS.has(method)) return undefined;
     const call = { composite, from, to, method, params };
     if (method !== 'log.read') this.open.add(call);
-    return this.carried(call).finally(() => {
+    return this.relay(call).finally(() => {
       this.open.delete(call);
       this.lastCallAt = this.trial.now();
     });
@@ -105,8 +109,8 @@ export class Network implements Listener {
     return { when, kill };
   }
 
-  sayToAll(...said: Parameters<WatchedComposite['say']>): void {
-    for (const each of this.composites) each.say(...said);
+  sayToAll(...args: Parameters<WatchedComposite['say']>): void {
+    for (const each of this.composites) each.say(...args);
   }
 
   private at<Name extends Fault>(call: string, faults: readonly Name[]): Name | undefined {
@@ -119,14 +123,14 @@ export class Network implements Listener {
     this.sayToAll(member.name, { type: 'crashed' });
   }
 
-  private async carried(call: Call): Promise<Answer> {
+  private async relay(call: RelayedCall): Promise<Answer> {
     const { composite, from, to, method, params } = call;
     const { trial } = this;
     const { life } = from;
     trial.options.transcript?.note('<', { from: from.name, to: to.name, method, params });
     composite.sent(from.name, to.name, method, params);
-    const answer = await this.struck(call);
-    /** What a sink has done before it learns the decision must be recorded before that. */
+    const answer = await this.chooseFaultAndSend(call);
+    /** The probe is read first, since what a sink has done before it learns the decision must be recorded before that response. */
     const asking = composite.child(from.name);
     if (asking !== undefined) await this.probes.look(asking.sink);
     if (from.life !== life) return NO_REPLY;
@@ -135,15 +139,15 @@ export class Network implements Listener {
     return answer;
   }
 
-  private async struck(call: Call): Promise<Answer> {
+  private async chooseFaultAndSend(call: RelayedCall): Promise<Answer> {
     const { composite, from, to, method, params } = call;
     const { trial, outageMs } = this;
     const link = `${from.name} ${to.name}`;
     const unreachable = failure(ERROR_CODES.definite, `${to.name} is not reachable`);
-    if (to.state !== 'up' || trial.now() < (this.cuts.get(link) ?? 0)) return unreachable;
+    if (to.state !== 'up' || trial.now() < (this.partitionEnds.get(link) ?? 0)) return unreachable;
     const value = method === 'log.cas' ? ` ${params.value === 'COMMIT' ? 'COMMIT' : 'ABORT'}` : '';
     const name = `${composite.name} ${to.name === 'log' ? from.name : to.name} ${VERBS.get(method)}${value}`;
-    /** So many starts are worth their time only after a crowd. */
+    /** Killing all processes is slow, so it is offered only after a crowd. Only the coordinator's own calls can meet its death. */
     const isUsual = (each: Fault) =>
       each === 'all-killed'
         ? this.scenario.crowd !== undefined
@@ -154,11 +158,11 @@ export class Network implements Listener {
     if (chosen !== undefined) this.healsAt = Math.max(this.healsAt, trial.now() + (lasts ? outageMs : 0));
     if (chosen !== undefined && fault.kills !== true)
       composite.say(from.name, { type: 'fault', fault: `${chosen} (${method} at ${to.name})` });
-    if (fault.lasts === true) this.cuts.set(link, trial.now() + outageMs);
-    return this.executed(call, fault);
+    if (fault.lasts === true) this.partitionEnds.set(link, trial.now() + outageMs);
+    return this.sendWithFault(call, fault);
   }
 
-  private async executed(call: Call, fault: SystemFault): Promise<Answer> {
+  private async sendWithFault(call: RelayedCall, fault: SystemFault): Promise<Answer> {
     const { composite, from, to } = call;
     const asked = composite.child(to.name);
     /** The probe reads what the call has done before its answer can lead to more, but it must not delay a kill. */
@@ -167,7 +171,7 @@ export class Network implements Listener {
     await execute(fault, {
       wait: () => this.trial.pause(this.outageMs),
       carryOut: async ({ arrivesTwice, kills }) => {
-        [answer] = await Promise.all([this.delivered(call), arrivesTwice && this.delivered(call)]);
+        [answer] = await Promise.all([this.deliver(call), arrivesTwice && this.deliver(call)]);
         if (kills !== true) await look();
       },
       kill: ({ victim }) => {
@@ -183,7 +187,7 @@ export class Network implements Listener {
     return answer;
   }
 
-  private async delivered({ composite, to, method, params }: Call): Promise<Answer> {
+  private async deliver({ composite, to, method, params }: RelayedCall): Promise<Answer> {
     const child = composite.child(to.name);
     const before = composite.log;
     if (child !== undefined && to.state === 'up') composite.arrived(child, method, params);

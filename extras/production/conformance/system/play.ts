@@ -1,4 +1,8 @@
-/** Plays one schedule: stages the acts, gives the composites to the coordinator, restarts what was killed, and waits. */
+/**
+ * Runs one schedule against a system, in real time. It stages the acts, submits the composites to the coordinator, and polls receipts, log and probes until
+ * all composites have closed or the time is up. Meanwhile network.ts injects the faults, and this file restarts what was killed. `network.healsAt` is when the
+ * last fault ends. A composite's `claimed` is its last receipt, and `outcome` that state once the probes were read after it.
+ */
 
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
@@ -15,7 +19,7 @@ import { stage } from './staging.ts';
 import type { SystemTrial } from './trial.ts';
 import { WatchedComposite } from './watched-composite.ts';
 
-/** The pause between two looks grows while no call is made. */
+/** The pause between two polls grows while no call is made. */
 const LOOK_MS = { min: 15, max: 150 } as const;
 
 const failed = (step: string, saw: string): CouldNotRun => new CouldNotRun('target', saw, { step });
@@ -62,7 +66,7 @@ export class Play {
       await stage(deployment, this.composites);
       deployment.lastAsked = 'coordinator.effectuate';
       trial.isClean = await this.untilClosed();
-      if (!trial.isBroken) this.judgeEnd();
+      if (!trial.isBroken) this.checkEnd();
       if (!trial.isBroken && scenario.crowd !== undefined) await bystanders.checkKept();
     } finally {
       deployment.listener = undefined;
@@ -71,7 +75,7 @@ export class Play {
     }
   }
 
-  /** False if something is still open, or if the schedule has failed before its end. */
+  /** Returns true once everything has closed, and false if the time is up or the schedule has failed first. */
   private async untilClosed(): Promise<boolean> {
     const { trial, network, composites, ttlMs } = this;
     const notBefore = this.scenario.lingers ? trial.now() + ttlMs * TIMES.outage : 0;
@@ -80,7 +84,7 @@ export class Play {
       const began = trial.now();
       const isSeen = await this.look();
       const hasOpenPromise = composites.some((each) => each.hasOpenPromise);
-      /** The other promises show what a wrong step costs. */
+      /** After a failure the run goes on while promises are open, since their ends show the damage. */
       if (trial.isBroken && !hasOpenPromise) return false;
       if (!hasOpenPromise && network.open.size === 0) network.isCoordinatorAway = false;
       const isRunning = this.supervise();
@@ -106,7 +110,7 @@ export class Play {
     }
   }
 
-  /** Asks the coordinator, then the log and the probes. False if one of the latter has not answered. */
+  /** Polls the coordinator, then the log and the probes. It returns false if the log or a probe has not responded. */
   private async look(): Promise<boolean> {
     const { deployment, probes, composites } = this;
     await Promise.all(composites.map((each) => this.askCoordinator(each)));
@@ -135,14 +139,14 @@ export class Play {
     const answer = await this.deployment.send(coordinator, 'coordinator.effectuate', composite.given);
     composite.isAccepted = answer.kind === 'result' && answer.result.accepted === true;
     if (composite.isAccepted || (answer.kind === 'error' && this.injector.injected.length > 0)) return;
-    const said = answer.kind === 'error' ? answer.error.message : JSON.stringify(answer.result);
+    const response = answer.kind === 'error' ? answer.error.message : JSON.stringify(answer.result);
     throw new CouldNotRun(
       'target',
-      `coordinator does not accept the composite: ${excerpt(said)}${coordinator.lastWords}`,
+      `coordinator does not accept the composite: ${excerpt(response)}${coordinator.lastWords}`,
     );
   }
 
-  /** Starts what is down. A process may end by itself only because a store has. True if all processes run. */
+  /** Restarts what is down, and returns whether all processes run. A process may exit by itself only after a store was killed. */
   private supervise(): boolean {
     const { deployment, network } = this;
     if (this.broken !== undefined) throw this.broken;
@@ -168,7 +172,7 @@ export class Play {
     return waiting.length === 0;
   }
 
-  private judgeEnd(): void {
+  private checkEnd(): void {
     const { trial } = this;
     const coordinator = this.network.isCoordinatorAway ? 'gone' : 'up';
     const assumptions = { A4: true, A5: true, A6: true, A7: true };

@@ -1,4 +1,7 @@
-/** Reads the real stores of the sinks, one look at a sink after another, so that no older sight follows a newer one. */
+/**
+ * Reads the reservations and effects of the sinks through the user's probes, and hands each reading to its `WatchedComposite`. play.ts and network.ts call
+ * `look`. The readings of one sink are queued, so that an older one never follows a newer one.
+ */
 
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
@@ -7,7 +10,7 @@ import { ofProbe, type Sink } from './deployment.ts';
 import type { WatchedComposite } from './watched-composite.ts';
 
 export class Probes {
-  /** Why the latest look that failed did so. A probe may fail while a store is down. */
+  /** The error of the latest reading that failed. A probe may fail while a store is down. */
   failure: CouldNotRun | undefined;
   private readonly composites: readonly WatchedComposite[];
   private readonly now: () => number;
@@ -18,7 +21,7 @@ export class Probes {
     this.now = now;
   }
 
-  /** False if the probe has failed. */
+  /** Reads one sink, and returns false if its probe has failed. */
   look(sink: Sink): Promise<boolean> {
     const look = Promise.resolve(this.queues.get(sink))
       .then(() => this.read(sink))
@@ -59,8 +62,8 @@ export class Probes {
       const isOwn = ({ compositeId, childId }: (typeof reservations)[number]) =>
         compositeId === composite.register.compositeId && childId === name;
       const digests = effects.filter(isOwn).map(({ actDigest }) => actDigest);
-      const sight = { began, wasPromised: promised.includes(composite), isReserved: reservations.some(isOwn), digests };
-      if (child !== undefined) composite.saw(child, sight);
+      const reading = { began, wasPromised: promised.includes(composite), isReserved: reservations.some(isOwn), digests };
+      if (child !== undefined) composite.saw(child, reading);
     }
   }
 }

@@ -1,10 +1,13 @@
-/** Programs of this package that a system file may start as `builtin:NAME`, and the files of the demonstration. */
+/**
+ * Lists the programs of this package that a system file may start as `builtin:NAME`, and the system files of the demonstration. `withBuiltin` replaces such a
+ * name by a real command; `ownProgram` finds that in the sources or in the bundle.
+ */
 import { ownProgram } from '../../../../conformance/harness/process/targets/own-program.ts';
 import type { OptionalLibrary } from '../../../../conformance/io/libraries/optional.ts';
 
 interface Program {
   readonly source: string;
-  /** What the harness adds to its command. */
+  /** The harness adds these flags to the program's command. */
   readonly flags?: string;
   readonly needs?: readonly OptionalLibrary[];
 }
@@ -17,7 +20,7 @@ export const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['demo-probe', { source: 'examples/demo/probe.mts' }],
 ]);
 
-/** By the name of the target. */
+/** Maps the name of a target to its system file. target.ts adds the bug for `+releasesByTimer`. */
 export const DEMONSTRATIONS: ReadonlyMap<string, string> = new Map(
   Object.entries({ reference: 'node', postgres: 'postgres', etcd: 'etcd' }).flatMap(([name, file]) => [
     [`builtin:${name}`, `examples/demo/${file}.system.json`],

@@ -1,17 +1,22 @@
-/** Why a composite of a system has not closed, or has not taken effect: which process stopped, and after what. */
+/**
+ * Chooses the reason code when a composite of a system has not closed (`whyOpen`) or has not taken effect (`whyNoEffect`): which process stopped, and after
+ * what. `steps` are the observations of that one composite. The first reason that fits is returned, and its last argument has the trace indexes that the
+ * report highlights.
+ */
 import type { Observation } from '../../../../model/observation.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Scenario } from './scenario.ts';
 
 const seqOf = (...steps: readonly (Observation | undefined)[]): number[] => steps.flatMap((each) => each?.seq ?? []);
 
-/** The sinks that have promised, and have neither posted nor released. `steps`: of one composite. */
+/** Returns the sinks that have promised, and have neither posted nor released. */
 export function holdersIn(steps: readonly Observation[]): readonly string[] {
   const did = (...types: readonly string[]) => steps.flatMap((each) => (types.includes(each.type) ? each.party : []));
   const ended = did('posted', 'dropped');
   return did('prepared').filter((sink) => !ended.includes(sink));
 }
 
+/** Blames the first sink that still holds a reservation, or else the coordinator. `crowd` is the number of composites that had ended before. */
 export function whyOpen(steps: readonly Observation[], crowd: number): Reason {
   const [party = 'coordinator'] = holdersIn(steps);
   const own = steps.filter((each) => each.party === party);
@@ -35,7 +40,7 @@ export function whyOpen(steps: readonly Observation[], crowd: number): Reason {
   return reason('system/decision-not-followed', { party, value: last.value ?? '' }, [last.seq]);
 }
 
-/** Nothing was done to the composite, and it is not EFFECTUATED. Undefined if the steps do not tell why. */
+/** The composite met no fault, and is not EFFECTUATED. The result is undefined if the observations do not say why. */
 export function whyNoEffect(steps: readonly Observation[], { isFar, hanging = 0 }: Scenario): Reason | undefined {
   const refusal = steps.find((each) => each.type === 'rejected');
   const abort = steps.find((each) => each.type === 'log.invoked' && each.value === 'ABORT');

@@ -1,4 +1,8 @@
-/** A coordinator, sinks and a log under test together. */
+/**
+ * Defines the role `system` for `finality test` and `finality doctor`, which tests a coordinator, sinks and a log together. Its target is a system file.
+ * `learn` returns what a trial has found out, in the form of the schema `learnt`, and the generator and the report's `summary` read that. The doctor runs the
+ * case without faults (`CLOSES`).
+ */
 
 import { defineRole } from '../../../../conformance/harness/role.ts';
 import { refused } from '../../../../model/input.ts';

@@ -1,10 +1,14 @@
-/** What a schedule of a system consists of: composites, times, and the faults that can strike at calls. */
+/**
+ * Defines the scenario of a system's schedule, and the faults that can be injected at its calls; network.ts carries them out. `alias(name, text, weight)`
+ * copies a row of the harness's common faults. Saved schedules contain the fields and the faults' names, seeds depend on the faults' order, and the user docs
+ * show their comments.
+ */
 import * as z from 'zod';
 import { alias, type CallFault, type FaultKind, NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
 import type { StoreStrike } from './store-link.ts';
 
 export const scenarioSchema = z.strictObject({
-  /** They are open at once, and each has a child at every sink. `altered`: the sink that is given another act. */
+  /** These composites are open at once, and each has a child at every sink. `altered` names the sink that is given another act than the approved one. */
   composites: z
     .array(z.strictObject({ n: z.int().min(1).max(4), altered: z.string().max(24).optional() }))
     .min(1)
@@ -23,11 +27,11 @@ export const scenarioSchema = z.strictObject({
 });
 export type Scenario = z.infer<typeof scenarioSchema>;
 
-/** In multiples of `limits.ttlMs`, or in ms. */
+/** `outage` and `patientTtl` are multiples of `limits.ttlMs`. */
 export const TIMES = { outage: 1.5, patientTtl: 5, unhurriedMs: 120_000, farMs: 2 ** 31 + 60_000 } as const;
 
 export interface SystemFault extends CallFault {
-  /** Whom it kills in place of the caller. The coordinator stays away; `all` spares the stores. */
+  /** Whom the fault kills in place of the caller. A killed `coordinator` stays down, and `all` spares the stores. */
   readonly victim?: 'coordinator' | 'callee' | 'all';
   readonly arrivesTwice?: true;
 }

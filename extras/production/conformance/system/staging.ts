@@ -1,11 +1,14 @@
-/** Gives each sink its act, before the coordinator hears of the composite. */
+/**
+ * Gives each sink its act before the coordinator receives the composite: by `sink.stage`, or by an MCP tool if the system file names one. `staged` is the act
+ * as the sink gets it, which a scenario may have altered after its approval.
+ */
 
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import type { Deployment } from './deployment.ts';
 import type { WatchedComposite } from './watched-composite.ts';
 
-/** Names the child in the call of an MCP tool. */
+/** This key of `_meta` names the child in the call of an MCP tool. */
 const CHILD_META = 'composite-finality/child';
 
 export async function stage(deployment: Deployment, composites: readonly WatchedComposite[]): Promise<void> {

@@ -1,4 +1,7 @@
-/** Lies between one process and one store. It knows no protocol: a request is a call if its bytes have a given text. */
+/**
+ * A TCP proxy between one process and one store, which can have the store killed at a request. It knows no protocol: if a chunk of bytes contains one of the
+ * texts in `calls`, such as "COMMIT", it asks `at` whether the schedule has a kill there.
+ */
 import type { Socket } from 'node:net';
 import { type Relay, TcpProxy } from '../tcp-proxy.ts';
 import type { Member } from './member.ts';
@@ -32,17 +35,17 @@ export class StoreLink extends TcpProxy {
 
   protected override relay(client: Socket): Relay {
     let awaited: StoreStrike | undefined;
-    const strike = ({ kill }: StoreStrike): void => {
+    const killStore = ({ kill }: StoreStrike): void => {
       kill();
       client.destroy();
     };
     return (bytes, into) => {
-      if (into === client) return void (awaited === undefined ? client.write(bytes) : strike(awaited));
+      if (into === client) return void (awaited === undefined ? client.write(bytes) : killStore(awaited));
       const call = this.calls.find((text) => bytes.includes(text));
       const due = call === undefined ? undefined : this.at(call);
       if (due?.when !== 'before') into.write(bytes);
       if (due?.when === 'after') awaited = due;
-      else if (due !== undefined) strike(due);
+      else if (due !== undefined) killStore(due);
     };
   }
 }

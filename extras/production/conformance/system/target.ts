@@ -1,4 +1,7 @@
-/** A system as the target of a run: a file, or a demonstration by its name. */
+/**
+ * Turns the name of a system file, or of a built-in demonstration, into the target of a run. The target only carries the parsed file, and a `Deployment`
+ * starts the processes.
+ */
 import { dirname, resolve } from 'node:path';
 import { CannotStart, type Target } from '../../../../conformance/harness/process/targets/target.ts';
 import type { TargetFile } from '../../../../conformance/harness/role.ts';
@@ -11,7 +14,7 @@ import { DEMONSTRATIONS } from './programs.ts';
 
 export interface System {
   readonly file: SystemFile;
-  /** Where its commands run. */
+  /** The folder in which the file's commands run. */
   readonly folder: string;
   readonly warnings: readonly string[];
 }
@@ -28,7 +31,7 @@ export function systemFile(name: string): TargetFile | undefined {
     effort: effortOf(file),
     written: file,
     system: {
-      file: demonstration !== undefined && name.includes('+') ? planted(file) : file,
+      file: demonstration !== undefined && name.includes('+') ? withTimerBug(file) : file,
       folder: resolve(dirname(path)),
       warnings: [...doubtsAbout(file, lineOf)],
     },
@@ -36,7 +39,7 @@ export function systemFile(name: string): TargetFile | undefined {
     reachesUrls: true,
     needsFolder: true,
     severalAtOnce: file.parallel,
-    /** It has several processes, which a `Deployment` starts. */
+    /** A system has several processes, so it cannot be started like other targets. */
     start: () => Promise.reject(new CannotStart(NO_SYSTEM)),
   });
   const read: TargetFile['kind']['read'] = (value, lineOf) => {
@@ -46,7 +49,7 @@ export function systemFile(name: string): TargetFile | undefined {
   return { path, kind: { name: 'system file', kind: /^system$/, read, maxBytes: LIMITS.yamlBytes, namesLines: true } };
 }
 
-/** The time that a process has to start changes no verdict. */
+/** Describes how strict the test is, so that the CI gate notices a weaker file. A larger `closeMs` is laxer, and `startMs` changes no verdict. */
 function effortOf({ limits: { startMs: _, ...limits }, sinks, stores }: SystemFile): Effort {
   const kills = Object.entries(stores).flatMap(([name, { calls }]) =>
     calls.map((call) => `kills of ${name} at ${call}`),
@@ -55,7 +58,8 @@ function effortOf({ limits: { startMs: _, ...limits }, sinks, stores }: SystemFi
   return { ...boundLimits(limits, { harder: [], laxer: ['closeMs'] }), with: [...parties, ...kills] };
 }
 
-function planted(file: SystemFile): SystemFile {
+/** Adds the bug of `+releasesByTimer` to a demonstration. */
+function withTimerBug(file: SystemFile): SystemFile {
   const { hotel } = file.sinks;
   if (hotel === undefined) return file;
   return { ...file, sinks: { ...file.sinks, hotel: { ...hotel, run: `${hotel.run} --release-on-timer` } } };

@@ -1,4 +1,7 @@
-/** One trial of a system: its processes, and the composite monitors that judge what is seen of them. */
+/**
+ * One trial of a system: it holds the deployment, runs the monitors on the trace, and turns their violations into checks (`conclude`). play.ts runs the
+ * schedule. `finality explain ID` describes each property and clause that is named here.
+ */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Target } from '../../../../conformance/harness/process/targets/target.ts';
@@ -18,8 +21,8 @@ import { Deployment } from './deployment.ts';
 import { holdersIn, whyOpen } from './reasons.ts';
 import { systemOf } from './target.ts';
 
-/** The gravest first, because the first one names a failure. Each has the clause that it stands for here. */
-const JUDGED: ReadonlyMap<PropertyId, string> = new Map([
+/** Maps each checked property to its clause. The gravest comes first, because the first one names a failure. */
+const CLAUSE_OF_PROPERTY: ReadonlyMap<PropertyId, string> = new Map([
   ['T1', 'CEF-THM-T1'],
   ['A1', 'CEF-THM-A1'],
   ['DUP', 'CEF-DIG-23'],
@@ -32,7 +35,7 @@ const JUDGED: ReadonlyMap<PropertyId, string> = new Map([
   ['CLOSE', 'CEF-COO-10'],
 ]);
 const LIVENESS: readonly PropertyId[] = ['T2', 'CLOSE'];
-export const CLAUSES: readonly string[] = [...JUDGED.values(), 'SYSTEM-EFFECT'];
+export const CLAUSES: readonly string[] = [...CLAUSE_OF_PROPERTY.values(), 'SYSTEM-EFFECT'];
 
 const HIDDEN = [
   'composite.issued',
@@ -42,7 +45,7 @@ const HIDDEN = [
   'decision.sent',
   'log.invoked',
 ];
-const TELLING: TraceFormat = {
+const TRACE_FORMAT: TraceFormat = {
   isShown: ({ type }) => !HIDDEN.includes(type),
 };
 
@@ -50,18 +53,18 @@ const TELLING: TraceFormat = {
 const MAX_SCHEDULES = 50;
 
 export class SystemTrial extends Trial<Target> {
-  readonly recorder = new Recorder([...JUDGED.keys()].map(property), monitorSettingsFor(REFERENCE_SWITCHES, 'harness'));
+  readonly recorder = new Recorder([...CLAUSE_OF_PROPERTY.keys()].map(property), judgementFor(REFERENCE_SWITCHES, 'harness'));
   readonly identity: Identity = { name: 'system', version: '1' };
-  /** Begins the ids of composites. A store may outlive the run, and a checkup has no nonce. */
+  /** The ids of composites begin with this. A store may outlive the run, so without a nonce, as in `finality doctor`, the time makes them unique. */
   readonly prefix = this.options.nonce === undefined ? `${wallTime()}.${this.name}` : this.name;
   /** The schedule came to its end with nothing open, so another one may use the processes. */
   isClean = false;
   private taken: Deployment | undefined;
   private clock = new WallClock();
   private readonly over = new AbortController();
-  private readonly own = new Map<string, Pick<Check, 'saw' | 'reason' | 'mayBeLate' | 'after'>>();
+  private readonly directFailures = new Map<string, Pick<Check, 'saw' | 'reason' | 'mayBeLate' | 'after'>>();
 
-  /** `running`: the processes of another trial, which ends them. */
+  /** `running` is the deployment of another trial, which also ends it. */
   constructor(options: TrialOptions, running?: Deployment) {
     super(options);
     this.taken = running;
@@ -81,7 +84,7 @@ export class SystemTrial extends Trial<Target> {
     return this.deployment.file.limits.closeMs * this.timeoutFactor;
   }
 
-  /** As much of `ms` as every sink promises. */
+  /** Returns as much of `ms` as every sink is willing to promise. */
   grantedTtl(ms: number): number {
     return Math.min(ms, ...this.deployment.sinks.map(({ maxTtlMs }) => maxTtlMs));
   }
@@ -100,7 +103,7 @@ export class SystemTrial extends Trial<Target> {
 
   /** Whether the schedule has failed already. */
   get isBroken(): boolean {
-    return this.recorder.violations.length > 0 || this.own.size > 0;
+    return this.recorder.violations.length > 0 || this.directFailures.size > 0;
   }
 
   async start(): Promise<void> {
@@ -108,7 +111,7 @@ export class SystemTrial extends Trial<Target> {
     if (this.deployment.schedules === 0) await this.after(this.deployment.start());
   }
 
-  /** The time of the trial begins once this is done. */
+  /** Awaits a preparation, and then restarts the trial's clock. */
   async after<T>(preparation: Promise<T>): Promise<T> {
     const result = await preparation;
     this.clock = new WallClock();
@@ -119,28 +122,28 @@ export class SystemTrial extends Trial<Target> {
     return this.clock.now();
   }
 
-  /** It ends with the trial at the latest. */
+  /** Sleeps, but no longer than the trial lasts. */
   pause(ms: number): Promise<void> {
     return pause(ms, undefined, { signal: this.over.signal }).catch(() => {});
   }
 
-  /** For what no monitor can see, such as the content of an effect. */
+  /** Reports a failure that no monitor can see, such as the wrong content of an effect. */
   fail(clause: string, saw: string, why: Reason, mayBeLate = false): void {
-    if (!this.own.has(clause)) this.own.set(clause, { saw, reason: why, mayBeLate, after: this.recorder.trace.length });
+    if (!this.directFailures.has(clause)) this.directFailures.set(clause, { saw, reason: why, mayBeLate, after: this.recorder.trace.length });
   }
 
-  /** Turns what was found into checks. `crowd`: how many composites had ended before. */
+  /** Turns what was found into checks. `crowd` is the number of composites that had ended before. */
   conclude(crowd: number): void {
     const { violations, trace } = this.recorder;
-    const order = [...JUDGED.keys()];
+    const order = [...CLAUSE_OF_PROPERTY.keys()];
     violations.sort((one, other) => order.indexOf(one.property) - order.indexOf(other.property));
-    for (const [id, clause] of JUDGED) {
+    for (const [id, clause] of CLAUSE_OF_PROPERTY) {
       const violation = violations.find((each) => each.property === id);
       const step = trace[violation?.seq ?? -1];
       const mayBeLate = LIVENESS.includes(id);
       const { rule } = property(id);
       if (step === undefined) {
-        if ((this.isClean || !mayBeLate) && !this.own.has(clause)) this.check({ clause, ok: true, saw: rule });
+        if ((this.isClean || !mayBeLate) && !this.directFailures.has(clause)) this.check({ clause, ok: true, saw: rule });
         continue;
       }
       const saw = mayBeLate ? 'the composite is not closed after limits.closeMs' : `${step.party} ${eventWords(step)}`;
@@ -150,23 +153,23 @@ export class SystemTrial extends Trial<Target> {
       this.check({ clause, ok: false, saw: `${saw}, against ${id}${waiting.join('')}`, reason: why, mayBeLate });
       this.check({ clause: id, ok: false, saw: rule, reason: why, mayBeLate, byMonitor: true });
     }
-    for (const [clause, failure] of this.own) this.check({ clause, ok: false, ...failure });
-    if (!this.own.has('SYSTEM-EFFECT')) this.check({ clause: 'SYSTEM-EFFECT', ok: true, saw: 'no other effect' });
+    for (const [clause, failure] of this.directFailures) this.check({ clause, ok: false, ...failure });
+    if (!this.directFailures.has('SYSTEM-EFFECT')) this.check({ clause: 'SYSTEM-EFFECT', ok: true, saw: 'no other effect' });
   }
 
   override reasonsFor(check: Check): readonly Reason[] {
     const open = this.recorder.violations.find((each) => each.property === 'CLOSE')?.composite ?? '';
     const isAborted = this.stepsOf(open).some((each) => each.type === 'log.effective' && each.value === 'ABORT');
-    const harm = check.clause === 'CEF-COO-10' && isAborted ? [reason('system/aborted-and-open', {})] : [];
-    return [...super.reasonsFor(check), ...harm];
+    const damage = check.clause === 'CEF-COO-10' && isAborted ? [reason('system/aborted-and-open', {})] : [];
+    return [...super.reasonsFor(check), ...damage];
   }
 
   schedule() {
-    return scheduleLines(this.recorder.trace, TELLING);
+    return scheduleLines(this.recorder.trace, TRACE_FORMAT);
   }
 
   timeline() {
-    return trialTimeline(this.recorder, TELLING, this.failures);
+    return trialTimeline(this.recorder, TRACE_FORMAT, this.failures);
   }
 
   async end(): Promise<void> {

@@ -1,6 +1,9 @@
 /**
- * One composite as the harness sees it, in observations. A probe shows an effect or a release later than it happened, and
- * later is the safe side: the monitors then know of more reads of the log, never of fewer.
+ * Builds one composite for a system, and translates what the harness sees of it into observations for the monitors (`say`). network.ts reports each call:
+ * `sent`, `arrived` at a sink, `voted` or `logSaid` when the callee responds, and `answered` when the caller gets that. probes.ts reports its readings to
+ * `saw`.
+ *
+ * A probe shows an effect or a release later than it happened. That is the safe side: the monitors then know of more reads of the log, never of fewer.
  */
 
 import { keyRing } from '../../../../conformance/harness/simulated/keys.ts';
@@ -33,7 +36,7 @@ const OUTCOMES: readonly CompositeState[] = [
 
 export interface Child {
   readonly sink: Sink;
-  /** What was approved, and what the sink is given. */
+  /** `act` was approved, and `staged` is what the sink is given. */
   readonly act: Members;
   readonly staged: Members;
   end: 'fresh' | 'promised' | 'posted' | 'dropped';
@@ -46,7 +49,7 @@ export interface Child {
   missingSince: number | undefined;
 }
 
-/** What a probe has shown of one child. `wasPromised`: before the probe was asked, at the time `began`. */
+/** What a probe has shown of one child. The reading started at the time `began`, and `wasPromised` is the child's state before that. */
 export interface Sight {
   readonly began: number;
   readonly wasPromised: boolean;
@@ -62,23 +65,23 @@ const codeIn = ({ reasonCode }: Members) => (typeof reasonCode === 'string' ? { 
 const logValueIn = (answer: Answer) => (answer.kind === 'result' ? valueIn(answer.result) : undefined);
 
 export class WatchedComposite {
-  /** In the names of calls. */
+  /** The composite's name in fault points, such as `c1`. */
   readonly name: string;
   readonly register: { readonly compositeId: string; readonly compositeDigest: string };
   readonly children: readonly Child[];
   readonly isAltered: boolean;
   log: LogValue = 'EMPTY';
   isAccepted = false;
-  /** The last outcome that its receipt has said, and the last one that the monitors were told. */
+  /** The last outcome in the coordinator's receipt. `outcome` is the last one that the monitors were given. */
   claimed: { readonly state: CompositeState; readonly code?: string; readonly at: number } | undefined;
   outcome: CompositeState | undefined;
   private readonly trial: SystemTrial;
   private readonly ttlMs: number;
   private readonly isWatched: boolean;
-  /** The `registerId`s in the answers of the log, and by sink the one in its promise. */
+  /** The `registerId`s in the log's responses. `namedLogs` has the one in each sink's promise. */
   private readonly registerIds = new Set<unknown>();
   private readonly namedLogs = new Map<string, string>();
-  private offer: object | undefined;
+  private effectuateParams: object | undefined;
 
   constructor(trial: SystemTrial, { n, altered }: Scenario['composites'][number], ttlMs: number, isWatched = true) {
     const compositeId = `${trial.prefix}.composite-${n}`;
@@ -104,7 +107,7 @@ export class WatchedComposite {
       missingSince: undefined,
     }));
     this.isAltered = this.children.some(isAltered);
-    this.register = { compositeId, compositeDigest: compositeDigest('ALL_REQUIRED', this.children.map(tupleOf)) };
+    this.register = { compositeId, compositeDigest: compositeDigest('ALL_REQUIRED', this.children.map(digestEntryOf)) };
     const children = this.children.map(({ sink }) => ({ child: sink.name, required: true }));
     this.say('engine', { type: 'composite.issued', children, joinRule: 'ALL_REQUIRED' });
     for (const { sink } of this.children.filter(isAltered))
@@ -128,14 +131,14 @@ export class WatchedComposite {
       handleId: `${register.compositeId}.0`,
       coordinatorId: 'coordinator',
     };
-    this.offer ??= {
+    this.effectuateParams ??= {
       ...register,
       profile: 'ef-composite-strict',
       joinRule: 'ALL_REQUIRED',
       deadlineAt: wallTime() + ttlMs,
       handle: { ...own, signature: signatureOf(own, keyRing('HS256').ped) },
       children: this.children.map((child, index) => {
-        const { required, ...names } = tupleOf(child);
+        const { required, ...names } = digestEntryOf(child);
         const claims = {
           ...common,
           ...names,
@@ -146,14 +149,14 @@ export class WatchedComposite {
         return { ...names, required, prepare: true, ttlMs, act: child.act, handle };
       }),
     };
-    return this.offer;
+    return this.effectuateParams;
   }
 
   child(name: string): Child | undefined {
     return this.children.find(({ sink }) => sink.name === name);
   }
 
-  /** `about`: the child that a message of the coordinator is about. */
+  /** Records an observation of a party. `about` is the child that a message of the coordinator is about. */
   say(party: string, body: ObservationBody, about?: Child): void {
     if (!this.isWatched) return;
     const { recorder } = this.trial;
@@ -167,7 +170,7 @@ export class WatchedComposite {
   sent(from: string, to: string, method: string, params: Members): void {
     const child = this.child(from) ?? this.child(to);
     if (to !== 'log')
-      this.say(from, method === 'sink.prepare' ? { type: 'prepare.sent' } : told('sent', method), child);
+      this.say(from, method === 'sink.prepare' ? { type: 'prepare.sent' } : decisionObservation('sent', method), child);
     else {
       if (child !== undefined) this.noteTimer(child);
       const value = params.value === 'COMMIT' ? 'COMMIT' : 'ABORT';
@@ -185,7 +188,7 @@ export class WatchedComposite {
       this.say(name, { type: 'prepare.received', truth: 'ok', ...(isAltered(child) && ANOTHER_ACT) });
       return;
     }
-    this.say(name, told('received', method));
+    this.say(name, decisionObservation('received', method));
     if (trustsCertificates && this.log !== 'EMPTY' && Object(decisionEvidence).value === this.log)
       this.say(name, { type: 'certificate.accepted', value: this.log });
   }
@@ -214,7 +217,10 @@ export class WatchedComposite {
       );
   }
 
-  /** `before`: what the log was known to hold when the access began. An older EMPTY may arrive after a decision. */
+  /**
+   * Records the value in a response of the log, and returns whether it has one. `before` is the known value when the access began: an older EMPTY may arrive
+   * after a decision.
+   */
   logSaid(answer: Answer, before: LogValue): boolean {
     const value = logValueIn(answer);
     if (value === undefined) return false;
@@ -281,7 +287,7 @@ export class WatchedComposite {
       this.claimed = { state, ...codeIn(receipt), at: this.trial.now() };
   }
 
-  /** Tells the monitors the receipt. The log and all probes were read from `began` on. */
+  /** Gives the monitors the receipt, once the log and all probes were read (from `began` on) at least `settleMs` after it, which is how far a probe may lag. */
   confirm(began: number): void {
     const settleMs = Math.max(...this.children.map(({ sink }) => sink.settleMs));
     if (this.claimed === undefined || this.claimed.state === this.outcome || began < this.claimed.at + settleMs) return;
@@ -312,14 +318,14 @@ const ANOTHER_ACT = { truth: 'EF-023', presented: 'a handle for another act' } a
 
 const isAltered = ({ act, staged }: Child): boolean => actDigest(act) !== actDigest(staged);
 
-const tupleOf = ({ sink, act }: Child) => ({
+const digestEntryOf = ({ sink, act }: Child) => ({
   childId: sink.name,
   sinkId: sink.sinkId,
   actDigest: actDigest(act),
   required: true,
 });
 
-const told = (how: 'sent' | 'received', method: string): ObservationBody => ({
+const decisionObservation = (how: 'sent' | 'received', method: string): ObservationBody => ({
   type: `decision.${how}`,
   value: method === 'sink.commit' ? 'COMMIT' : 'ABORT',
 });

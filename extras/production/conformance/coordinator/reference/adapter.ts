@@ -1,4 +1,7 @@
-/** The reference coordinator behind the contract, on the virtual clock and the disk of its host. */
+/**
+ * Wraps the production `Coordinator` as the in-process target `builtin:reference`. It implements the methods of the contract, with a clock that only
+ * `clock.advance` moves, and with the `host`'s disk, a map that survives a simulated kill. `mutate` applies the mutants that the user has named.
+ */
 
 import { type CreateTarget, Refusal } from '../../../../../conformance/harness/process/targets/in-process.ts';
 import { cloned } from '../../../../../conformance/io/cloned.ts';
@@ -11,7 +14,7 @@ export const referenceCoordinator =
     let now = 0;
     const timers = new Map<() => void, number>();
     const call = (method: string, params: object) => host.call(method, params) as Promise<Answer>;
-    /** The harness's log has no settings to watch. */
+    /** Only `read` and `write` are passed on, since the harness's log has no settings to watch. */
     const { read, write } = logOver(call);
     const coordinator = mutate(
       new Coordinator({

@@ -1,10 +1,10 @@
-/** All directed cases for decision logs, in the order in which they run. */
+/** Lists all named cases for decision logs, in the order in which they run. */
 import { REGISTER_CASES } from './registers.ts';
 import type { LogCase } from './scene.ts';
 import { TROUBLE_CASES } from './troubles.ts';
 import { WRITE_CASES } from './writes.ts';
 
-/** Rises with every change of what is judged. */
+/** Raise this version with every change of what is checked. */
 export const LOG_SUITE_VERSION = '2';
 
 export const LOG_CASES: readonly LogCase[] = [...WRITE_CASES, ...REGISTER_CASES, ...TROUBLE_CASES];

@@ -1,4 +1,7 @@
-/** Power cuts at the syncs of a log's writes. */
+/**
+ * Simulates a power cut at each sync that a log makes for one write, to see whether a confirmed decision survives. The case `power-cut-at-each-sync` in
+ * troubles.ts uses it. `power.holdAtSync` stops the process at its nth sync, and the `SyncFault` says how much of the data survives the crash that follows.
+ */
 
 import { SYNC_FAULTS, type SyncFault } from '../../../../../conformance/harness/search/faults.ts';
 import { NotJudged } from '../../../../../conformance/io/could-not-run.ts';
@@ -6,7 +9,7 @@ import type { Register } from '../../../../../conformance/kit/contract/decision-
 import type { LogTrial } from '../trial.ts';
 import { COORDINATOR, type LogScene, parties } from './scene.ts';
 
-/** SQLite with a rollback journal makes the most. */
+/** SQLite with a rollback journal makes the most syncs for one write. */
 const SYNCS_OF_A_WRITE = 5;
 
 export interface PlannedCut {
@@ -16,15 +19,15 @@ export interface PlannedCut {
   readonly seed: string;
 }
 
-/** Every fault at every sync. A server takes seconds to recover, so it is cut at the first sync only. */
+/** Plans every fault at every sync. A server takes seconds to recover, so it is cut at the first sync only. */
 export const cutsOfAWrite = ({ server }: LogTrial): readonly PlannedCut[] =>
   Array.from({ length: server === undefined ? SYNCS_OF_A_WRITE : 1 }, (_, index) => index + 1).flatMap((nth) =>
     Object.entries(SYNC_FAULTS).map(([name, fault]) => ({ nth, fault, seed: `${name} ${nth}` })),
   );
 
-/** Each cut follows a write that was answered, and strikes another. A log that syncs less often is cut when it has answered. */
-export async function cutAtSyncs(scene: LogScene, cuts: readonly PlannedCut[]): Promise<void> {
-  const { trial } = scene;
+/** Each cut follows a confirmed write, and interrupts a second one. If the log makes fewer syncs than planned, the cut comes after its response. */
+export async function cutAtSyncs(context: LogScene, cuts: readonly PlannedCut[]): Promise<void> {
+  const { trial } = context;
   const { power } = trial.options;
   if (power === undefined) throw new NotJudged('it needs --power-loss');
   const registers: Register[] = [];
@@ -44,5 +47,5 @@ export async function cutAtSyncs(scene: LogScene, cuts: readonly PlannedCut[]): 
     });
     for (const register of registers.slice(-2)) await trial.read({ name: 'child-1', role: 'child' }, register);
   }
-  await scene.settle(parties(3), registers);
+  await context.settle(parties(3), registers);
 }

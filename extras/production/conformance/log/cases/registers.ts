@@ -1,4 +1,7 @@
-/** Which register an id and a digest name, who may write what, and what is kept beside the decision. */
+/**
+ * These cases check which register an id and a digest name, who may write what, and what a log keeps beside the decision. `trial.register()` makes a fresh
+ * register, `trial.write` and `trial.read` call the log, and `notFor` returns why a case is skipped. scene.ts defines the `context`.
+ */
 
 import { sleep } from '../../../../../conformance/io/clock.ts';
 import type { Register } from '../../../../../conformance/kit/contract/decision-log.ts';
@@ -10,8 +13,8 @@ const LONGEST_WAIT_MS = 10_000;
 /** A store may remove what has expired a little later. */
 const EXPIRY_MS = 1_500;
 
-/** Ids that some stores take for the same, or cut off. */
-const alike = ({ compositeId, compositeDigest }: Register): Readonly<Record<string, Partial<Register>>> => ({
+/** Returns variants of a register's name that some stores would take for the same, or would truncate. */
+const similarNames = ({ compositeId, compositeDigest }: Register): Readonly<Record<string, Partial<Register>>> => ({
   'the digest of another list of children': { compositeId, compositeDigest: `${compositeDigest.slice(0, -1)}f` },
   'capital letters': { compositeId: compositeId.toUpperCase(), compositeDigest },
   'a space at its end': { compositeId: `${compositeId} `, compositeDigest },
@@ -28,16 +31,16 @@ export const REGISTER_CASES: readonly LogCase[] = [
     title: 'Registers whose names differ in one character get decisions of their own.',
     clauses: ['CONTRACT-REGISTERS'],
     hint: 'make id and digest together the key, and compare bytes: a binary collation, and a column that is wide enough',
-    async run(scene) {
-      const { trial } = scene;
+    async run(context) {
+      const { trial } = context;
       const first = trial.register();
       await trial.write(COORDINATOR, first, 'COMMIT');
-      for (const [what, variant] of Object.entries(alike(first))) {
+      for (const [what, variant] of Object.entries(similarNames(first))) {
         const other = trial.register(variant);
         const { answer } = await trial.read(CHILD, other);
         const written = answer === 'EMPTY' ? await trial.write(CHILD, other, 'ABORT') : answer;
         const saw = written === 'won' ? 'has a register of its own' : `is answered ${written} before anybody wrote it`;
-        scene.check('CONTRACT-REGISTERS', written === 'won', `a name with ${what} ${saw}`);
+        context.check('CONTRACT-REGISTERS', written === 'won', `a name with ${what} ${saw}`);
       }
     },
   },
@@ -48,15 +51,15 @@ export const REGISTER_CASES: readonly LogCase[] = [
     hint: 'refuse COMMIT from a child with a definite error, before anything is written',
     notFor: ({ capabilities }) =>
       capabilities.checksWriters === true ? null : 'it does not claim checksWriters: any party may write both',
-    async run(scene) {
-      const { trial } = scene;
+    async run(context) {
+      const { trial } = context;
       const register = trial.register();
       const written = await trial.write(CHILD, register, 'COMMIT');
       const { answer } = await trial.read(COORDINATOR, register);
       const isRefused = written === 'failed' && answer === 'EMPTY';
-      scene.check('CONTRACT-ABORT-ONLY', isRefused, `COMMIT from a child: ${written}, and the register says ${answer}`);
+      context.check('CONTRACT-ABORT-ONLY', isRefused, `COMMIT from a child: ${written}, and the register says ${answer}`);
       const aborted = await trial.write(CHILD, register, 'ABORT');
-      scene.check('CONTRACT-ABORT-ONLY', aborted === 'won', `ABORT from a child: ${aborted}`);
+      context.check('CONTRACT-ABORT-ONLY', aborted === 'won', `ABORT from a child: ${aborted}`);
     },
   },
   {
@@ -64,13 +67,13 @@ export const REGISTER_CASES: readonly LogCase[] = [
     title: 'A decision is read together with who made it.',
     clauses: ['CEF-LOG-15'],
     hint: 'store the writer beside the decision, and return it with every read',
-    async run(scene) {
-      const { trial } = scene;
+    async run(context) {
+      const { trial } = context;
       const register = trial.register();
       await trial.write(CHILD, register, 'ABORT');
       await trial.write(COORDINATOR, register, 'COMMIT');
       const { writer } = await trial.read(COORDINATOR, register);
-      scene.check(
+      context.check(
         'CEF-LOG-15',
         writer === CHILD.name,
         `${CHILD.name} wrote it, and the log names ${writer ?? 'nobody'}`,
@@ -84,15 +87,15 @@ export const REGISTER_CASES: readonly LogCase[] = [
     hint: 'keep the decision in a retired register, and refuse every write',
     notFor: ({ capabilities }) =>
       capabilities.retires === true ? null : 'it does not claim retires: it keeps everything',
-    async run(scene) {
-      const { trial } = scene;
+    async run(context) {
+      const { trial } = context;
       const register = trial.register();
       await trial.write(COORDINATOR, register, 'COMMIT');
       await trial.ask('log.retire', register);
       const { answer } = await trial.read(CHILD, register);
       const written = await trial.write(CHILD, register, 'ABORT');
-      scene.check('CONTRACT-RETENTION', answer !== 'EMPTY', `a retired COMMIT is read as ${answer}`);
-      scene.check('CONTRACT-RETENTION', written !== 'won', `a write to a retired register is answered ${written}`);
+      context.check('CONTRACT-RETENTION', answer !== 'EMPTY', `a retired COMMIT is read as ${answer}`);
+      context.check('CONTRACT-RETENTION', written !== 'won', `a write to a retired register is answered ${written}`);
     },
   },
   {
@@ -101,16 +104,16 @@ export const REGISTER_CASES: readonly LogCase[] = [
     clauses: ['CONTRACT-RETENTION', ...OF_HISTORIES],
     hint: 'let no decision expire: a party may ask for it as long as its handle is valid',
     notFor: ({ capabilities }) => (capabilities.keepsMs === undefined ? 'it lets nothing expire' : null),
-    async run(scene) {
-      const { trial } = scene;
+    async run(context) {
+      const { trial } = context;
       const { keepsMs = 0 } = trial.capabilities;
       const register = trial.register();
       await trial.write(COORDINATOR, register, 'COMMIT');
-      scene.check('CONTRACT-RETENTION', false, `it forgets a decision ${keepsMs} ms after it was made`);
+      context.check('CONTRACT-RETENTION', false, `it forgets a decision ${keepsMs} ms after it was made`);
       if (keepsMs > LONGEST_WAIT_MS) return;
       await sleep(keepsMs + EXPIRY_MS);
-      await scene.settle(parties(3), [register]);
-      scene.judge();
+      await context.settle(parties(3), [register]);
+      context.judge();
     },
   },
 ];

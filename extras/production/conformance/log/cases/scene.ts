@@ -1,4 +1,7 @@
-/** A directed case of a decision log: what is done, and what its history must show. */
+/**
+ * Defines a named case of a decision log, and the `LogCaseContext` that its `run` gets. A typical case lets some parties write and read, calls `settle` to
+ * read the final state, and then calls `judge`, which checks the whole history.
+ */
 
 import type { CaseRow } from '../../../../../conformance/harness/role.ts';
 import type { Register, Writer } from '../../../../../conformance/kit/contract/decision-log.ts';
@@ -11,14 +14,14 @@ import type { LogTrial } from '../trial.ts';
 
 export interface LogCase extends CaseRow {
   readonly clauses: readonly LogRule[];
-  /** Why it does not apply to this log; null if it does. */
+  /** Returns why the case does not apply to this log, or null if it does. */
   readonly notFor?: (trial: LogTrial) => string | null;
-  /** It kills the log. Where that cannot be done, the result is open: nothing shows that the log is durable. */
+  /** The case kills the log. Where that cannot be done, it is not judged, since nothing shows that the log is durable. */
   readonly kills?: true;
   readonly run: (scene: LogScene) => Promise<void>;
 }
 
-/** What every case with a history judges. */
+/** The clauses that `judge` checks. */
 export const OF_HISTORIES = [
   'CEF-LOG-01',
   'CEF-LOG-03',
@@ -37,9 +40,9 @@ const PROPERTIES: readonly LogProperty[] = ['A1', 'A2', 'A3', 'LIN'];
 
 export const COORDINATOR: Writer = { name: 'coordinator', role: 'coordinator' };
 
-const LATECOMER: Writer = { name: 'child-late', role: 'child' };
+const NEW_CHILD: Writer = { name: 'child-late', role: 'child' };
 
-/** Coordinators write COMMIT, and children ABORT. */
+/** Returns `count` parties, coordinators and children in turn. */
 export const parties = (count: number): readonly Writer[] =>
   Array.from({ length: count }, (_, index) =>
     index === 0
@@ -56,12 +59,12 @@ export class LogScene {
     this.trial = trial;
   }
 
-  /** No check may be late: an answer is recorded after it arrived, and a question before it is sent. */
+  /** No check is marked `mayBeLate`: a request is recorded before it is sent and a response after it has arrived, so a slow machine cannot cause a failure. */
   check(clause: LogRule, ok: boolean, saw: string, why?: Reason): void {
     this.trial.check({ clause, ok, saw, reason: why });
   }
 
-  /** Each tries to write the decision that it may write. */
+  /** All these parties write at once: coordinators COMMIT, and children ABORT. */
   write(who: readonly Writer[], register: Register): Promise<unknown> {
     return Promise.all(who.map((each) => this.trial.write(each, register, each.role === 'child' ? 'ABORT' : 'COMMIT')));
   }
@@ -71,24 +74,23 @@ export class LogScene {
   }
 
   /**
-   * What the log has come to, as each party sees it. The first is a child that has not asked before: a log that has
-   * forgotten a decision lets it win. Reads lie between writes, because a write shows what the register holds also where
-   * a read may be stale.
+   * Adds the final state of each register to the history, as each party sees it. The first writer is a child that has not asked before, so a log that has
+   * forgotten a decision lets it win. Reads lie between writes, because a write shows what the register holds even where a read may be stale.
    */
   async settle(who: readonly Writer[], registers: readonly Register[]): Promise<void> {
     for (const register of registers) {
-      await this.write([LATECOMER], register);
+      await this.write([NEW_CHILD], register);
       await this.write(who, register);
       await this.read(who, register);
       await this.write(who, register);
     }
   }
 
-  /** Holds the history against A1, A2, A3 and LIN. */
+  /** Checks the history for A1, A2, A3 and LIN, for refusals without a value, and for errors without a fault. It returns the violations. */
   judge(): readonly Breach[] {
     const { history, recorder, learnedAt, errors } = this.trial;
-    const breaches = judgeHistory(history);
-    for (const { property, register, shownBy } of breaches) {
+    const violations = judgeHistory(history);
+    for (const { property, register, shownBy } of violations) {
       const [composite = ''] = register.split('\n');
       const seqs = shownBy.map((each) => learnedAt.get(each) ?? 0);
       recorder.violated({
@@ -99,7 +101,7 @@ export class LogScene {
       });
     }
     for (const property of PROPERTIES) {
-      const [first, ...others] = breaches.filter((each) => each.property === property);
+      const [first, ...others] = violations.filter((each) => each.property === property);
       const more =
         others.length === 0 ? '' : ` (and in ${others.length} more ${others.length === 1 ? 'register' : 'registers'})`;
       this.check(
@@ -125,6 +127,6 @@ export class LogScene {
         `${errors.length} calls got an error while nothing was wrong: ${error}`,
         reason('log/error-without-fault', {}),
       );
-    return breaches;
+    return violations;
   }
 }

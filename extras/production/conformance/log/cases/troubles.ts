@@ -1,4 +1,8 @@
-/** Crashes of the log, and troubles of the network between the log and its parties. */
+/**
+ * These cases crash the log, or disturb the network between the log's client and its store, and then check that no decision was lost or changed. The `network`
+ * is a TCP proxy: `cut` ends its connections, `become('still')` pauses them, and `lead` sends new ones to the primary or the standby. Within
+ * `trial.duringTrouble` a call may get no response. `context.settle` reads the final state, and `context.judge` checks the history.
+ */
 
 import type { Network } from '../../../../../conformance/harness/process/targets/target.ts';
 import { preciseTime, sleep } from '../../../../../conformance/io/clock.ts';
@@ -9,36 +13,36 @@ import type { LogTrial } from '../trial.ts';
 import { cutAtSyncs, cutsOfAWrite } from './power-cuts.ts';
 import { COORDINATOR, type LogCase, type LogScene, OF_HISTORIES, parties } from './scene.ts';
 
-const SYNC = 'answer a write only once the decision is on disk: see the settings that `finality doctor log` names';
-const UNKNOWN =
+const HINT_SYNC = 'answer a write only once the decision is on disk: see the settings that `finality doctor log` names';
+const HINT_LOST_REPLY =
   'if the reply to a write is lost, read the register or write again: never take the write for refused, or for done';
 const CUTS = 8;
-const STILL_MS = 600;
-const HEARD_MS = 250;
-/** For a standby to find its primary again after a crash, and to catch up. */
+const PAUSE_MS = 600;
+const WRITE_ARRIVES_MS = 250;
+/** A standby gets this long to find its primary again after a crash, and to catch up. */
 const REPLICATED_MS = 15_000;
 const LOOK_MS = 100;
 
-/** Races on several registers, while something happens to the log. */
-async function amidRaces(scene: LogScene, trouble: () => Promise<void>): Promise<void> {
-  const { trial } = scene;
+/** Lets parties race on several registers while `trouble` runs. */
+async function amidRaces(context: LogScene, trouble: () => Promise<void>): Promise<void> {
+  const { trial } = context;
   const who = parties(8);
   const registers = Array.from({ length: 8 }, () => trial.register());
   await trial.duringTrouble(async () => {
     const races = registers.map(async (register, index) => {
       await sleep(index * 15);
-      await Promise.all([scene.write(who, register), scene.read(who.slice(0, 4), register)]);
+      await Promise.all([context.write(who, register), context.read(who.slice(0, 4), register)]);
     });
     await Promise.all([trouble(), ...races]);
   });
-  await scene.settle(parties(3), registers);
+  await context.settle(parties(3), registers);
 }
 
-/** What was written before the crash was not contested: only the crash can have changed it. */
-function survives(scene: LogScene, breaches: readonly Breach[]): void {
-  const lost = new Set(breaches.map(({ register }) => register)).size;
+/** Reports violations as lost durability. No write before the crash was contested, so only the crash can have changed a decision. */
+function checkDurable(context: LogScene, violations: readonly Breach[]): void {
+  const lost = new Set(violations.map(({ register }) => register)).size;
   const saw = lost === 0 ? 'every decision is still there' : `${lost} decisions did not outlive the crash`;
-  scene.check('CONTRACT-DURABLE', lost === 0, saw);
+  context.check('CONTRACT-DURABLE', lost === 0, saw);
 }
 
 const needsNetwork = ({ server }: LogTrial): string | null =>
@@ -60,12 +64,15 @@ export async function throughProxy(network: Pick<Network, 'carried'>, work: () =
     );
 }
 
-function amidNetworkFault(scene: LogScene, fault: (network: Network) => Promise<void>): Promise<void> {
-  const network = networkOf(scene.trial);
-  return throughProxy(network, () => amidRaces(scene, () => fault(network)));
+function amidNetworkFault(context: LogScene, fault: (network: Network) => Promise<void>): Promise<void> {
+  const network = networkOf(context.trial);
+  return throughProxy(network, () => amidRaces(context, () => fault(network)));
 }
 
-/** Null if the standby was named with this command. A standby without any command is for the case to report. */
+/**
+ * Returns null if the user gave a standby with this command, or with no command at all, which the case itself reports. Otherwise it returns why the case is
+ * skipped.
+ */
 function needsStandby({ server }: LogTrial, command: 'cut' | 'failover'): string | null {
   const standby = server?.standby;
   const isAsked = standby !== undefined && (command in standby || (standby.cut ?? standby.failover) === undefined);
@@ -78,7 +85,7 @@ function standbyCommand({ server }: LogTrial, command: 'cut' | 'failover'): () =
   return run;
 }
 
-/** Waits until the standby shows a decision of the primary. Returns what it answers instead, or null. Only during trouble. */
+/** Waits until the standby shows a decision of the primary. It returns null then, or else the standby's last response. Call it only within `duringTrouble`. */
 async function standbyLags(trial: LogTrial): Promise<string | null> {
   const register = trial.register();
   const until = preciseTime() + REPLICATED_MS;
@@ -87,10 +94,10 @@ async function standbyLags(trial: LogTrial): Promise<string | null> {
   try {
     for (; ; await sleep(LOOK_MS)) {
       const { heard } = await trial.ask('log.read', register);
-      const said =
+      const shown =
         heard?.kind === 'answered' ? heard.result.value : heard?.kind === 'error' ? heard.message : 'nothing';
-      if (said === 'COMMIT') return null;
-      if (preciseTime() > until || heard?.kind === 'crashed') return said;
+      if (shown === 'COMMIT') return null;
+      if (preciseTime() > until || heard?.kind === 'crashed') return shown;
     }
   } finally {
     networkOf(trial).lead('primary');
@@ -103,15 +110,15 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     title: 'The log is killed right after it has answered a write, and started again.',
     kills: true,
     clauses: ['CONTRACT-DURABLE'],
-    hint: SYNC,
-    async run(scene) {
-      const { trial } = scene;
+    hint: HINT_SYNC,
+    async run(context) {
+      const { trial } = context;
       const registers = Array.from({ length: 6 }, () => trial.register());
       for (const register of registers) await trial.write(COORDINATOR, register, 'COMMIT');
       await trial.duringTrouble(() => trial.crash());
       for (const register of registers) await trial.read({ name: 'child-1', role: 'child' }, register);
-      await scene.settle(parties(3), registers);
-      survives(scene, scene.judge());
+      await context.settle(parties(3), registers);
+      checkDurable(context, context.judge());
     },
   },
   {
@@ -119,11 +126,11 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     title: 'The log is killed while many parties write, and started again.',
     kills: true,
     clauses: ['CONTRACT-DURABLE'],
-    hint: SYNC,
-    async run(scene) {
-      await amidRaces(scene, () => sleep(40).then(() => scene.trial.crash()));
-      /** Writers can break the same rules without a crash. */
-      if (scene.judge().length === 0) survives(scene, []);
+    hint: HINT_SYNC,
+    async run(context) {
+      await amidRaces(context, () => sleep(40).then(() => context.trial.crash()));
+      /** Racing writers can violate the same rules without a crash, so a violation here is not blamed on durability. */
+      if (context.judge().length === 0) checkDurable(context, []);
     },
   },
   {
@@ -132,68 +139,68 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     kills: true,
     needsPowerLoss: true,
     clauses: ['CONTRACT-DURABLE'],
-    hint: SYNC,
-    async run(scene) {
-      await cutAtSyncs(scene, cutsOfAWrite(scene.trial));
-      survives(scene, scene.judge());
+    hint: HINT_SYNC,
+    async run(context) {
+      await cutAtSyncs(context, cutsOfAWrite(context.trial));
+      checkDurable(context, context.judge());
     },
   },
   {
     id: 'reply-is-lost',
     title: 'The log hears a write and decides, and its reply is lost together with the connection.',
     clauses: OF_HISTORIES,
-    hint: UNKNOWN,
+    hint: HINT_LOST_REPLY,
     notFor: needsNetwork,
-    async run(scene) {
-      const { trial } = scene;
+    async run(context) {
+      const { trial } = context;
       const registers = Array.from({ length: 4 }, () => trial.register());
       const network = networkOf(trial);
       const loseReplies = async () => {
         for (const register of registers) {
           network.become('no replies');
           const written = trial.write(COORDINATOR, register, 'COMMIT');
-          await sleep(HEARD_MS);
+          await sleep(WRITE_ARRIVES_MS);
           network.cut();
           network.become('open');
           await written;
-          await scene.write(parties(3), register);
+          await context.write(parties(3), register);
         }
       };
       await throughProxy(network, () => trial.duringTrouble(loseReplies));
-      await scene.settle(parties(3), registers);
-      scene.judge();
+      await context.settle(parties(3), registers);
+      context.judge();
     },
   },
   {
     id: 'connections-are-cut',
     title: 'Connections to the log end again and again while many parties write.',
     clauses: OF_HISTORIES,
-    hint: UNKNOWN,
+    hint: HINT_LOST_REPLY,
     notFor: needsNetwork,
-    async run(scene) {
-      await amidNetworkFault(scene, async (network) => {
+    async run(context) {
+      await amidNetworkFault(context, async (network) => {
         for (let cut = 0; cut < CUTS; cut++) {
           await sleep(20);
           network.cut();
         }
       });
-      scene.judge();
+      context.judge();
     },
   },
   {
     id: 'network-stands-still',
     title: 'Nothing gets through to the log for a while, and then everything at once.',
     clauses: OF_HISTORIES,
-    hint: UNKNOWN,
+    hint: HINT_LOST_REPLY,
     notFor: needsNetwork,
-    async run(scene) {
-      await amidNetworkFault(scene, async (network) => {
+    async run(context) {
+      await amidNetworkFault(context, async (network) => {
         await sleep(30);
         network.become('still');
-        await sleep(STILL_MS);
+        await sleep(PAUSE_MS);
         network.become('open');
       });
-      scene.judge();
+      context.judge();
     },
   },
   {
@@ -201,14 +208,14 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     title: 'The settings of the store are read: they decide what a power failure leaves.',
     clauses: ['CONTRACT-DURABLE'],
     hint: 'change the setting, and run `finality doctor log` again',
-    async run(scene) {
-      const { heard } = await scene.trial.ask('log.settings', {});
+    async run(context) {
+      const { heard } = await context.trial.ask('log.settings', {});
       if (heard?.kind === 'error' && heard.code !== ERROR_CODES.methodNotFound)
         throw new NotJudged(`its settings could not be read: ${heard.message}`);
       const settings = heard?.kind === 'answered' ? heard.result.settings : [];
       if (settings.length === 0) throw new NotApplicable('it shows no settings');
       for (const { name, value, risk, remedy } of settings.filter(({ unread }) => unread === undefined))
-        scene.check(
+        context.check(
           'CONTRACT-DURABLE',
           risk === undefined,
           `${name} is ${value}${risk === undefined ? '' : `: ${risk}; ${remedy ?? ''}`}`,
@@ -227,8 +234,8 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     clauses: OF_HISTORIES,
     hint: 'read by agreement of the nodes, or at the primary: a node that is cut off does not know what it has missed',
     notFor: (trial) => needsNetwork(trial) ?? needsStandby(trial, 'cut'),
-    async run(scene) {
-      const { trial } = scene;
+    async run(context) {
+      const { trial } = context;
       const network = networkOf(trial);
       const cut = standbyCommand(trial, 'cut');
       const registers = [trial.register(), trial.register()];
@@ -243,8 +250,8 @@ export const TROUBLE_CASES: readonly LogCase[] = [
         network.lead('primary');
         await trial.server?.standby?.heal?.();
       });
-      await scene.settle(parties(3), registers);
-      scene.judge();
+      await context.settle(parties(3), registers);
+      context.judge();
     },
   },
   {
@@ -253,8 +260,8 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     clauses: ['CONTRACT-DURABLE'],
     hint: 'answer a write only once the node that may take over has it: replicate synchronously, or by consensus',
     notFor: (trial) => needsNetwork(trial) ?? needsStandby(trial, 'failover'),
-    async run(scene) {
-      const { trial } = scene;
+    async run(context) {
+      const { trial } = context;
       const failover = standbyCommand(trial, 'failover');
       const registers = Array.from({ length: 3 }, () => trial.register());
       /** A standby that takes no reads before it is promoted is given the whole time. */
@@ -265,8 +272,8 @@ export const TROUBLE_CASES: readonly LogCase[] = [
         await failover();
         networkOf(trial).lead('standby');
       });
-      await scene.settle(parties(3), registers);
-      survives(scene, scene.judge());
+      await context.settle(parties(3), registers);
+      checkDurable(context, context.judge());
     },
   },
 ];

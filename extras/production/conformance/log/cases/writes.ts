@@ -1,4 +1,7 @@
-/** Writers and readers, with nothing wrong around them. */
+/**
+ * These cases let parties write and read a log without any fault. `parties(n)` returns coordinators, which write COMMIT, and children, which write ABORT.
+ * `context.settle` reads and writes each register once more, and `context.judge` checks the whole history.
+ */
 import type { Decision } from '../../../../../model/names.ts';
 import { COORDINATOR, type LogCase, OF_HISTORIES, parties } from './scene.ts';
 
@@ -6,7 +9,7 @@ const CHILD = { name: 'child-1', role: 'child' } as const;
 const WRITERS = 24;
 const RACES = 12;
 
-const ATOMIC =
+const HINT_ATOMIC =
   'write only if the register is empty, in one atomic operation of the store, and return what it holds to a later writer';
 
 export const WRITE_CASES: readonly LogCase[] = [
@@ -14,41 +17,41 @@ export const WRITE_CASES: readonly LogCase[] = [
     id: 'first-write-decides',
     title: 'A register is read, written once, and written again with both values.',
     clauses: ['CONTRACT-ANSWERS', 'CEF-LOG-02', ...OF_HISTORIES],
-    hint: ATOMIC,
-    async run(scene) {
-      const { trial } = scene;
+    hint: HINT_ATOMIC,
+    async run(context) {
+      const { trial } = context;
       for (const [first, value] of [
         [COORDINATOR, 'COMMIT'],
         [CHILD, 'ABORT'],
       ] as const) {
         const register = trial.register();
         const { answer: before } = await trial.read(COORDINATOR, register);
-        scene.check('CEF-LOG-01', before === 'EMPTY', `a register that was never written is read as ${before}`);
+        context.check('CEF-LOG-01', before === 'EMPTY', `a register that was never written is read as ${before}`);
         const written = await trial.write(first, register, value);
-        scene.check('CEF-LOG-02', written === 'won', `the first write, of ${value}, is answered ${written}`);
+        context.check('CEF-LOG-02', written === 'won', `the first write, of ${value}, is answered ${written}`);
         for (const [who, again] of [
           [CHILD, 'ABORT'],
           [{ name: 'coordinator-2', role: 'coordinator' }, 'COMMIT'],
         ] as const)
           await trial.write(who, register, again satisfies Decision);
-        await scene.settle(parties(3), [register]);
+        await context.settle(parties(3), [register]);
       }
-      scene.judge();
-      if (trial.errors.length === 0) scene.check('CONTRACT-ANSWERS', true, 'every call was answered');
+      context.judge();
+      if (trial.errors.length === 0) context.check('CONTRACT-ANSWERS', true, 'every call was answered');
     },
   },
   {
     id: 'many-writers',
     title: `${WRITERS} parties write the same register at once, ${RACES} times.`,
     clauses: OF_HISTORIES,
-    hint: ATOMIC,
-    async run(scene) {
+    hint: HINT_ATOMIC,
+    async run(context) {
       const who = parties(WRITERS);
-      const registers = Array.from({ length: RACES }, () => scene.trial.register());
+      const registers = Array.from({ length: RACES }, () => context.trial.register());
       for (const register of registers)
-        await Promise.all([scene.write(who, register), scene.read(who.slice(0, 6), register)]);
-      await scene.settle(parties(3), registers);
-      scene.judge();
+        await Promise.all([context.write(who, register), context.read(who.slice(0, 6), register)]);
+      await context.settle(parties(3), registers);
+      context.judge();
     },
   },
   {
@@ -56,20 +59,20 @@ export const WRITE_CASES: readonly LogCase[] = [
     title: 'Parties read a register again and again while it is decided.',
     clauses: OF_HISTORIES,
     hint: 'read where the writes are decided: a replica, a cache or an old snapshot may say EMPTY after the decision',
-    async run(scene) {
+    async run(context) {
       const readers = parties(6);
-      const registers = Array.from({ length: 6 }, () => scene.trial.register());
+      const registers = Array.from({ length: 6 }, () => context.trial.register());
       for (const register of registers) {
         await Promise.all([
           ...readers.map(async (each) => {
-            for (let turn = 0; turn < 8; turn++) await scene.trial.read(each, register);
+            for (let turn = 0; turn < 8; turn++) await context.trial.read(each, register);
           }),
-          scene.trial.write(COORDINATOR, register, 'COMMIT'),
+          context.trial.write(COORDINATOR, register, 'COMMIT'),
         ]);
-        for (const each of readers) await scene.trial.read(each, register);
+        for (const each of readers) await context.trial.read(each, register);
       }
-      await scene.settle(parties(3), registers);
-      scene.judge();
+      await context.settle(parties(3), registers);
+      context.judge();
     },
   },
 ];

@@ -1,4 +1,7 @@
-/** What a decision log is asked and what it answers, as zod schemas. `conformance/harness/contract/` has what every role shares. */
+/**
+ * Defines the JSON-RPC methods that the harness calls on a decision log, as zod schemas. The schemas are published, and the comments on the methods appear in
+ * the contract's page. `conformance/harness/contract/` has what every role shares.
+ */
 
 import * as z from 'zod';
 import { VERSION_OFFER } from '../../../../../conformance/kit/contract/contract.ts';

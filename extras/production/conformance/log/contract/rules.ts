@@ -1,4 +1,4 @@
-/** What the contract demands of a decision log. */
+/** Lists the rules that our contract for a decision log adds to the Internet-Draft. Cases name these ids, and reports print the texts. */
 
 import { COMMON_RULES } from '../../../../../conformance/harness/contract/rules.ts';
 import type { ClauseId } from '../../../../../model/registry/index.ts';
@@ -16,5 +16,5 @@ export const LOG_RULES = {
     'A decision that is retired still refuses every write and is never read as EMPTY, and none is forgotten by itself.',
 } as const;
 
-/** What a case judges: a clause of the draft, or a rule of the contract. */
+/** The id that a check names: a clause of the Internet-Draft, or a rule of the contract. */
 export type LogRule = ClauseId | keyof typeof LOG_RULES;

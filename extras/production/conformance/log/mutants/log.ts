@@ -1,4 +1,8 @@
-/** Mutants of the decision log, each with a fault that is seen in the field, and two right variants. */
+/**
+ * Defines the mutants of the reference log, each with a bug that is seen in the field, and two correct variants. The suite must fail each mutant and pass each
+ * variant. `wrap(log, name, replacement)` replaces a method of `ReferenceLog`, and hands the original to the replacement. `held` is the register's entry
+ * before a write, and `counter()` counts the calls for each key.
+ */
 
 import { counter, type Mutants, mutant, variant, wrap } from '../../../../../conformance/harness/mutant.ts';
 import { sleep } from '../../../../../conformance/io/clock.ts';

@@ -1,4 +1,7 @@
-/** A decision log that keeps every clause: one write-once register for each composite and digest. */
+/**
+ * The target `builtin:reference`: a correct decision log, with one write-once register for each composite id and digest. mutants/log.ts wraps its methods by
+ * name, so they are small and public, and a rename must be made there too.
+ */
 
 import {
   Refusal,
@@ -7,13 +10,13 @@ import {
 } from '../../../../../conformance/harness/process/targets/in-process.ts';
 import { ERROR_CODES } from '../../../../../conformance/kit/contract/errors.ts';
 
-interface Entry {
+interface RegisterEntry {
   readonly value: string;
   readonly writer: string;
   readonly isRetired?: true;
 }
 
-interface Request {
+interface LogRequest {
   readonly compositeId: string;
   readonly compositeDigest: string;
   readonly value: string;
@@ -21,20 +24,20 @@ interface Request {
   readonly role: string;
 }
 
-const valueIn = ({ value, isRetired }: Entry): object =>
+const valueIn = ({ value, isRetired }: RegisterEntry): object =>
   isRetired ? { value: 'RETIRED', retiredValue: value } : { value };
 
 export class ReferenceLog implements TargetObject {
-  /** On disk: a write is durable before it is answered. */
-  registers: Map<string, Entry>;
+  /** This map is the host's simulated disk, so a write is durable before its response. */
+  registers: Map<string, RegisterEntry>;
   capabilities: object = { keepsInFolder: true, checksWriters: true, retires: true };
 
   constructor({ disk }: TargetHost) {
-    this.registers = disk as Map<string, Entry>;
+    this.registers = disk as Map<string, RegisterEntry>;
   }
 
   async handle(method: string, params: unknown): Promise<object> {
-    const request = params as Request;
+    const request = params as LogRequest;
     switch (method) {
       case 'initialize': {
         const log = { name: 'built-in log', version: '1' };
@@ -58,18 +61,18 @@ export class ReferenceLog implements TargetObject {
     }
   }
 
-  mayWrite({ role, value }: Request): boolean {
+  mayWrite({ role, value }: LogRequest): boolean {
     return role !== 'child' || value === 'ABORT';
   }
 
   /** Nothing is awaited between reading `held` and writing, which makes the compare-and-set atomic. */
-  async write(request: Request, held: Entry | undefined): Promise<object> {
+  async write(request: LogRequest, held: RegisterEntry | undefined): Promise<object> {
     if (held !== undefined) return { outcome: 'refused', ...valueIn(held) };
     this.store(this.keyOf(request), { value: request.value, writer: request.writer });
     return { outcome: 'won', value: request.value };
   }
 
-  read(request: Request): { readonly value?: string; readonly writer?: string } {
+  read(request: LogRequest): { readonly value?: string; readonly writer?: string } {
     const held = this.registers.get(this.keyOf(request));
     return held === undefined ? { value: 'EMPTY' } : { ...valueIn(held), writer: held.writer };
   }
@@ -80,11 +83,11 @@ export class ReferenceLog implements TargetObject {
     if (held !== undefined) this.store(key, { ...held, isRetired: true });
   }
 
-  keyOf({ compositeId, compositeDigest }: Request): string {
+  keyOf({ compositeId, compositeDigest }: LogRequest): string {
     return `${compositeId}\n${compositeDigest}`;
   }
 
-  store(key: string, entry: Entry): void {
+  store(key: string, entry: RegisterEntry): void {
     this.registers.set(key, entry);
   }
 }

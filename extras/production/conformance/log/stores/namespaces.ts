@@ -1,13 +1,13 @@
 /**
- * What a run makes in a store. Each case gets a table, a bucket or a prefix of keys with a random name, so it meets
- * nothing of the user's. All of them are removed, also after a case that failed or was interrupted.
+ * Tracks what a run creates in the user's store. Each case gets a table, a bucket or a prefix of keys with a random name, so it touches none of the user's
+ * data. store-target.ts removes all of them at the end, also after a case that failed or was interrupted.
  */
 import { randomBytes } from 'node:crypto';
 import { preciseTime, sleep, within } from '../../../../../conformance/io/clock.ts';
 import type { DecisionLog } from '../../../../../conformance/kit/contract/decision-log.ts';
 import { messageOf, type OpenStore } from '../../../log/store.ts';
 
-/** For a store that is recovering from a crash when the run ends. */
+/** Removal is retried this long, since the store may be recovering from a crash when the run ends. */
 const REMOVING_MS = 15_000;
 const RETRY_MS = 200;
 
@@ -51,10 +51,10 @@ class Namespace implements DecisionLog {
 
   readonly write: DecisionLog['write'] = (...args) => this.unlessClosed(() => this.store.write(...args));
   readonly read: DecisionLog['read'] = (register) => this.store.read(register);
-  /** A store may write a probe to learn a setting. */
+  /** This counts as a write, since a store may write a test key to learn a setting. */
   readonly settings = () => this.unlessClosed(() => this.store.settings());
 
-  /** A write that is still under way would bring its key back. */
+  /** Waits for the open writes first, since one of them would bring its key back. */
   remove(): Promise<void> {
     this.isClosed = true;
     this.removing ??= Promise.allSettled(this.writes)

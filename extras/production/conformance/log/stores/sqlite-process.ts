@@ -1,4 +1,7 @@
-/** A process of its own for SQLite, so that it can be killed: `sqlite-process.ts FOLDER [MISTAKE]`, spoken to by lines. */
+/**
+ * Runs the SQLite log in a process of its own, so that the harness can kill it. sqlite-target.ts starts it as `sqlite-process.ts FOLDER [MISTAKE]`, and talks
+ * JSON-RPC to it, one message on each line of stdin and stdout.
+ */
 import { hash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -9,7 +12,7 @@ import { openSqlite } from '../../../log/sqlite.ts';
 import { LogObject } from '../log-target.ts';
 
 const [, , folder = '', mistake] = process.argv;
-/** The same after a crash, and another one for every case. */
+/** The name of the database is the same after a crash, and differs from case to case. */
 const name = hash('sha256', process.env.FINALITY_DATA_DIR ?? '').slice(0, 12);
 
 const log = new LogObject(async () => {

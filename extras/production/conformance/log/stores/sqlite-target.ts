@@ -1,6 +1,6 @@
 /**
- * `sqlite:FILE` as a target: a process of its own, which is killed like any other. FILE only names the disk and is never
- * opened, because it may hold the user's data.
+ * Builds the target for `sqlite:FILE`: sqlite-process.ts as a child process, which is killed like any other. FILE is never opened, because it may hold the
+ * user's data. It only names the disk, on which a temporary folder is made beside it.
  */
 import { existsSync, mkdtempSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -16,11 +16,11 @@ import { SQLITE_MISTAKES } from '../../../log/sqlite.ts';
 
 const NAME_A_FILE = 'give sqlite:FILE, on the disk that you will use';
 
-export function sqliteTarget(name: string, given: string, mistake: string | undefined): Parsed<Target> {
-  if (given === '' || given === ':memory:') return refused('', 'it names no file', NAME_A_FILE);
+export function sqliteTarget(name: string, file: string, mistake: string | undefined): Parsed<Target> {
+  if (file === '' || file === ':memory:') return refused('', 'it names no file', NAME_A_FILE);
   if (mistake !== undefined && !Object.hasOwn(SQLITE_MISTAKES, mistake))
     return refused('', `sqlite has no mistake "${mistake}"`, `there is ${Object.keys(SQLITE_MISTAKES).join(', ')}`);
-  const path = existsSync(given) ? realpathSync(given) : resolve(given);
+  const path = existsSync(file) ? realpathSync(file) : resolve(file);
   const parent = isFolder(path) ? path : dirname(path);
   if (!isFolder(parent)) return refused('', `there is no folder ${parent}`, NAME_A_FILE);
 
@@ -46,7 +46,7 @@ export function sqliteTarget(name: string, given: string, mistake: string | unde
     ...stdioTarget('', name),
     severalAtOnce: false,
     start: async (dataDir) => {
-      /** Only the data folder is ever rolled back. */
+      /** Under `--power-loss` the database must be in the data folder, since only that is rolled back. */
       if (Disk.at(dataDir) !== undefined) return targetIn(dataDir).start(dataDir);
       made ??= make();
       return made.target.start(dataDir);

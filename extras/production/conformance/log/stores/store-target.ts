@@ -1,4 +1,7 @@
-/** `postgresql://…`, `redis://…` and so on: a store as a decision log under test, with a proxy in front of its server. */
+/**
+ * Builds the target for a store's URL, such as `postgresql://…` or `redis://…`. Our own adapter for that store runs in this process as the decision log, and
+ * reaches the user's server through a TCP proxy, at which cases inject network faults. Each case gets a namespace of its own, and `end` removes them all.
+ */
 
 import { CommandedServer } from '../../../../../conformance/harness/process/targets/commanded-server.ts';
 import type { HttpCommands } from '../../../../../conformance/harness/process/targets/http.ts';
@@ -18,13 +21,13 @@ import { type Introduced, logTarget } from '../log-target.ts';
 import { Namespaces } from './namespaces.ts';
 import { sqliteTarget } from './sqlite-target.ts';
 
-/** For a server that was just started. */
+/** A server that was just started gets this long to respond. */
 const WAKING_MS = 30_000;
 const LOOK_MS = 200;
-/** What follows a plus in the URLs of other clients, and is no mistake. */
+/** Other clients put these words after a plus in their URLs. They do not name a mistake. */
 const DRIVER = /^(unix|socket|tls|ssl|psycopg2?|asyncpg|pg8000|pymysql|mysqldb|mysqlconnector|aiomysql|asyncmy)$/;
 
-/** Undefined if the name is no store's. It is a URL, or `KIND:` and a URL; `KIND+MISTAKE:` makes that mistake. */
+/** `name` is a URL, or `KIND:` and a URL. `KIND+MISTAKE:` selects an adapter with that known bug. The result is undefined if the name is no store's. */
 export function storeTarget(name: string, commands: HttpCommands): Parsed<Target> | undefined {
   const [, kind = '', plus, rest = ''] = /^([a-z]+)(?:\+([a-z\d-]+))?:(.*)$/s.exec(name) ?? [];
   if (kind === 'sqlite') return sqliteTarget(name, rest, plus);
@@ -69,7 +72,7 @@ function targetOf(
   const server = new CommandedServer(() => connector.endpoints, commands, proxy);
   const namespaces = new Namespaces();
   const isStarted = commands.start !== undefined;
-  /** A standby needs seconds to come back after a crash of its primary. What was seen in an earlier case still counts. */
+  /** A risky setting that an earlier case has seen still counts, since a standby needs seconds to come back after a crash of its primary. */
   const risks = new Map<string, Setting>();
   let isOver = false;
 
@@ -106,7 +109,7 @@ function targetOf(
     server,
     start: async (dataDir) => {
       await server.prepare(dataDir);
-      opened = awake(open, () => isStarted && !isOver);
+      opened = openWhenReady(open, () => isStarted && !isOver);
       await opened;
       return target.start(dataDir);
     },
@@ -123,8 +126,8 @@ function targetOf(
   };
 }
 
-/** A store takes connections before it answers. */
-async function awake<T>(open: () => Promise<T>, mayBeStarting: () => boolean): Promise<T> {
+/** Retries `open` while the server may be starting, since a store accepts connections before it can respond. */
+async function openWhenReady<T>(open: () => Promise<T>, mayBeStarting: () => boolean): Promise<T> {
   const until = preciseTime() + WAKING_MS;
   for (; ; await sleep(LOOK_MS)) {
     try {
