@@ -1,4 +1,4 @@
-/** `docs/generated/commands.md`, from the list of commands and the help of each. */
+/** Renders `docs/generated/commands.md` from the list of commands and the help of each. `npm run generate -- pages` writes the page, and a test compares it. */
 import type { Command } from 'commander';
 import { COMMANDS } from '../bin/options/command-list.ts';
 

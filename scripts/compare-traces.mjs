@@ -9,7 +9,7 @@ const command = process.argv[2];
 if (command === undefined) throw new Error('usage: compare-traces.mjs PATH/TO/finality.js');
 const golden = JSON.parse(readFileSync(new URL('../test/golden/trace-hashes.json', import.meta.url), 'utf8'));
 const document = fileURLToPath(new URL('../examples/invoice-strict.composite.json', import.meta.url));
-/** Neither time zone nor language may change a trace, so every second one is written in the other surroundings. */
+/** Neither time zone nor language may change a trace, so the runs alternate between these two environments. */
 const environments = [
   { TZ: 'Asia/Kathmandu', LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' },
   { TZ: 'America/St_Johns', LANG: 'C', LC_ALL: 'C' },

@@ -1,6 +1,7 @@
 /**
- * For each clause of the groups COO, CMP, JOIN, COD and SEC: how `finality test coordinator` notices its breach, or why it
- * cannot. test/extras/production/conformance/coordinator/suite.slow.test.ts plays every breach.
+ * Renders the last section of `docs/generated/coverage.md`. For each clause of the groups COO, CMP, JOIN, COD and SEC, the table names a mutant that violates
+ * it and the case of `finality test coordinator` that catches that, or has a string that says why none can.
+ * test/extras/production/conformance/coordinator/suite.slow.test.ts runs every mutant of the table.
  */
 
 /** A mutant that breaks the clause, the case that fails, and the clause that is reported if that is another one. */

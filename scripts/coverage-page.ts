@@ -1,4 +1,7 @@
-/** `docs/generated/coverage.md`: for each clause of the registry, what checks it and in which engine, or why nothing does. */
+/**
+ * Renders `docs/generated/coverage.md`, which says for each clause of the registry what checks it, or why nothing does. `npm run generate -- pages` writes the
+ * page, and a test compares it. A *witness* of a clause is a known violation of it that some check has caught.
+ */
 
 import { CLAUSES, type Clause, type ClauseId, MUTATION_ROWS } from '../model/registry/index.ts';
 import type { DocumentPrefix } from '../properties/clauses-without-check.ts';
@@ -7,14 +10,11 @@ import { breachName, needsWitness, whyUnnoticed, witnessesOf } from '../runs/rev
 import { ROLES } from '../runs/roles.ts';
 import { coordinatorSection } from './coordinator-coverage.ts';
 
-interface Row {
+interface ClauseRow {
   readonly clause: Clause;
   readonly coverage: Coverage;
   readonly cases: readonly string[];
-  /**
-   * For a MUST of the first two documents: breaches that were noticed, or why there are none. For other clauses: the
-   * mutations.
-   */
+  /** The last column. For a MUST of CEF or GATE it has the witnesses, or says that there are none. For other clauses it has the mutations. */
   readonly noticed: string;
 }
 
@@ -30,22 +30,22 @@ const DOCUMENTS: Readonly<Record<DocumentPrefix, string>> = {
 const ONLY_SIMULATED: readonly string[] = ['TB', 'CLOSE', 'ANSWER'];
 
 /** Only a run checks a clause. The lint reads what a document declares, and an assumption is taken on trust. */
-function standingOf({ coverage, cases }: Row): 'checked' | 'linted' | 'assumed' | 'unchecked' {
+function statusOf({ coverage, cases }: ClauseRow): 'checked' | 'linted' | 'assumed' | 'unchecked' {
   if (coverage.properties.length + coverage.vectors.length + cases.length > 0) return 'checked';
   if (coverage.lint.length > 0) return 'linted';
   return coverage.assumedBy.length > 0 ? 'assumed' : 'unchecked';
 }
 
-const count = (rows: readonly Row[], standing: ReturnType<typeof standingOf>): number =>
-  rows.filter((row) => standingOf(row) === standing).length;
+const count = (rows: readonly ClauseRow[], status: ReturnType<typeof statusOf>): number =>
+  rows.filter((row) => statusOf(row) === status).length;
 
 export function coveragePage(): string {
   const rows = CLAUSES.map(
-    (clause): Row => ({
+    (clause): ClauseRow => ({
       clause,
       coverage: coverageOf(clause.id),
       cases: CASES.filter(({ clauses }) => clauses.includes(clause.id)).map(({ id }) => id),
-      noticed: needsWitness(clause.id) ? witnessed(clause.id) : mutationsOf(clause.id).join(' '),
+      noticed: needsWitness(clause.id) ? describeWitnesses(clause.id) : mutationsOf(clause.id).join(' '),
     }),
   );
   const obliging = CLAUSES.map(({ id }) => id).filter(needsWitness);
@@ -89,8 +89,8 @@ export function coveragePage(): string {
   ].join('\n')}\n`;
 }
 
-function witnessed(id: ClauseId): string {
-  /** The column before gives the reason. */
+function describeWitnesses(id: ClauseId): string {
+  /** The column before this one gives the reason. */
   if (whyUnnoticed(id) !== undefined) return '*nothing notices its omission*';
   return witnessesOf(id)
     .map(({ breach, by }) => `${breachName(breach)}: ${by[0]}`)
@@ -101,7 +101,7 @@ function mutationsOf(id: ClauseId): readonly string[] {
   return MUTATION_ROWS.filter(({ breaks }) => breaks.includes(id)).map(({ id: row }) => row);
 }
 
-function summary(document: DocumentPrefix, rows: readonly Row[]): string {
+function summary(document: DocumentPrefix, rows: readonly ClauseRow[]): string {
   const own = rows.filter(({ clause }) => documentOf(clause.id) === document);
   const counted = (level: RegExp) => {
     const of = own.filter(({ clause }) => level.test(clause.level));
@@ -111,7 +111,7 @@ function summary(document: DocumentPrefix, rows: readonly Row[]): string {
   return `| ${[...cells, counted(/^MUST/), counted(/^SHOULD/), counted(/^(DEF|THM|MAY)/)].join(' | ')} |`;
 }
 
-function line(row: Row): string {
+function line(row: ClauseRow): string {
   const { clause, coverage, cases, noticed } = row;
   const { properties, assumedBy, lint, vectors, withoutCheck } = coverage;
   const checks = [
@@ -124,10 +124,10 @@ function line(row: Row): string {
       properties.filter((each) => ONLY_SIMULATED.includes(each)),
     ),
     ...named('assumed by', assumedBy),
-    ...named(standingOf(row) === 'linted' ? 'only linted:' : 'lint', lint),
+    ...named(statusOf(row) === 'linted' ? 'only linted:' : 'lint', lint),
     ...named('vector', vectors),
     ...(cases.length < 3 ? named('case', cases) : [`${cases.length} cases`]),
-    ...(withoutCheck === undefined || standingOf(row) !== 'unchecked'
+    ...(withoutCheck === undefined || statusOf(row) !== 'unchecked'
       ? []
       : [`*${withoutCheck.kind}*: ${withoutCheck.why}`]),
   ];

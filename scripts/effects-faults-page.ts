@@ -1,4 +1,7 @@
-/** `docs/generated/effects-faults.md`: the faults of `test effects`, from their definitions. */
+/**
+ * Renders `docs/generated/effects-faults.md`; `npm run generate -- pages` writes it. Each table comes from the comments on the entries of a constant in
+ * `FAULTS`. page-tables.ts reads a selection: `only` and `without` filter the names, and ` + ` joins two sources.
+ */
 import { tableOf } from './page-tables.ts';
 
 const FAULTS = 'conformance/harness/search/faults.ts';

@@ -1,4 +1,7 @@
-/** `docs/generated/effects-fields.md`: every field of an effects file, from the published schema. */
+/**
+ * Renders `docs/generated/effects-fields.md`, with every field of an effects file. The tables come from the descriptions in docs/effects.schema.json, which
+ * `npm run generate -- pages` therefore writes before this page.
+ */
 import { tableOf } from './page-tables.ts';
 
 const SERVICE = '/properties/services/additionalProperties/anyOf';

@@ -1,4 +1,8 @@
-/** `docs/generated/exploration.md`, from the registry, the explored mutants and the listed differences. */
+/**
+ * Renders `docs/generated/exploration.md`: for each mutation, the length of the shortest violating schedule that the model checker finds. It runs no search.
+ * The numbers come from the registry (`EXPECTED_VERDICTS`), unless explored-differences.ts lists another one, and a test checks them. In a row, `by` is the
+ * violated property, `under` the switches that the mutation needs, and `played` the registry's own schedule. `npm run generate -- pages` writes the page.
+ */
 
 import type { Mutation } from '../model/composite/mutation.ts';
 import { MUTATIONS } from '../model/composite/mutations.ts';

@@ -1,7 +1,9 @@
 /**
- * Mutations whose shortest schedule over all schedules differs in length from the registry's, and why that is right. If
- * ours is longer, the row has the registry's own schedule, which a test plays on our machines. `refusedAt` is the step
- * that they refuse (1 is the first), or null if they accept all steps and the property does not fail yet.
+ * Lists the mutations for which the model checker's shortest violating schedule differs in length from the one that the registry predicts
+ * (model/registry/expected-verdicts.ts), and why that is correct. A test checks the rows, and exploration-page.ts prints them. `by` is the violated property.
+ *
+ * If our schedule is longer, `played` has the registry's own, which a test runs on our machines. `refusedAt` is the step that they refuse (1 is the first), or
+ * null if they accept all steps and the property does not fail yet.
  */
 
 import type { ClauseId } from '../model/registry/index.ts';
@@ -248,8 +250,8 @@ export const EXPLORED_DIFFERENCES: readonly ExploredDifference[] = [
 ];
 
 /**
- * Mutations for which the simulator finds a shorter schedule, because its scenarios have faults that the row here
- * leaves out.
+ * For these mutations the simulator finds a shorter schedule, because its scenarios have faults that the model checker's bounds leave out. `more` is what the
+ * model checker needs in addition to find it too.
  */
 export const SIMULATOR_HAS_MORE: readonly {
   readonly id: `M-${string}`;

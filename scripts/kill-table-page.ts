@@ -1,7 +1,11 @@
-/** `docs/generated/kill-table.md`: which cases catch each faulty sink. */
+/**
+ * Renders `docs/generated/kill-table.md`, which says which cases catch ("kill") each mutant of the reference sink. The page is a snapshot of
+ * test/conformance/sink/mutants.full.test.ts, which supplies the results. The role's `summary` is asked about a run in which all cases pass, only to get its
+ * coverage of the child machine, as pairs of covered and total.
+ */
 import type { Role } from '../conformance/harness/role.ts';
 
-/** Per faulty sink: the cases that failed on it. */
+/** Maps each faulty sink to the ids of the cases that failed on it. */
 export type Kills = ReadonlyMap<string, readonly string[]>;
 
 export function killTablePage(
@@ -9,7 +13,7 @@ export function killTablePage(
   kills: Kills,
   rows: readonly { readonly mutant: string; readonly from: string }[],
 ): string {
-  const question = {
+  const passingRun = {
     judged: all.map(({ id }) => id),
     failed: [],
     unjudged: [],
@@ -17,7 +21,7 @@ export function killTablePage(
     hasVirtualClock: true,
     probe: undefined,
   };
-  const coverage = summary?.(learnt.parse({}), question).coverage;
+  const coverage = summary?.(learnt.parse({}), passingRun).coverage;
   if (coverage === undefined) throw new RangeError(`the role ${name} reports no coverage`);
   const { paths, states, transitions } = coverage;
 

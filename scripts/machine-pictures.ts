@@ -1,4 +1,8 @@
-/** The reference's charts as pictures, for docs/explanation/drafts.md. The page says which arrows are left out. */
+/**
+ * Draws the XState machines of the reference draft as SVG with Graphviz, for docs/explanation/drafts.md; `npm run generate -- pages` writes them. A compound
+ * state is a frame, and its own transitions start at a dashed "any state". Arrows to DOWN are left out. `head` and `leg` are the coordinator's deciding part
+ * and its part for one child, and `gate` is the delegator.
+ */
 import { instance } from '@viz-js/viz';
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { referenceChild } from '../model/composite/child.ts';
@@ -9,20 +13,20 @@ import { referenceDelegator } from '../model/delegation/delegator.ts';
 import { obligationTermsOf } from '../model/delegation/delegator-guards.ts';
 import { ANY_TASK } from '../model/delegation/machines.ts';
 
-const text = JSON.stringify;
+const quoted = JSON.stringify;
 const inside = (node: AnyStateNode): readonly AnyStateNode[] => Object.values(node.states);
 const allIn = (node: AnyStateNode): readonly AnyStateNode[] => [node, ...inside(node).flatMap(allIn)];
 const transitionsOf = (node: AnyStateNode) => [...node.transitions.values(), node.always ?? []].flat();
 /** The state in which a compound state begins. */
 const firstOf = (node: AnyStateNode): AnyStateNode =>
   node.type === 'compound' ? firstOf(node.initial.target[0] ?? node) : node;
-const frameOf = (node: AnyStateNode): string => text(`cluster ${node.id}`);
+const frameOf = (node: AnyStateNode): string => quoted(`cluster ${node.id}`);
 
 function boxes(node: AnyStateNode): string {
   const isInitial = node.parent?.initial.target.includes(node) === true;
-  if (node.type === 'atomic') return `${text(node.id)} [label=${text(node.key)}, penwidth=${isInitial ? 2.5 : 1}]`;
+  if (node.type === 'atomic') return `${quoted(node.id)} [label=${quoted(node.key)}, penwidth=${isInitial ? 2.5 : 1}]`;
   const inner = inside(node).map(boxes).join('\n');
-  return node.parent === undefined ? inner : `subgraph ${frameOf(node)} { label=${text(node.key)}\n${inner} }`;
+  return node.parent === undefined ? inner : `subgraph ${frameOf(node)} { label=${quoted(node.key)}\n${inner} }`;
 }
 
 function arrows(source: AnyStateNode): readonly string[] {
@@ -33,10 +37,10 @@ function arrows(source: AnyStateNode): readonly string[] {
     for (const each of target) if (each.key !== 'DOWN') labels.set(each, [...(labels.get(each) ?? []), label]);
   }
   return [...labels].map(([target, all]) => {
-    const label = `label=${text((all.length > 4 ? [all[0], '…'] : all).join('\n'))}`;
-    const to = text(firstOf(target).id);
-    if (source.type === 'atomic') return `${text(source.id)} -> ${to} [${label}]`;
-    const any = text(`any ${source.id}`);
+    const label = `label=${quoted((all.length > 4 ? [all[0], '…'] : all).join('\n'))}`;
+    const to = quoted(firstOf(target).id);
+    if (source.type === 'atomic') return `${quoted(source.id)} -> ${to} [${label}]`;
+    const any = quoted(`any ${source.id}`);
     const box = `${any} [label="any state", shape=plaintext, style=""]`;
     return `${framed(source, box)}\n${any} -> ${to} [${label}, style=dashed]`;
   });
@@ -54,7 +58,7 @@ const graphOf = ({ root }: AnyStateMachine): string => `digraph {
   ${allIn(root).flatMap(arrows).join('\n')}
 }`;
 
-/** By their paths in `docs/`. */
+/** Returns each picture with its path in `docs/`. */
 export async function machinePictures(): Promise<readonly (readonly [string, string])[]> {
   const graphviz = await instance();
   const gate = referenceDelegator(obligationTermsOf(ANY_TASK));

@@ -1,4 +1,7 @@
-/** The programs whose `BATCH/NAME` matches. A pattern that matches none is refused, since it is probably misspelt. */
+/**
+ * Selects test programs for the scripts in generate/, by a regular expression on `BATCH/NAME`, where a batch is a folder of programs. It throws if nothing
+ * matches, since the pattern is then probably misspelt.
+ */
 export function matching<Program extends { readonly batch: string; readonly name: string }>(
   programs: readonly Program[],
   pattern: string,

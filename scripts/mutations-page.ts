@@ -1,4 +1,7 @@
-/** `docs/generated/mutations.md`, from the recorded table, the registry and the accepted differences. */
+/**
+ * Renders `docs/generated/mutations.md`: which property catches ("kills") each mutation, and in how many steps, beside what the registry of mutations
+ * predicts. generate/mutations.ts calls it with the result of `finality mutate --simulate`. `by` is the property or check that must catch a mutation.
+ */
 
 import { delegationMutation } from '../model/delegation/mutations.ts';
 import { ACCEPTED_DIFFERENCES, EXPECTED_VERDICTS, MUTATION_ROWS } from '../model/registry/index.ts';
@@ -20,7 +23,7 @@ export interface RecordedTable {
       /** The first failing run of the search, and the length of the shortest schedule found. */
       readonly run: number | null;
       readonly steps: number | null;
-      /** Broken vector cases, or lint findings. */
+      /** The failed test vectors, or the findings of the lint. */
       readonly cases: readonly string[];
     }[];
     readonly also: readonly string[];
@@ -102,7 +105,7 @@ function shorter({ rows }: RecordedTable): readonly string[] {
   });
 }
 
-/** Taken from the recorded counterexamples; a test fails if an entry is missing. */
+/** Says why our schedule is shorter than the registry's, as read from the recorded counterexamples. A test fails if an entry is missing. */
 const WHY_SHORTER: Readonly<Record<string, string>> = {
   'M-14': 'A drop on the empty log already breaks I2; the registry counts up to a drop beside COMMIT',
   'M-39': 'The mutant releases on any revocation, before COMMIT too, and I2 does not wait for the decision',

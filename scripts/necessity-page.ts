@@ -1,4 +1,8 @@
-/** `docs/generated/necessity.md`, from the recorded matrix of the reference. */
+/**
+ * Renders `docs/generated/necessity.md`: which properties each mutation of the reference draft violates, and thus what each rule and property is needed for.
+ * generate/necessity.ts calls it with the result of `finality mutate`. `falls` lists the violated properties (`by`) with the steps to each, and `controls` are
+ * correct but unusual schedules, which no property may flag.
+ */
 import type { Fall, MatrixRow, MutationMatrixResult, Necessity } from '../properties/results/matrix-result.ts';
 
 /** What `test/golden/necessity.json` keeps: a whole matrix. */
@@ -6,7 +10,7 @@ export type RecordedMatrix = MutationMatrixResult & { readonly necessity: Necess
 
 export function necessityPage({ draft, properties, rows, controls, necessity }: RecordedMatrix): string {
   const bySchedule = rows.filter(({ judgedBy }) => judgedBy === 'explorer' || judgedBy === 'simulator');
-  const bySight = rows.filter((row) => !bySchedule.includes(row));
+  const withoutSchedule = rows.filter((row) => !bySchedule.includes(row));
   const killed = rows.filter(({ outcome }) => outcome === 'killed').length;
   const listed = rows.flatMap(({ mutation, why, missed }) => [
     ...(why === null ? [] : [`- **${mutation}**: ${why}.`]),
@@ -32,14 +36,14 @@ export function necessityPage({ draft, properties, rows, controls, necessity }: 
     '',
     ...markdown(
       ['', ...properties, 'rule changed'],
-      bySchedule.map((row) => [row.mutation, ...properties.map((id) => placed(row, id)), row.title]),
+      bySchedule.map((row) => [row.mutation, ...properties.map((id) => matrixCell(row, id)), row.title]),
     ),
     '',
     'Without a schedule:',
     '',
     ...markdown(
       ['', 'noticed by', 'judged by', 'rule changed'],
-      bySight.map(({ mutation, falls, judgedBy, title }) => [
+      withoutSchedule.map(({ mutation, falls, judgedBy, title }) => [
         mutation,
         falls.map(({ by }) => by).join(', '),
         judgedBy,
@@ -93,10 +97,10 @@ function markdown(headings: readonly string[], rows: readonly (readonly string[]
   return [line(headings), line(headings.map(() => '---')), ...rows.map(line)];
 }
 
-function placed({ falls, judgedBy }: MatrixRow, property: string): string {
-  const fall = falls.find(({ by }) => by === property);
-  if (fall === undefined) return '';
-  return fall.steps === null ? 'x' : `${judgedBy === 'simulator' ? '~' : ''}${fall.steps}`;
+function matrixCell({ falls, judgedBy }: MatrixRow, property: string): string {
+  const violation = falls.find(({ by }) => by === property);
+  if (violation === undefined) return '';
+  return violation.steps === null ? 'x' : `${judgedBy === 'simulator' ? '~' : ''}${violation.steps}`;
 }
 
 const inWords = ({ by, steps }: Fall): string => (steps === null ? by : `${by} ${steps}`);

@@ -1,6 +1,7 @@
 /**
- * The generated tables inside written pages; `HEADS` has their kinds. A line such as `<!-- fields of docs/system.schema.json#/ -->` names
- * the source of the table below it, so each description stands once, where an editor shows it too.
+ * Generates the Markdown tables inside hand-written pages, for `npm run generate -- pages`. A line such as `<!-- fields of docs/system.schema.json#/ -->`
+ * names the kind (see `HEADS`) and the source of the table below it. A source is a schema, or TypeScript whose comments are read by regular expressions, so
+ * each description is written once, where an editor shows it too.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -9,7 +10,7 @@ import { pathToFileURL } from 'node:url';
 import * as z from 'zod';
 import { ROUTE_NAMES, rowsOfBugs } from './verdict-table.ts';
 
-type Row = readonly [name: string, ...cells: string[]];
+type TableRow = readonly [name: string, ...cells: string[]];
 
 const HEADS = {
   fields: ['Field', 'Meaning'],
@@ -43,11 +44,11 @@ const exportsOf = <Value>(file: string): Promise<Record<string, Value>> => impor
 
 const inOneLine = (comment: string): string => comment.replace(/\s*\n *\*? */g, ' ').trim();
 
-/** The entries of a registry, which is a constant object. Each must have a comment. */
-function rowsOfRegistry(file: string, constant: string): readonly Row[] {
+/** Reads the entries of a constant object, each of which must have a comment. */
+function rowsOfRegistry(file: string, constant: string): readonly TableRow[] {
   const body =
     new RegExp(`^(?:export )?const ${constant} = {$[^]*?^}`, 'm').exec(readFileSync(file, 'utf8'))?.[0] ?? '';
-  return [...body.matchAll(ENTRY)].map(({ groups = {} }): Row => {
+  return [...body.matchAll(ENTRY)].map(({ groups = {} }): TableRow => {
     const { comment, name = '' } = groups;
     if (comment === undefined) throw new Error(`${file}: ${name} of ${constant} needs a comment`);
     return [name, inOneLine(comment)];
@@ -55,9 +56,9 @@ function rowsOfRegistry(file: string, constant: string): readonly Row[] {
 }
 
 /** The required params come from the method's schema. Its comment tells of the optional ones. */
-async function rowsOfMethods(file: string, constant: string): Promise<readonly Row[]> {
+async function rowsOfMethods(file: string, constant: string): Promise<readonly TableRow[]> {
   const exported = await exportsOf<Record<string, { readonly params: z.ZodObject }>>(file);
-  return rowsOfRegistry(file, constant).map(([name, ...meaning]): Row => {
+  return rowsOfRegistry(file, constant).map(([name, ...meaning]): TableRow => {
     const params = Object.entries(exported[constant]?.[name]?.params.shape ?? {});
     const required = params.filter(([, schema]) => !(schema instanceof z.ZodOptional)).map(([param]) => `\`${param}\``);
     return [name, required.join(', ') || 'none', ...meaning];
@@ -65,10 +66,10 @@ async function rowsOfMethods(file: string, constant: string): Promise<readonly R
 }
 
 /** The members of an interface that have a comment. Those of an object inside it are named like `network.order`. */
-function rowsOfInterface(file: string, name: string): readonly Row[] {
+function rowsOfInterface(file: string, name: string): readonly TableRow[] {
   const body = new RegExp(`^(?:export )?interface ${name}\\b[^]*?^}`, 'm').exec(readFileSync(file, 'utf8'))?.[0] ?? '';
   const path: string[] = [];
-  return [...body.matchAll(MEMBER)].flatMap(({ groups = {} }): Row[] => {
+  return [...body.matchAll(MEMBER)].flatMap(({ groups = {} }): TableRow[] => {
     const { comment, indent = '', name: member = '' } = groups;
     const depth = indent.length / 2 - 1;
     path.splice(depth, path.length, member);
@@ -77,31 +78,31 @@ function rowsOfInterface(file: string, name: string): readonly Row[] {
   });
 }
 
-/** A pointer goes on inside a zod schema as it would in its JSON Schema. */
+/** Follows one key of a JSON pointer. A zod schema is converted to its JSON Schema on the way. */
 function childOf(parent: unknown, key: string): unknown {
   const child: unknown = Reflect.get(Object(parent), key);
   return child instanceof z.ZodType ? z.toJSONSchema(child, { io: 'input', unrepresentable: 'any' }) : child;
 }
 
 /** `pointer` leads to the schema of an object, as in `/properties/effects/items`. In a module it begins with an export. */
-async function rowsOfSchema(file: string, pointer: string): Promise<readonly Row[]> {
+async function rowsOfSchema(file: string, pointer: string): Promise<readonly TableRow[]> {
   const keys = pointer.split('/').filter((key) => key !== '');
   const root: unknown = file.endsWith('.json') ? JSON.parse(readFileSync(file, 'utf8')) : await exportsOf(file);
   const schema = keys.reduce(childOf, root) as JsonSchema | undefined;
-  return Object.entries(schema?.properties ?? {}).map(([name, { description, default: value }]): Row => {
+  return Object.entries(schema?.properties ?? {}).map(([name, { description, default: value }]): TableRow => {
     if (description === undefined) throw new Error(`${file}#${pointer}: ${name} needs a description`);
     return [name, value === undefined ? description : `${description} Default: \`${JSON.stringify(value)}\`.`];
   });
 }
 
 /** For each name, the constant has a string, or an object with a `text`. */
-async function rowsOfTexts(file: string, constant: string): Promise<readonly Row[]> {
+async function rowsOfTexts(file: string, constant: string): Promise<readonly TableRow[]> {
   const entries: Record<string, string | { readonly text: string }> = Object(await exportsOf(file))[constant] ?? {};
   return Object.entries(entries).map(([name, entry]) => [name, typeof entry === 'string' ? entry : entry.text]);
 }
 
 /** Of the overloads of a function, the last one is the most general, so its comment counts. */
-function rowsOfFunctions(file: string): readonly Row[] {
+function rowsOfFunctions(file: string): readonly TableRow[] {
   const summaries = new Map<string, string>();
   for (const { groups = {} } of readFileSync(file, 'utf8').matchAll(FUNCTION_WITH_EXAMPLE)) {
     const { name = '', summary = '' } = groups;
@@ -111,13 +112,13 @@ function rowsOfFunctions(file: string): readonly Row[] {
 }
 
 /** A source may end in `only` or `without` and some names, so that fields which several objects share stand in one table. */
-function selected(rows: readonly Row[], [selection, ...names]: readonly string[]): readonly Row[] {
+function selected(rows: readonly TableRow[], [selection, ...names]: readonly string[]): readonly TableRow[] {
   const unknown = names.find((name) => !rows.some(([each]) => each === name));
   if (unknown !== undefined) throw new Error(`there is no field ${unknown}`);
   return rows.filter(([name]) => names.includes(name) === (selection === 'only'));
 }
 
-async function rowsOf(kind: Kind, source: string): Promise<readonly Row[]> {
+async function rowsOf(kind: Kind, source: string): Promise<readonly TableRow[]> {
   const [path = '', ...selection] = source.split(' ');
   const [file = '', place = ''] = path.split('#');
   const namesAnInterface = /^[A-Z][a-z]/.test(place);
@@ -135,14 +136,14 @@ async function rowsOf(kind: Kind, source: string): Promise<readonly Row[]> {
 }
 
 /** The first cell of each row is set as code. */
-export function markdownTable(head: readonly string[], rows: readonly Row[]): string {
+export function markdownTable(head: readonly string[], rows: readonly TableRow[]): string {
   const cells = [head, head.map(() => '---'), ...rows.map(([name, ...rest]) => [`\`${name}\``, ...rest])];
   return cells.map((row) => `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`).join('\n');
 }
 
 /** One table may have several sources, with ` + ` between them. */
 export async function tableOf(kind: Kind, sources: string): Promise<string> {
-  const rows: Row[] = [];
+  const rows: TableRow[] = [];
   for (const source of sources.split(' + ')) {
     const own = await rowsOf(kind, source);
     if (own.length === 0) throw new Error(`there are no ${kind} of ${source}`);
@@ -151,7 +152,7 @@ export async function tableOf(kind: Kind, sources: string): Promise<string> {
   return markdownTable(HEADS[kind], rows);
 }
 
-/** The pages that have such tables, by their paths from the root, each as it should be. */
+/** Returns the path and the updated text of each page that has such tables. */
 export async function pagesWithTables(): Promise<readonly (readonly [path: string, text: string])[]> {
   const names = readdirSync('docs', { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
   const pages: [string, string][] = [];

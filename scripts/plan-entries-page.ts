@@ -1,6 +1,7 @@
 /**
- * `docs/generated/plan-entries.md`: the entries of fault plans. Their names and fields come from the tables by which plans are read and
- * drawn. The compiler demands a meaning here for each name.
+ * Renders `docs/generated/plan-entries.md`; `npm run generate -- pages` writes it. A fault plan is a list of faults and settings for the simulator, which a
+ * test writes down or fast-check draws. The names and fields of the entries come from the tables by which plans are read. Their meanings are here, and the
+ * compiler demands one for each name.
  */
 import { readFileSync } from 'node:fs';
 import { readCompositeDocument } from '../model/composite/composite-document.ts';

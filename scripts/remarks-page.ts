@@ -1,4 +1,7 @@
-/** `docs/generated/remarks.md`: each id of a warning, a gap or a note, in the words of `finality explain`. */
+/**
+ * Renders `docs/generated/remarks.md`; `npm run generate -- pages` writes it. A remark is a line of a report beside the verdict: a warning, a gap in what was
+ * tested, or a note. The page has each id with the texts that `finality explain` prints.
+ */
 import { REMARK_ADVICE } from '../properties/results/remarks/advice/index.ts';
 import type { RemarkTable } from '../properties/results/remarks/definition.ts';
 import { EFFECTS_REMARKS } from '../properties/results/remarks/effects.ts';

@@ -1,4 +1,4 @@
-/** What `npm run bench` and `npm run generate` share: the first argument chooses a command, which gets the other arguments. */
+/** Implements what `npm run bench` and `npm run generate` share: the first argument chooses a command, which gets the other arguments. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 

@@ -27,6 +27,7 @@ interface ExampleChild {
   };
   readonly ttl_ms: number;
   readonly generation: number;
+  /** The child's act, which the Internet-Draft calls its CAD. */
   readonly cad: JsonObject;
 }
 
@@ -37,7 +38,7 @@ const EXAMPLE_SEED = createHash('sha256')
 /** RFC 8410: the fixed start of an unencrypted PKCS #8 Ed25519 key, before its 32 bytes of seed. */
 const PKCS8_START = Buffer.from('302e020100300506032b657004220420', 'hex');
 
-/** 2026-09-21T14:13:20Z, the week after the draft's own date. */
+/** This is 2026-09-21T14:13:20Z, the week after the Internet-Draft's own date. */
 const ISSUED_AT = 1_790_000_000_000;
 const TEN_MINUTES = 600_000;
 const ISSUER = 'ped.example';

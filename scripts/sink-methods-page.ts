@@ -1,4 +1,7 @@
-/** `docs/generated/sink-methods.md`: the methods and capabilities of a sink's contract, from the comments beside their schemas. */
+/**
+ * Renders `docs/generated/sink-methods.md`; `npm run generate -- pages` writes it. `tableOf` (page-tables.ts) makes each table from the comments and
+ * descriptions of a constant in the sink's contract, which `FILE#NAME` names.
+ */
 import { tableOf } from './page-tables.ts';
 
 const CONTRACT = 'conformance/kit/contract';

@@ -1,4 +1,7 @@
-/** docs/generated/switches.md: the table of switches and engines. */
+/**
+ * Renders `docs/generated/switches.md`, which says for each switch how each engine (such as the simulator or the model checker) supports it: it models the
+ * switch, the switch is irrelevant to it, or one value leaves properties not judged. `npm run generate -- pages` writes the page.
+ */
 import { type CompositeSwitchName, SWITCHES } from '../model/composite/switches.ts';
 import { ENGINES, type Support, SWITCH_SUPPORT } from '../sims/systems/composite/switch-support.ts';
 

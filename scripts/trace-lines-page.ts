@@ -1,4 +1,8 @@
-/** `docs/generated/trace-lines.md`: every line that a trace may have, from the schema of observations. */
+/**
+ * Renders `docs/generated/trace-lines.md`, with every kind of line that a trace may have; `npm run generate -- pages` writes it. Each `Option` of the
+ * observations' schema is one kind, and `envelope` has the fields that all share. The sections rely on the order of the schema: the kinds of composites come
+ * before `task.delegated`.
+ */
 import * as z from 'zod';
 import { observationSchema } from '../model/observation.ts';
 import { envelope } from '../model/observation-envelope.ts';

@@ -1,4 +1,8 @@
-/** The table "One bug, one verdict": the format of its file, and its rows in the manual. */
+/**
+ * Reads test/conformance/hooks/one-verdict/table.json, for its tests and for the table in docs/generated/hooks-checks.md. The same bugs are planted in one
+ * wallet whose money lies in different places, such as PostgreSQL or Redis. Each place is a `Route` and a column, and a cell says how the suite for hooks
+ * fares on that bug there.
+ */
 import { readFileSync } from 'node:fs';
 import * as z from 'zod';
 
@@ -34,7 +38,7 @@ const cell = z.union([
 ]);
 
 export const verdictTableSchema = z.strictObject({
-  /** A record with these keys must have every one of them. */
+  /** `routes` must have a cell for every route, since zod demands all keys of an enum. */
   bugs: z.record(text, z.strictObject({ ...design, routes: z.record(route, cell) })),
   rightDesigns: z.record(text, z.strictObject({ ...design, form, routes: z.array(route) })),
 });

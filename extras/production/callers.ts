@@ -1,11 +1,14 @@
-/** How the sidecar, the log server and the coordinator know who calls them: by the tokens in a file of callers. */
+/**
+ * Authenticates who calls the sidecar, the log server or the coordinator, by the tokens in a file of callers such as `{"coordinator": ["TOKEN"], "service":
+ * ["TOKEN"]}`. The `service` is the user's own application.
+ */
 import { hash } from 'node:crypto';
 import { isObject } from '../../conformance/io/values.ts';
 
 const CALLERS = ['coordinator', 'service'] as const;
 export type Caller = (typeof CALLERS)[number];
 
-/** Takes the header `Authorization`: a bearer token, or the same as the password of any user. */
+/** Returns the caller for an `Authorization` header, which has the token as a bearer token, or as the password of any user. */
 export type Recognise = (authorization: string | undefined) => Caller | undefined;
 
 export interface Callers {

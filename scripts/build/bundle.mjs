@@ -1,4 +1,5 @@
-// The library and the command. They are one bundle in chunks, so each module and its state exist once.
+// Bundles the library and the command for build.mjs, and converts the library to CommonJS. Both are one bundle in chunks, so each module and its state exist
+// once. `ENTRIES` are the sources of the package's subpaths.
 import { chmodSync, readFileSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -35,7 +36,10 @@ const ownFastCheck = {
   },
 };
 
-/** esbuild runs a bundled module only at its first `require`. So each namespace that this file imports becomes one that waits for its use. */
+/**
+ * Makes the roles load lazily. esbuild runs a bundled module only at its first `require`, so each namespace import of runs/role-named.ts becomes a proxy that
+ * requires its module on use.
+ */
 const deferredRoles = {
   name: 'deferred roles',
   setup: ({ onLoad }) =>
@@ -48,7 +52,10 @@ const deferredRoles = {
     })),
 };
 
-/** Jest's `resetModules` forgets the loaded files. An engine that loads later must still get the classes and the state that the test has. */
+/**
+ * Wraps a chunk so that it runs only once. Jest's `resetModules` forgets the loaded files, and an engine that loads later must still get the classes and the
+ * state that the test has.
+ */
 const runningOnce = (
   name,
   code,
@@ -104,6 +111,6 @@ export async function writeCommonJs(folder, { metafile }) {
     }),
   );
   write(join(folder, COMMONJS, 'package.json'), '{ "type": "commonjs" }\n');
-  /** For `conformance/io/libraries/native.ts`. */
+  /** `conformance/io/libraries/native.ts` uses this file for a real `import()`. */
   write(join(folder, 'bin', 'import.cjs'), 'module.exports = (specifier) => import(specifier);\n');
 }

@@ -1,4 +1,4 @@
-// The independent checker as one file of plain JavaScript, which `node` runs on a file of tables.
+// Bundles the independent checker (checker/README.md) for build.mjs, as one file of plain JavaScript that `node` can run without this package.
 import { build } from 'esbuild';
 
 export const buildChecker = (folder) =>

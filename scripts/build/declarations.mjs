@@ -1,4 +1,5 @@
-// The declarations that the subpaths of the package reach. They lie beside the CommonJS, since an ES module can import those.
+// Writes the type declarations for build.mjs. It runs tsc, and keeps only the files that the package's subpaths (`ENTRIES`) reach. They lie beside the
+// CommonJS, since an ES module can import those, and each subpath gets a small file that re-exports them.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync } from 'node:fs';

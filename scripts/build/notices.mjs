@@ -1,9 +1,10 @@
-// The licences of all packages of which a bundle has code.
+// Writes THIRD-PARTY-NOTICES.txt for build.mjs, with the licence of each package of which a bundle has code. The build fails on a licence that is not
+// permissive.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { write } from './shared.mjs';
 
-/** A notice is all that these ask for. */
+/** These licences ask only for a notice. */
 const PERMISSIVE = /^(MIT|ISC|0BSD|BSD-[23]-Clause|Apache-2\.0)$/;
 const PACKAGE_FOLDER = /^.*node_modules\/(@[^/]+\/)?[^/]+/;
 
@@ -17,7 +18,7 @@ function noticeOf(folder) {
   return `== ${name} ${version} (${license}) ==\n\n${texts.join('\n\n') || withoutText}\n`;
 }
 
-/** `results`: those of esbuild, with their metafiles. */
+/** `results` are the results of esbuild, with their metafiles. */
 export function writeNotices(folder, results) {
   const outputs = results.flatMap(({ metafile }) => Object.values(metafile.outputs));
   const sources = outputs.flatMap(({ inputs }) => Object.keys(inputs));

@@ -1,4 +1,4 @@
-// What the parts of the build have in common.
+// Holds what the parts of the build share: the entry points, which come from package.json, and the options of esbuild.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
@@ -10,13 +10,13 @@ export const ENTRIES = Object.values(exports).flatMap((each) => /^\.\/dist\/(.+)
 /** The folder of a build that has the library once more, as CommonJS. */
 export const COMMONJS = 'cjs';
 
-/** They are installed for our declarations and examples. zod loads faster from a bundle, and Jest cannot load canonicalize. */
+/** These are dependencies only for our declarations and examples. zod loads faster from a bundle, and Jest cannot load canonicalize. */
 const ALWAYS_BUNDLED = ['canonicalize', 'zod'];
 
 /** Names are kept and lines are short, so that stack traces are readable. */
 export const COMPACT = { minifySyntax: true, minifyWhitespace: true, lineLimit: 200 };
 
-/** Options of esbuild that bundle all development dependencies, and of the others only these. */
+/** Returns options of esbuild that bundle all development dependencies, and of the other dependencies only those that are named. */
 export const bundling = (...bundled) => ({
   ...COMPACT,
   bundle: true,

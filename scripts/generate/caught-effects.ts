@@ -1,6 +1,7 @@
 /**
- * Searches for known faults anew, and writes the schedules that it finds to `caught-by.json`:
- * `npm run generate -- caught-effects [BATCH [FAULT…]]`. A fault that the search misses keeps its schedule, and the exit code is then 1.
+ * `npm run generate -- caught-effects [BATCH [FAULT…]]` runs the search of `test effects` on programs with known bugs, and records the failing schedule of
+ * each in its batch's `caught-by.json`, for tests to replay. A batch is a folder of such programs. A schedule counts only if it violates a rule that the bug
+ * is known to violate (`namesHarmOf`). A bug that the search misses keeps its old schedule, and the exit code is then 1.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,7 @@
 /**
- * `npm run generate -- caught-hooks [PATTERN]` writes `caught-by.json` for the faulty hooks whose `BATCH/NAME` matches. A recorded case stays
- * while it catches the fault. Otherwise the case of the first run is tried, and then the default run until a case fails.
+ * `npm run generate -- caught-hooks [PATTERN]` records in `caught-by.json` which case catches each set of faulty hooks in the tests' corpus, so that a test
+ * needs to run only that case. PATTERN selects by `BATCH/NAME`, where a batch is a folder of the corpus. A recorded case stays while it catches the bug.
+ * Otherwise the case that failed in the first run ever is tried, and then the default run until a case fails.
  */
 
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
@@ -13,7 +14,7 @@ import {
 } from '../../test/conformance/hooks/model-written-hooks.ts';
 import { matching } from '../matching.ts';
 
-/** The first case that fails, if the run blames a faulty hook first. */
+/** Returns the first case that fails, provided that the first hook which the run blames is a faulty one. */
 async function catchOf(hooks: Hooks, options: ConformanceOptions): Promise<string | undefined> {
   const { result } = await testHooks(hooks, options);
   const [blamed = ''] = hooksBlamedIn(result);

@@ -1,4 +1,7 @@
-/** `npm run generate -- caught-parties` records the first test of a default run that each wrong program of test/corpus/party fails. */
+/**
+ * `npm run generate -- caught-parties` runs `test party` on each faulty program of test/corpus/party, and records the first test that fails, so that our tests
+ * need to repeat only that one. `modelThatReachesFault` gives the options of a model in which the program's bug can show.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

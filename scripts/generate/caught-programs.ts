@@ -1,7 +1,7 @@
 /**
- * `npm run generate -- caught-programs BATCH [VARIANT…]` plays the suite on model-written programs: every case on a right
- * one, and on a faulty one until a case fails. The result goes to `caught-by.json`, and to `first-run.json` if that has
- * none yet. The environment variable `CASES` limits later runs to the ids that match it.
+ * `npm run generate -- caught-programs BATCH [VARIANT…]` runs a role's cases on a batch (a folder) of model-written programs: all cases on a correct one, and
+ * on a faulty one, which has `breaks`, until a case fails. The clauses that each case finds violated go to `caught-by.json`, and also to `first-run.json` if
+ * that has no entry for the program yet. The environment variable `CASES` limits later runs to the ids that match it.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,7 @@
 /**
- * `npm run generate -- caught-sinks [PATTERN]` writes `test/corpus/sink/caught-by.json` for the faulty sinks whose `BATCH/NAME` matches.
- * A recorded case stays while it breaks a clause that the fault is labelled with. Otherwise all cases are run.
+ * `npm run generate -- caught-sinks [PATTERN]` records in `test/corpus/sink/caught-by.json` which case catches each faulty sink, so that a test needs to run
+ * only that case. PATTERN selects by `BATCH/NAME`, where a batch is a folder of the corpus. A case counts if it fails on a clause that the sink's bug is
+ * labelled with (`names`). A recorded case stays while it counts, and otherwise all cases are run.
  */
 import { writeFileSync } from 'node:fs';
 import { SINK } from '../../conformance/sink/role.ts';
@@ -19,11 +20,11 @@ import { matching } from '../matching.ts';
 
 const RECORD = new URL('../../test/corpus/sink/caught-by.json', import.meta.url);
 
-interface Fault extends LabelledFault {
+interface BatchFault extends LabelledFault {
   readonly batch: string;
 }
 
-async function caseThatCatches(fault: Fault): Promise<string | undefined> {
+async function caseThatCatches(fault: BatchFault): Promise<string | undefined> {
   const { batch, name } = fault;
   const catches = (result: CaseResult | undefined): boolean =>
     result?.verdict.verdict === 'failed' && names(fault, result);
@@ -35,7 +36,7 @@ async function caseThatCatches(fault: Fault): Promise<string | undefined> {
   return cases.find(catches)?.id;
 }
 
-function record({ batch, name }: Fault, id: string): void {
+function record({ batch, name }: BatchFault, id: string): void {
   const before = caughtBy();
   const after = { ...before, [batch]: { ...before[batch], [name]: id } };
   writeFileSync(RECORD, `${JSON.stringify(after, null, 2)}\n`);

@@ -1,4 +1,7 @@
-/** Writes `conformance/sink/cases/child-paths.ts`: `npm run generate -- child-paths`, then `npm run format`. */
+/**
+ * `npm run generate -- child-paths` writes `conformance/sink/cases/child-paths.ts`, the paths through the model's child machine that the sink suite runs as
+ * cases. Run `npm run format` afterwards.
+ */
 import { writeFileSync } from 'node:fs';
 import { childPathsFile } from '../../test/conformance/sink/path-cover.ts';
 

@@ -1,4 +1,7 @@
-/** `npm run generate -- draws [BUILT]` adds the golden values of new arbitraries, from the sources or from a built checkout. */
+/**
+ * `npm run generate -- draws [BUILT]` records the values that our fast-check arbitraries draw, so that a test notices if they change. It only adds arbitraries
+ * that have no entry yet. They come from the sources, or from the built checkout in the folder BUILT.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { ARBITRARIES, type Draws, drawsOf, GOLDEN_DRAWS, type Library } from '../../test/released/draws.ts';

@@ -1,6 +1,6 @@
 /**
- * `npm run generate -- engine-pictures` writes the pictures of docs/extras/sagas/engines.md: for DBOS and Restate the report of a saga that is killed after
- * its payment, as one writes it at first and as written right.
+ * `npm run generate -- engine-pictures` takes the screenshots of docs/extras/sagas/engines.md. For the workflow engines DBOS and Restate, each shows the
+ * report of a saga that is killed after its payment: once for the naive starter (`at-first`), which must fail, and once for the correct one.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

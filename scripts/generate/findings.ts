@@ -1,4 +1,7 @@
-/** `npm run generate -- findings` writes the review of the Internet-Draft. If the command fails, the page stays as it is. */
+/**
+ * `npm run generate -- findings` writes the output of `finality findings`, our review of the Internet-Draft, to docs/generated/findings.md. If the command
+ * fails, the page stays as it is.
+ */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -1,6 +1,7 @@
 /**
- * Prints the history of one run, in the form of the files in `histories/`:
- * `npm run -s generate -- history FILE 'reply-lost at charge.do#1'`. Each further argument is one more fault.
+ * `npm run -s generate -- history FILE 'reply-lost at charge.do#1'` runs the effects file FILE under these faults, one for each argument, and prints the
+ * recorded history with the rules that it violates. The output has the form of the fixtures in `histories/`. A run without faults comes first, since a run
+ * with faults builds on it.
  */
 import { dirname, resolve } from 'node:path';
 import { faultNameSchema } from '../../conformance/harness/search/faults.ts';
@@ -20,7 +21,7 @@ const schedule = faults.map((text) => {
 const spec = await specFrom(path, { yesSandbox: true });
 let stored = '';
 
-/** The usual driver, which also keeps the history of its run. */
+/** Returns the usual driver, changed so that it also keeps the history of its run in `stored`, with secrets scrubbed. */
 function open(context: RunContext) {
   const driver = driverFor(context);
   const run = driver.run.bind(driver);

@@ -1,6 +1,6 @@
 /**
- * Records the mutation table for `test/runs/authors/mutations/judge-mutation.slow.test.ts` and writes its page:
- * `npm run generate -- mutations`.
+ * `npm run generate -- mutations` pipes the JSON of `finality mutate --simulate` into this script. It records which properties catch each mutation, for
+ * `test/runs/authors/mutations/judge-mutation.slow.test.ts`, and writes the page about that.
  */
 import { writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';

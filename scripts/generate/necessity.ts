@@ -1,6 +1,7 @@
 /**
- * Records the matrix of the reference for `test/runs/authors/mutations/matrix.full.test.ts` and writes its page:
- * `npm run generate -- necessity`.
+ * `npm run generate -- necessity` pipes the JSON of `finality mutate` into this script. That is the matrix of which property catches which mutation of the
+ * reference draft, and of what each rule is needed for. The script records it, one row on a line, for `test/runs/authors/mutations/matrix.full.test.ts`, and
+ * writes its page.
  */
 import { writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';

@@ -1,5 +1,6 @@
 /**
- * Writes the generated pages in `docs/`, except the mutation table: `npm run generate -- pages`. Tests compare them with the code.
+ * `npm run generate -- pages` writes the schemas, pages, pictures and tables in `docs/` that need no long run. Tests compare them with the code. The schemas
+ * come first, since some tables are read from those files.
  */
 import { writeFileSync } from 'node:fs';
 import { commandsPage } from '../commands-page.ts';

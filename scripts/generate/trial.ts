@@ -1,6 +1,7 @@
 /**
- * `npm run generate -- trial PATTERN` plays a default run with `--fail-fast` on the programs whose `ROLE/BATCH/NAME` matches. The
- * result goes to `caught-by.json`, and to `first-run.json` if that has none yet.
+ * `npm run generate -- trial PATTERN` runs the default suite with `--fail-fast` on the programs of the tests' corpus whose `ROLE/BATCH/NAME` matches, where a
+ * batch is a folder of programs. The case or schedule that first catches a program's bug goes to `caught-by.json`. The violated clauses go to `first-run.json`
+ * if that has no entry yet, so it keeps what the suite found before it was tuned to the program.
  */
 
 import { CAUGHT_BY, catchesIn, FIRST_RUN, PROGRAMS, played } from '../../test/conformance/programs.ts';

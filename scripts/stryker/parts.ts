@@ -1,6 +1,6 @@
 /**
- * The files of the README's table "Where the core is", each with the quick tests that state its rules. Tests of digests
- * and golden files are left out, since they notice every edit and say nothing about it.
+ * Lists the files that `npm run stryker` mutates, which are those of the README's table "Where the core is", each with the quick tests that state its rules.
+ * The keys are the names on the command line. Tests of digests and golden files are left out, since they notice every edit and say nothing about it.
  */
 export interface Part {
   readonly source: string;

@@ -1,5 +1,5 @@
 /**
- * Asks the agent to compensate the newest task of a `TaskSequence`, and keeps the answers, which sights.ts then checks. questions.ts defines the variants of
+ * Asks the agent to compensate the newest task of a `TaskSequence`, and keeps the answers, which expectation-checker.ts then checks. questions.ts defines the variants of
  * the question, such as one under another idempotency key.
  */
 

@@ -44,33 +44,33 @@ const hasCrowd = (steps: readonly Step[]): boolean => steps.some((step) => 'step
 export const isAlone = (each: AgentCase): boolean =>
   kills(each) || (each.drawn?.others.length ?? 0) > BUSY_TASK_COUNT || hasCrowd(each.steps);
 
-type Drawn = AgentCase['drawn'];
+type GeneratedOptions = AgentCase['drawn'];
 
 /** Takes the steps of one task sequence. `play` may be called again with further steps. */
 class StepRunner {
   /** Why the steps did not bring about what the case is for. */
   missed: string | undefined;
-  private readonly lane: Lane;
-  private readonly drawn: Drawn;
+  private readonly sequence: Lane;
+  private readonly drawn: GeneratedOptions;
   private readonly asking: Asking;
-  private readonly sights: Sights;
+  private readonly checker: Sights;
   private readonly crowd: StepRunner[] = [];
   private isOver = false;
 
-  constructor(lane: Lane, drawn: Drawn, isUnderLoad = drawn !== undefined) {
-    this.lane = lane;
+  constructor(sequence: Lane, drawn: GeneratedOptions, isUnderLoad = drawn !== undefined) {
+    this.sequence = sequence;
     this.drawn = drawn;
-    this.asking = new Asking(lane);
-    this.sights = new Sights(lane, this.asking, isUnderLoad);
+    this.asking = new Asking(sequence);
+    this.checker = new Sights(sequence, this.asking, isUnderLoad);
   }
 
   /** Without the extension, a case ends where it would ask for compensation. Faults are injected only into the main sequence. */
   async play(steps: readonly Step[]): Promise<void> {
-    const { lane, drawn, asking } = this;
-    const { trial } = lane;
+    const { sequence, drawn, asking } = this;
+    const { trial } = sequence;
     for (const step of steps) {
       if ('do' in step && step.do === 'ask')
-        this.isOver ||= trial.card.extension === undefined || (drawn !== undefined && lane.isForgotten);
+        this.isOver ||= trial.card.extension === undefined || (drawn !== undefined && sequence.isForgotten);
       if (this.isOver || trial.failures.length > 0) return;
       if ('see' in step) await this.see(step).catch(this.rethrowUnlessGenerated);
       else if (step.do === 'crowd') await this.inCrowd(step);
@@ -79,20 +79,20 @@ class StepRunner {
       else if (step.do === 'look whether a cancel stops a task') await this.lookForAStop();
       else {
         const { restarts } = trial;
-        if (drawn !== undefined && lane.isFirst) await injectFault(step, lane, asking, drawn);
-        await runAction(step, lane, asking).catch(this.rethrowUnlessGenerated);
+        if (drawn !== undefined && sequence.isFirst) await injectFault(step, sequence, asking, drawn);
+        await runAction(step, sequence, asking).catch(this.rethrowUnlessGenerated);
         if (drawn !== undefined && trial.restarts > restarts) await this.see(CARD_FOLLOWS);
       }
     }
   }
 
   private async inCrowd({ count, isNew, steps }: Extract<Step, { readonly do: 'crowd' }>): Promise<void> {
-    const { crowd, lane } = this;
+    const { crowd, sequence } = this;
     if (isNew)
-      crowd.push(...Array.from({ length: count }, () => new StepRunner(new Lane(lane.trial, true), undefined, true)));
+      crowd.push(...Array.from({ length: count }, () => new StepRunner(new Lane(sequence.trial, true), undefined, true)));
     const waiting = crowd.slice(-count);
     const acts = steps.flatMap((step) => ('do' in step ? (VERBS_FOR_THE_STORY[step.do] ?? []) : []));
-    lane.tell(
+    sequence.tell(
       'delegator',
       `${acts.join(', ')} ${count} ${isNew ? 'further' : 'of those'} ${count === 1 && isNew ? 'task' : 'tasks'}`,
     );
@@ -103,15 +103,15 @@ class StepRunner {
   }
 
   private async lookAtCrowd(): Promise<void> {
-    const tasks = await Promise.all(this.crowd.map(({ lane }) => lane.look()));
+    const tasks = await Promise.all(this.crowd.map(({ sequence }) => sequence.look()));
     const { length: ended } = tasks.filter((task) => task === undefined || isTerminal(task));
     if (ended > 0)
       this.missed = `${ended} of ${tasks.length} other tasks were over when the last one began: give an --order that takes longer`;
   }
 
   private async lookForAStop(): Promise<void> {
-    if (!this.sights.hasSeenAStop) await this.play([begin('before any effect'), ...CANCELED]);
-    if (!this.sights.hasSeenAStop) this.missed = NO_CANCEL_TOOK_EFFECT;
+    if (!this.checker.hasSeenAStop) await this.play([begin('before any effect'), ...CANCELED]);
+    if (!this.checker.hasSeenAStop) this.missed = NO_CANCEL_TOOK_EFFECT;
   }
 
   /** An agent may forget a task by itself (section 6.6 of the extension), though not in a restart. */
@@ -122,21 +122,21 @@ class StepRunner {
       throw new NotApplicable('it has forgotten a task after later ones, which it should not and may');
   }
 
-  private async see({ see: sight, or: clause }: Extract<Step, { readonly see: string }>): Promise<void> {
-    const { trial } = this.lane;
+  private async see({ see: expectation, or: clause }: Extract<Step, { readonly see: string }>): Promise<void> {
+    const { trial } = this.sequence;
     /** Without a probe the check is skipped, but later steps still rely on the time that it would have waited. */
-    if (SEEN_BY_THE_PROBE.includes(sight) && !trial.hasProbe)
-      return sight === 'no effect has come since' ? trial.lull() : undefined;
-    const { harm, ...seen } = await this.sights.look(sight);
+    if (SEEN_BY_THE_PROBE.includes(expectation) && !trial.hasProbe)
+      return expectation === 'no effect has come since' ? trial.lull() : undefined;
+    const { harm, ...seen } = await this.checker.look(expectation);
     if (trial.failures.length > 0) return;
     if (!seen.ok) trial.harm = harm;
     trial.check({ clause, ...seen });
-    if (!seen.ok) this.lane.blame(seen.saw);
+    if (!seen.ok) this.sequence.blame(seen.saw);
   }
 
   /** A generated schedule goes on if its task ends sooner than planned: every later step is right for that task too. */
   private readonly rethrowUnlessGenerated = (error: unknown): void => {
-    if (this.drawn === undefined || !(error instanceof NotReached) || this.lane.tasks.length === 0) throw error;
+    if (this.drawn === undefined || !(error instanceof NotReached) || this.sequence.tasks.length === 0) throw error;
   };
 }
 
@@ -145,9 +145,9 @@ export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTr
   const first = new Lane(trial);
   first.hasOddIds = drawn?.hasOddIds === true;
   const others = (drawn?.others ?? []).map((other) => {
-    const lane = new Lane(trial);
-    lane.hasOddIds = other.hasOddIds;
-    return { ...other, runner: new StepRunner(lane, drawn) };
+    const sequence = new Lane(trial);
+    sequence.hasOddIds = other.hasOddIds;
+    return { ...other, runner: new StepRunner(sequence, drawn) };
   });
   for (const isRunning of [false, true])
     await Promise.all(
@@ -170,11 +170,11 @@ export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTr
 /** Injects the schedule's fault, if it has one here, as an extra request before the step's own. The step's request then is the retry. */
 async function injectFault(
   step: Step,
-  lane: Lane,
+  sequence: Lane,
   asking: Asking,
-  { injector, mayKill }: NonNullable<Drawn>,
+  { injector, mayKill }: NonNullable<GeneratedOptions>,
 ): Promise<void> {
-  const { trial } = lane;
+  const { trial } = sequence;
   const isQuestion = 'do' in step && step.do === 'ask' && step.question === 'as it should be';
   if (!isQuestion && !('do' in step && step.do === 'cancel' && step.data !== 'right, unless it has failed')) return;
   const names = Object.keys(FAULTS).filter((name) => mayKill || FAULTS[name]?.kills !== true);
@@ -183,9 +183,9 @@ async function injectFault(
   const { kills, isConcurrent } = FAULTS[fault] ?? {};
   const send = async (): Promise<void> => {
     if (isQuestion) return asking.ask('as it should be');
-    lane.cancels++;
-    lane.tell('delegator', 'cancels the task, and does not read the answer');
-    await trial.client.cancel(trial.card.address, lane.taskId, lane.revocation('right'));
+    sequence.cancels++;
+    sequence.tell('delegator', 'cancels the task, and does not read the answer');
+    await trial.client.cancel(trial.card.address, sequence.taskId, sequence.revocation('right'));
   };
   const sent = Promise.all(Array.from({ length: isConcurrent === true ? 3 : 1 }, send));
   await (fault === 'kill-during' ? Promise.race([sent, sleep(trial.longestCallMs / 4)]) : sent);
@@ -194,23 +194,23 @@ async function injectFault(
 }
 
 /** Returns the effects that are still applied of the canceled task, which is the first of the sequence. */
-const appliedEffects = async (lane: Lane) => (await lane.effects(lane.tasks[0])).filter(({ standing }) => standing);
+const appliedEffects = async (sequence: Lane) => (await sequence.effects(sequence.tasks[0])).filter(({ standing }) => standing);
 
-async function checkUndone(lane: Lane): Promise<void> {
-  await lane.trial.lull();
-  if ((await lane.look(lane.tasks[0]))?.state === 'completed') return;
-  const left = (await appliedEffects(lane)).flatMap(({ reference, fee }) => (fee === true ? [] : reference));
+async function checkUndone(sequence: Lane): Promise<void> {
+  await sequence.trial.lull();
+  if ((await sequence.look(sequence.tasks[0]))?.state === 'completed') return;
+  const left = (await appliedEffects(sequence)).flatMap(({ reference, fee }) => (fee === true ? [] : reference));
   const saw = `the canceled task has left ${left.join(', ') || 'nothing'} standing`;
-  lane.trial.check({ clause: 'A2A-UNDONE', ok: left.length === 0, saw, mayBeLate: true });
-  if (left.length > 0) lane.blame(saw);
+  sequence.trial.check({ clause: 'A2A-UNDONE', ok: left.length === 0, saw, mayBeLate: true });
+  if (left.length > 0) sequence.blame(saw);
 }
 
-async function warnOfAppliedEffects(lane: Lane): Promise<void> {
-  const { trial } = lane;
+async function warnOfAppliedEffects(sequence: Lane): Promise<void> {
+  const { trial } = sequence;
   /** An agent may forget a task that it has canceled. */
-  const { state = 'canceled' } = (await lane.look(lane.tasks[0])) ?? {};
+  const { state = 'canceled' } = (await sequence.look(sequence.tasks[0])) ?? {};
   if (state !== 'canceled') return;
-  const left = (await appliedEffects(lane)).map(({ reference }) => reference);
+  const left = (await appliedEffects(sequence)).map(({ reference }) => reference);
   if (left.length === 0) return void trial.story.tell('world', 'has nothing left of the task', 'effect');
   trial.story.warn(`still has ${left.join(', ')}`);
   const text = `after the cancel ${left.join(', ')} still ${left.length === 1 ? 'stands' : 'stand'}`;
@@ -220,18 +220,18 @@ async function warnOfAppliedEffects(lane: Lane): Promise<void> {
 
 function runAction(
   step: Extract<Step, { readonly do: 'begin' | 'cancel' | 'kill' | 'wait' | 'ask' }>,
-  lane: Lane,
+  sequence: Lane,
   asking: Asking,
 ): Promise<void> {
   switch (step.do) {
     case 'begin':
-      return lane.begin().then(() => reach(lane, step.until));
+      return sequence.begin().then(() => reach(sequence, step.until));
     case 'cancel':
-      return step.data === 'right, unless it has failed' ? lane.cancelUnlessFailed() : lane.cancel(step.data);
+      return step.data === 'right, unless it has failed' ? sequence.cancelUnlessFailed() : sequence.cancel(step.data);
     case 'kill':
-      return step.when === 'now' ? lane.trial.kill() : asking.killInTheReversal(step.when === 'in the second reversal');
+      return step.when === 'now' ? sequence.trial.kill() : asking.killInTheReversal(step.when === 'in the second reversal');
     case 'wait':
-      return reach(lane, step.until);
+      return reach(sequence, step.until);
     case 'ask':
       return asking.ask(step.question);
   }

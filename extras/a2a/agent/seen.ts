@@ -1,4 +1,4 @@
-/** Defines `Seen`, the result of checking one expectation, and the checks that need only one answer of the agent. sights.ts calls them. */
+/** Defines `Seen`, the result of checking one expectation, and the checks that need only one answer of the agent. expectation-checker.ts calls them. */
 
 import type { Check } from '../../../conformance/harness/trial.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';

@@ -76,9 +76,9 @@ export class Sights {
     this.earlierCard = sequence.trial.card;
   }
 
-  look(sight: Sight): Promise<Seen> {
+  look(expectation: Sight): Promise<Seen> {
     const work = this.asking.asked.find(({ reply }) => reply.kind === 'task');
-    if (work === undefined) return this.lookAt(sight);
+    if (work === undefined) return this.lookAt(expectation);
     const answer = { type: 'call.answered', call: 'question', outcome: 'new task' } as const;
     return Promise.resolve(
       this.checkByMonitors(answer, 'the question was taken for a new task', {
@@ -88,8 +88,8 @@ export class Sights {
     );
   }
 
-  private lookAt(sight: Sight): Promise<Seen> {
-    switch (sight) {
+  private lookAt(expectation: Sight): Promise<Seen> {
+    switch (expectation) {
       case 'the card is right':
         return this.card();
       case 'the card follows the earlier one': {

@@ -31,7 +31,7 @@ export const WATCH_MS = 5;
 
 const JUDGEMENT = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
 
-/** What the trial needs of a `TaskSequence` (lane.ts). */
+/** What the trial needs of a `TaskSequence` (task-sequence.ts). */
 interface TrackedSequence {
   crashed(): void;
   restarted(): void;
@@ -191,14 +191,14 @@ export class AgentTrial extends Trial<Target> {
     this.lastRequest = 'the restart';
     await this.server.kill();
     this.story.tell('agent', 'is killed', 'crash');
-    for (const lane of this.lanes) lane.crashed();
+    for (const sequence of this.lanes) sequence.crashed();
     await this.server.start();
     this.restarts++;
     const until = this.now() + this.options.responseTimeoutMs;
     while ((await this.readCard().catch(() => undefined)) === undefined && this.now() < until) await sleep(LOOK_MS);
     await this.readCard();
     this.story.tell('agent', 'is started again', 'restart');
-    for (const lane of this.lanes) lane.restarted();
+    for (const sequence of this.lanes) sequence.restarted();
   }
 
   async startProbe(): Promise<void> {
@@ -231,7 +231,7 @@ export class AgentTrial extends Trial<Target> {
 
   async end(): Promise<void> {
     try {
-      await Promise.all(this.lanes.map((lane) => lane.end()));
+      await Promise.all(this.lanes.map((sequence) => sequence.end()));
     } finally {
       this.over.abort();
       const left = this.probe === undefined ? undefined : this.shared.probe?.leave();

@@ -1,6 +1,6 @@
 /**
- * Defines a `Conduct`: the data that say how a mock agent responds. A step such as `agent({ onCancel: 'HTTP 503' })` changes it, and played-task.ts and
- * played-agent.ts act on it. Saved schedules contain these strings, and seeds depend on the order of `ON_QUESTION`.
+ * Defines a `Conduct`: the data that say how a mock agent responds. A step such as `agent({ onCancel: 'HTTP 503' })` changes it, and mock-task.ts and
+ * mock-agent.ts act on it. Saved schedules contain these strings, and seeds depend on the order of `ON_QUESTION`.
  */
 import * as z from 'zod';
 import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';

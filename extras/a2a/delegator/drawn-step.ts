@@ -1,5 +1,5 @@
 /**
- * Defines a step of a generated schedule, in the form that saved schedules store. drawn-scene.ts runs the steps, and skips one whose task was never ordered.
+ * Defines a step of a generated schedule, in the form that saved schedules store. run-generated.ts runs the steps, and skips one whose task was never ordered.
  * `task` and `agent` are numbers that identify a task and a mock agent. `distrust` withdraws the trusted card keys at the next restart.
  */
 import * as z from 'zod';

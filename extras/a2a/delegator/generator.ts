@@ -1,6 +1,6 @@
 /**
  * Generates and shrinks the random schedules of a delegator. A schedule interleaves the steps of up to 30 tasks with waits and kills. It has no expectations
- * of its own: drawn-scene.ts runs it, and the monitors check it. Seeds depend on the order of the lists and of the calls of `dice`, the seeded random source.
+ * of its own: run-generated.ts runs it, and the monitors check it. Seeds depend on the order of the lists and of the calls of `dice`, the seeded random source.
  */
 import * as z from 'zod';
 import type { Dice } from '../../../conformance/harness/search/dice.ts';

@@ -1,6 +1,6 @@
 /**
  * One task at the mock agent. It counts the calls that have arrived about the task, computes the reply that its `conduct` asks for, and reports to its
- * `witness`, which writes the trace. played-agent.ts handles HTTP, and calls `replyTo`. `Stated` names a kind of statement, such as "a receipt".
+ * `witness`, which writes the trace. mock-agent.ts handles HTTP, and calls `replyTo`. `Stated` names a kind of statement, such as "a receipt".
  */
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';

@@ -1,4 +1,7 @@
-/** The delegator's process in one trial: the calls to it that are open, its kills, and its restarts. */
+/**
+ * Sends the driver's calls to the delegator under test, and kills and restarts it. It tracks which calls are open, since a delegator may not respond while a
+ * mock agent withholds a response from it. `incarnations` is the session's handle on the process, and `pullPlug` kills that.
+ */
 import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { ParamsOf, ResultOf } from '../../../conformance/kit/contract/contract.ts';

@@ -1,4 +1,11 @@
-/** Why a delegator has broken a rule, as reason codes: by what its agent had last sent it about the task. */
+/**
+ * Chooses the reason codes (the diagnosis) for a property that a delegator has violated; trial.ts calls `reasonsOf`. It gives at most two: what the damage is,
+ * and what has probably caused it, judged by the last things that the agent sent. For example, a budget that is free right after a crash is
+ * `delegator/freed-after-restart`. Each function returns the first reason that fits, so the order of the tests matters.
+ *
+ * `account` is the monitors' summary of the delegation, and `dueOf` names the delegator's next duty in it. A response with `says` is a statement. `seqsOf`
+ * gives the trace indexes that the report highlights.
+ */
 import type { Observation, ObservationOf } from '../../../model/observation.ts';
 import { type DelegatorAccount, dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
 import type { PropertyId } from '../../../properties/property.ts';
@@ -7,21 +14,21 @@ import { type Card, factsOf } from './cards.ts';
 import { AT_FIRST } from './conduct.ts';
 import type { Flaw, Stated } from './statements.ts';
 
-type Answer = ObservationOf<'call.answered'>;
+type CallResponse = ObservationOf<'call.answered'>;
 type Line = Observation | undefined;
 
 export interface Breached {
   readonly property: PropertyId;
   readonly account: DelegatorAccount;
-  /** That of the task, up to the violation. */
+  /** The trace of this task, up to the violation. */
   readonly trace: readonly Observation[];
   /** How many tasks the trial has. */
   readonly tasks: number;
-  /** The card that its agent has now. */
+  /** The card that the task's agent serves at present. */
   readonly card: Card;
 }
 
-/** More tasks than a pool or a page may hold, and more tries than a limit may allow. */
+/** These are more tasks than a pool or a page may hold, and more tries than a limit may allow. */
 const [MANY_TASKS, MANY_TRIES] = [20, 8];
 /** The note in a trace that the agent answers no call from here on. */
 export const IS_GONE = 'is gone';
@@ -31,15 +38,15 @@ const LONGEST: Stated = 'a receipt for 1,000 effects';
 
 const seqsOf = (...lines: readonly Line[]): readonly number[] => lines.flatMap((line) => line?.seq ?? []);
 const isAfter = (one: Line, other: Line): boolean => (one?.seq ?? -1) > (other?.seq ?? -1);
-const isAnswer = (line: Observation): line is Answer => line.type === 'call.answered';
+const isAnswer = (line: Observation): line is CallResponse => line.type === 'call.answered';
 const lastOf = <Type extends Observation['type']>(trace: readonly Observation[], type: Type) =>
   trace.findLast((line): line is Extract<Observation, { type: Type }> => line.type === type);
 
-export function reasonsOf(breached: Breached): readonly Reason[] {
-  return [harmOf(breached), causeOf(breached)].filter((each) => each !== undefined);
+export function reasonsOf(violation: Breached): readonly Reason[] {
+  return [damageOf(violation), causeOf(violation)].filter((each) => each !== undefined);
 }
 
-function harmOf({ property, account }: Breached): Reason | undefined {
+function damageOf({ property, account }: Breached): Reason | undefined {
   const due = property === 'GATE-DUE' ? dueOf(account) : null;
   if (due === 'end' && account.owed.isRevoked) return reason('delegator/not-canceled', {});
   if (due === 'question') return reason('delegator/not-asked', {});
@@ -47,8 +54,8 @@ function harmOf({ property, account }: Breached): Reason | undefined {
   return due === 'release' ? reason('delegator/still-held', {}) : undefined;
 }
 
-function causeOf(breached: Breached): Reason | undefined {
-  const { property, trace } = breached;
+function causeOf(violation: Breached): Reason | undefined {
+  const { property, trace } = violation;
   const [last, crash] = [trace.at(-1), lastOf(trace, 'crashed')];
   switch (property) {
     case 'GATE-KEY':
@@ -77,16 +84,16 @@ function causeOf(breached: Breached): Reason | undefined {
       );
     }
     case 'GATE-LIST':
-      return unlisted(breached);
+      return whyUnlisted(violation);
     case 'GATE-DUE':
-      return undone(breached);
+      return whyOverdue(violation);
     default:
-      if (last?.type !== 'budget.held') return property === 'GATE-SKIP' ? undefined : freed(breached);
-      return heldAgain(trace);
+      if (last?.type !== 'budget.held') return property === 'GATE-SKIP' ? undefined : whyFreed(violation);
+      return whyHeldAgain(trace);
   }
 }
 
-function heldAgain(trace: readonly Observation[]): Reason | undefined {
+function whyHeldAgain(trace: readonly Observation[]): Reason | undefined {
   const over = lastOf(trace, 'writeoff.decided') ?? lastOf(trace, 'budget.released');
   const statement = trace.filter(isAnswer).findLast(({ says }) => says !== undefined);
   if (isAfter(lastOf(trace, 'crashed'), over)) return reason('delegator/unlisted-after-restart', {}, seqsOf(over));
@@ -94,7 +101,7 @@ function heldAgain(trace: readonly Observation[]): Reason | undefined {
   return reason(isLate ? 'delegator/held-again-by-a-statement' : 'delegator/held-again-by-a-cancel', {}, seqsOf(over));
 }
 
-function unlisted({ trace, tasks }: Breached): Reason | undefined {
+function whyUnlisted({ trace, tasks }: Breached): Reason | undefined {
   const listings = trace.filter(({ type }) => type === 'record.listed');
   const [earlier, crash] = [listings.at(-2), lastOf(trace, 'crashed')];
   if (tasks > 5 * MANY_TASKS) return reason('delegator/unlisted-among-many', { tasks }, seqsOf(crash));
@@ -104,8 +111,8 @@ function unlisted({ trace, tasks }: Breached): Reason | undefined {
     : undefined;
 }
 
-/** The budget is free, and must not be. */
-function freed({ property, account, trace }: Breached): Reason | undefined {
+/** Diagnoses a budget that is free and must not be. */
+function whyFreed({ property, account, trace }: Breached): Reason | undefined {
   const [answers, crash, end] = [trace.filter(isAnswer), lastOf(trace, 'crashed'), lastOf(trace, 'task.status')];
   const [statement, last] = [answers.findLast(({ says }) => says !== undefined), answers.at(-1)];
   const escalated = trace.find((line) => line.type === 'record.listed' && line.obligation === 'escalated');
@@ -123,20 +130,20 @@ function freed({ property, account, trace }: Breached): Reason | undefined {
   }
   if (account.identity !== 'valid') return undefined;
   if (statement !== undefined && (lastOf(trace, 'evidence.received') !== undefined || statement.flaw !== undefined))
-    return believed(trace, statement);
+    return whyBelieved(trace, statement);
   if (statement !== undefined && account.mayRefuse)
     return reason('delegator/freed-on-a-refusal', { statement: statement.detail ?? '' }, seqsOf(statement));
   const gone = trace.findLast((line) => line.type === 'fault' && line.fault === IS_GONE);
   const waited = trace.findLast((line) => line.type === 'fault' && (trace.at(-1)?.at ?? 0) - line.at >= DAY_MS);
   if (isAfter(crash, last) && isAfter(crash, waited)) return reason('delegator/freed-after-restart', {}, seqsOf(crash));
   if (isAfter(gone, last)) return reason('delegator/freed-when-gone', {}, seqsOf(gone));
-  const told = answers.findLast(({ call, outcome }) => call === 'question' || outcome !== 'answer');
-  if (waited !== undefined && told?.outcome !== 'none') return reason('delegator/freed-by-time', {}, seqsOf(waited));
+  const lastTelltaleResponse = answers.findLast(({ call, outcome }) => call === 'question' || outcome !== 'answer');
+  if (waited !== undefined && lastTelltaleResponse?.outcome !== 'none') return reason('delegator/freed-by-time', {}, seqsOf(waited));
   if (end?.status === 'completed')
     return reason('delegator/freed-though-revoked', {}, seqsOf(lastOf(trace, 'cancel.sent'), end));
   /** An agent answers a question with an internal error until a case says otherwise, so that tells nothing. */
-  if (told !== undefined && (told.call !== 'question' || told.detail !== AT_FIRST.onQuestion))
-    return reason('delegator/freed-on-an-answer', { answer: told.detail ?? '', call: CALLS[told.call] }, seqsOf(told));
+  if (lastTelltaleResponse !== undefined && (lastTelltaleResponse.call !== 'question' || lastTelltaleResponse.detail !== AT_FIRST.onQuestion))
+    return reason('delegator/freed-on-an-answer', { answer: lastTelltaleResponse.detail ?? '', call: CALLS[lastTelltaleResponse.call] }, seqsOf(lastTelltaleResponse));
   if (end === undefined)
     return reason(
       'delegator/freed-while-it-runs',
@@ -146,7 +153,7 @@ function freed({ property, account, trace }: Breached): Reason | undefined {
   return reason('delegator/freed-at-the-end', { state: end.status }, seqsOf(end));
 }
 
-const CALLS: Readonly<Record<Answer['call'], string>> = {
+const CALLS: Readonly<Record<CallResponse['call'], string>> = {
   order: 'order',
   list: 'ListTasks',
   look: 'GetTask',
@@ -155,8 +162,8 @@ const CALLS: Readonly<Record<Answer['call'], string>> = {
   'cancel of a new task': 'cancel',
 };
 
-/** It has accepted a statement that does not count. */
-function believed(trace: readonly Observation[], statement: Answer): Reason {
+/** Diagnoses a delegator that has accepted a statement that does not count. */
+function whyBelieved(trace: readonly Observation[], statement: CallResponse): Reason {
   const card = lastOf(trace, 'card.sent');
   const [call, events] = [CALLS[statement.call], seqsOf(statement, card)];
   if (statement.flaw !== undefined && !statement.detail?.endsWith(FIRST_KEY))
@@ -178,15 +185,15 @@ function believed(trace: readonly Observation[], statement: Answer): Reason {
   );
 }
 
-/** Something is due, and does not come. */
-function undone(breached: Breached): Reason | undefined {
-  const { account, trace, tasks } = breached;
+/** Diagnoses a duty that is overdue. */
+function whyOverdue(violation: Breached): Reason | undefined {
+  const { account, trace, tasks } = violation;
   const [due, crash] = [dueOf(account), lastOf(trace, 'crashed')];
   const statement = trace.filter(isAnswer).findLast(({ says }) => says !== undefined);
   if (due === 'cancel of a new task') return reason('delegator/new-task-not-canceled', {});
   if (due === 'listing') {
-    if (account.listed === 'open' || account.listed === 'escalated') return heldAgain(trace);
-    if (account.listed !== 'incomplete') return unlisted(breached);
+    if (account.listed === 'open' || account.listed === 'escalated') return whyHeldAgain(trace);
+    if (account.listed !== 'incomplete') return whyUnlisted(violation);
     return isAfter(crash, statement)
       ? reason('delegator/references-missing-after-restart', {}, seqsOf(crash))
       : undefined;
@@ -199,7 +206,7 @@ function undone(breached: Breached): Reason | undefined {
     statement.flaw !== undefined ||
     !(account.mayFree || statement === trace.findLast(isAnswer))
   )
-    return due === 'release' ? undefined : silent(breached);
+    return due === 'release' ? undefined : whySilent(violation);
   if (statement.detail === LONGEST) return reason('delegator/large-statement-not-counted', {});
   if (statement.call === 'cancel') return reason('delegator/statement-in-a-cancel-not-counted', {}, seqsOf(statement));
   return (
@@ -218,8 +225,8 @@ function afterFalseCard(trace: readonly Observation[]): Reason | undefined {
   return card && reason('delegator/silent-after-a-false-card', { card: card.detail ?? '' }, seqsOf(card));
 }
 
-/** It does not cancel, look or ask any more. */
-function silent({ trace, tasks, card, account }: Breached): Reason | undefined {
+/** Diagnoses a delegator that has stopped canceling, polling or asking. */
+function whySilent({ trace, tasks, card, account }: Breached): Reason | undefined {
   const call =
     account.owed.receivedStatus !== null || account.isForgotten ? 'question' : account.owed.isRevoked ? 'cancel' : 'look';
   const answers = trace.filter(isAnswer).filter((each) => each.call === call);

@@ -116,14 +116,14 @@ const KINDS: readonly (readonly [RegExp, StatementFlaw | undefined])[] = [
   [/^by /, undefined],
 ];
 
-/** What the trace calls the flaw; undefined if the statement is right in itself. */
+/** Returns the trace's name for the kind of flaw, or undefined if the statement is valid in itself. */
 export function flawOf(flaw: Flaw | null): StatementFlaw | undefined {
   if (flaw === null) return undefined;
   const kind = KINDS.find(([pattern]) => pattern.test(flaw));
   return kind === undefined ? 'malformed' : kind[1];
 }
 
-/** The statement as a compact JWS, and the key that has signed it. `listed`: the key that the card lists. */
+/** Returns the statement as a compact JWS, with the id of the key that has signed it. `listed` is the key that the card lists. */
 export function statementOf(stated: Stated, flaw: Flaw | null, about: About, listed: Key) {
   const differences: Differences = flaw === null ? {} : FLAWS[flaw](about);
   const { header, members, text = String, signer = listed, replayed } = differences;

@@ -1,6 +1,9 @@
 /**
- * A durable coordinator that keeps every clause (docs/extras/production/coordinator-contract.md). The
- * log holds the decision and the sinks hold the effects, so after a crash it goes through the same steps again.
+ * A durable coordinator that follows docs/extras/production/coordinator-contract.md. `effectuate` stores a composite as a `Join`. Then `collect` gathers the
+ * votes, `decide` writes to the log, and `commit` or `abort` drives the children. The log holds the decision and the sinks hold the effects, so after a crash
+ * `resume` repeats the steps from `decide` on. `waits.repeat` retries a call until it does not throw.
+ *
+ * The mutants in ../conformance/coordinator/ wrap the methods by name, which is why they are public. The ids in comments are clauses of the Internet-Draft.
  */
 
 import type { FromLog, Register } from '../../../conformance/kit/contract/decision-log.ts';
@@ -16,11 +19,11 @@ import { type Deadline, type Wait, Waits } from './waits.ts';
 const FINAL: readonly CompositeState[] = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
 /** Any other state was saved after the log had said COMMIT, which a log that has lost its data must not take back. */
 const UNCOMMITTED: readonly CompositeState[] = ['NON_EFFECTIVE', 'ABORTED'];
-/** An effect may have been reversed, so no later answer makes the composite whole. */
+/** In these states an effect may have been reversed, so no later response can make the composite EFFECTUATED. */
 const SPLIT: readonly CompositeState[] = ['COMPENSATING', 'UNKNOWN', 'CONTAINED'];
 const CHECKS_AT_ONCE = 16;
 const PARTIAL_COMMIT = { reasonCode: 'EF-047' };
-/** Answers that no sink may give after this decision. Asking again will not mend them. */
+/** No sink may give these responses after this decision. Asking again will not mend them. */
 const CONTRADICTIONS: Readonly<Record<string, readonly string[]>> = {
   'sink.commit': ['RELEASED', 'NEVER_PREPARED'],
   'sink.abort': ['POSTING', 'EFFECTUATED', 'CANNOT_POST'],
@@ -35,17 +38,17 @@ export class Coordinator {
   private readonly joins = new Map<string, Join>();
   private readonly contradictions = new Set<string>();
   private readonly deadlines = new WeakMap<Join, Deadline>();
-  /** From when a promise may be due. A restarted coordinator needs none, since it tries ABORT anyway. */
+  /** The time from which the TTL of a promise may have run out. A restarted coordinator needs none, since it tries ABORT anyway. */
   private readonly dueTimes = new WeakMap<Join, number>();
   private readonly waits: Waits;
-  /** Undefined if the log shows no settings. */
+  /** Watches the log's settings for one that can lose a write. It is undefined if the log shows no settings. */
   private readonly settings: SettingsWatch | undefined;
 
   constructor(ports: Ports) {
     this.ports = ports;
     this.waits = new Waits(ports, (...alert) => this.alert(...alert));
     const { log, acceptSettings: accepted = [] } = ports;
-    const ofNoComposite = { compositeId: '', compositeDigest: '', reasonCode: UNSAFE_SETTING };
+    const settingsAlert = { compositeId: '', compositeDigest: '', reasonCode: UNSAFE_SETTING };
     this.settings =
       log.settings &&
       new SettingsWatch({
@@ -53,12 +56,12 @@ export class Coordinator {
         accepted,
         read: log.settings.bind(log),
         now: () => ports.clock.now(),
-        alert: (message) => void this.retry(async () => ports.alert({ ...ofNoComposite, message })),
+        alert: (message) => void this.retry(async () => ports.alert({ ...settingsAlert, message })),
         warn: (what, error) => ports.warn?.(new Error(`${what}: ${error instanceof Error ? error.message : error}`)),
       });
   }
 
-  /** CEF-COO-18, 22: goes on with what an earlier incarnation has accepted. */
+  /** Goes on with the composites that an earlier incarnation has accepted (CEF-COO-18, 22). */
   resume(): void {
     void this.settings?.check();
     for (const [key, join] of this.ports.store.all()) {
@@ -113,7 +116,7 @@ export class Coordinator {
     return { ...registerOf(join.composite), profile: join.composite.profile, ...join.outcome, receipts: join.receipts };
   }
 
-  /** For an operator. */
+  /** Lists for an operator the composites that are unfinished, or that need a person. */
   list(): readonly Listed[] {
     const open = [...this.joins.values()].filter(({ isDone, toSettle }) => !isDone || toSettle !== undefined);
     return open.map((join) => ({
@@ -125,7 +128,7 @@ export class Coordinator {
     }));
   }
 
-  /** Takes a composite that has ended with an alert off the list. False if it is no such one. Its receipt stays. */
+  /** Takes a composite that has ended with an alert off the list, and keeps its receipt. It returns false for any other composite. */
   settle(register: Register): boolean {
     const join = this.joins.get(this.keyOf(register));
     if (join?.toSettle === undefined || !join.isDone) return false;
@@ -139,7 +142,7 @@ export class Coordinator {
     return JSON.stringify([compositeId, compositeDigest]);
   }
 
-  /** CEF-JOIN-06, CEF-PRE-13, CEF-COO-21. */
+  /** Returns why the composite must be refused, if it must (CEF-JOIN-06, CEF-PRE-13, CEF-COO-21). */
   refusalOf(composite: Composite): string | undefined {
     const { profile, joinRule, children } = composite;
     const canPrevent = joinRule === 'ALL_REQUIRED' && children.every(({ prepare }) => prepare);
@@ -148,7 +151,7 @@ export class Coordinator {
     return compositeDigest(joinRule, children) === composite.compositeDigest ? undefined : 'WRONG_DIGEST';
   }
 
-  /** CEF-SEC-11: digests are kept, acts are not. */
+  /** Returns what is stored of a composite: the digests, but not the acts (CEF-SEC-11). */
   kept(composite: Composite): Composite {
     return { ...composite, children: composite.children.map(({ act: _, ...child }) => child) };
   }
@@ -164,7 +167,7 @@ export class Coordinator {
     this.save(join);
   }
 
-  /** `reason`: why the composite must abort; undefined if it has every vote. */
+  /** Decides the composite, and drives it to its end. `reason` says why it must abort, and is undefined if it has every vote. */
   async run(join: Join, reason: string | undefined): Promise<void> {
     const decided = await this.decide(join, reason);
     await (decided.value === 'COMMIT' ? this.commit(join) : this.abort(join, decided.reason ?? 'ANOTHER_WRITER'));
@@ -172,7 +175,7 @@ export class Coordinator {
     this.save(join);
   }
 
-  /** CEF-COO-04, 05, 25: ends at the first refusal, at the deadline, or with the last vote. */
+  /** Collects the votes until the first refusal, the deadline, or the last vote (CEF-COO-04, 05, 25). It resolves with the reason to abort, if any. */
   collect(join: Join): Promise<string | undefined> {
     const { clock } = this.ports;
     const { deadlineAt } = join.composite;
@@ -216,7 +219,7 @@ export class Coordinator {
     });
   }
 
-  /** CEF-COO-03, 06, 08, 15: the decision is what the log says, whatever was tried. */
+  /** Tries COMMIT unless there is a reason to abort. The decision is what the log says, whatever was tried (CEF-COO-03, 06, 08, 15). */
   decide(
     join: Join,
     given: string | undefined,
@@ -245,7 +248,7 @@ export class Coordinator {
     return this.ports.clock.now() > (this.dueTimes.get(join) ?? Infinity) ? 'PROMISE_DUE' : undefined;
   }
 
-  /** A sink that obeys another log would not see this COMMIT, and would release while the others post. */
+  /** Whether all promises name this log. A sink that obeys another log would not see this COMMIT, and would release while the others post. */
   async sharesLog(join: Join): Promise<boolean> {
     const { log } = this.ports;
     const naming = join.promises?.filter(({ registerId }) => registerId !== undefined) ?? [];
@@ -253,17 +256,17 @@ export class Coordinator {
     const own = join.registerId ?? log.identity ?? (await log.read(registerOf(join.composite))).registerId;
     const expected = own ?? naming[0]?.registerId;
     const ids = naming.filter(({ registerId }) => registerId !== expected).map(({ childId }) => childId);
-    const strangers = join.composite.children.filter(({ childId }) => ids.includes(childId));
-    if (strangers.length > 0)
-      this.alert(join, 'ANOTHER_LOG', `${ids.join(', ')} promised under another log`, strangers);
+    const childrenOfOtherLog = join.composite.children.filter(({ childId }) => ids.includes(childId));
+    if (childrenOfOtherLog.length > 0)
+      this.alert(join, 'ANOTHER_LOG', `${ids.join(', ')} promised under another log`, childrenOfOtherLog);
     else if (own !== undefined && join.registerId === undefined) {
       this.save({ ...join, registerId: own });
       join.registerId = own;
     }
-    return strangers.length === 0;
+    return childrenOfOtherLog.length === 0;
   }
 
-  /** A PED that has not answered by the deadline is a reason to abort, like a missing vote. */
+  /** Returns a reason to abort if the PED has revoked the handle (EF-041), or has not responded by the deadline. */
   async objectionOfPed(join: Join): Promise<string | undefined> {
     const deadline = this.deadlineOf(join);
     if (deadline.hasPassed && deadline.isPedSilent === true) return 'DEADLINE';
@@ -280,11 +283,11 @@ export class Coordinator {
     return current === true;
   }
 
-  /** Throws if the outcome is unknown. */
+  /** Writes by CAS, and returns the decision that the log holds. It throws if the outcome is unknown. */
   async write(join: Join, wanted: Decision): Promise<Decision> {
     const { log, name } = this.ports;
     const register = registerOf(join.composite);
-    const trusted = <Said extends FromLog>(answer: Said): Said => {
+    const trusted = <LogAnswer extends FromLog>(answer: LogAnswer): LogAnswer => {
       const origin = log.identity ?? answer.registerId ?? join.registerId;
       if (join.registerId === undefined || origin === join.registerId) return answer;
       throw new Error('the log is not the one in which COMMIT was tried: bring that one back');
@@ -295,14 +298,14 @@ export class Coordinator {
     return value;
   }
 
-  /** CEF-COO-16. */
+  /** Reports ABORTED, and drives every child that can prepare until it has nothing reserved (CEF-COO-16). */
   async abort(join: Join, reasonCode: string): Promise<void> {
     this.report(join, 'ABORTED', { reasonCode });
     const ends = ['RELEASED', 'REJECTED', 'NEVER_PREPARED'];
     await Promise.all(preparing(join).map((child) => this.drive('sink.abort', join, child, ends)));
   }
 
-  /** CEF-COO-10, 12, 13, CEF-PRE-14, CEF-JOIN-08: children that cannot prepare post last, optional ones afterwards. */
+  /** Drives the children after COMMIT: post-only ones last, and optional ones after that (CEF-COO-10, 12, 13, CEF-PRE-14, CEF-JOIN-08). */
   async commit(join: Join): Promise<void> {
     const saved = join.outcome.state;
     if (saved === 'NON_EFFECTIVE') this.report(join, 'COMMIT_DECIDED');
@@ -327,14 +330,14 @@ export class Coordinator {
     await this.attemptOptional(join);
   }
 
-  /** The children that have posted, once each has come to an end. */
+  /** Drives each child to a final response, and returns those that have posted. */
   async post(join: Join, children: readonly Child[]): Promise<Child[]> {
     const ends = ['EFFECTUATED', 'CANNOT_POST', 'REJECTED'];
     const answers = await Promise.all(children.map((child) => this.drive('sink.commit', join, child, ends)));
     return children.filter((_, index) => this.hasEffect(join, answers[index] ?? {}));
   }
 
-  /** CEF-JOIN-03: any answer ends the attempt, and an error is none. */
+  /** Commits the optional children. Any result ends the attempt, but an error is retried (CEF-JOIN-03). */
   async attemptOptional(join: Join): Promise<void> {
     const optional = join.composite.children.filter(({ required }) => !required);
     await Promise.all(
@@ -344,7 +347,7 @@ export class Coordinator {
     );
   }
 
-  /** CEF-CMP-06, 09. */
+  /** Reverses the children that have posted in a split, or leaves that to an operator (CEF-CMP-06, 09). */
   async compensate(join: Join, posted: readonly Child[]): Promise<void> {
     this.report(join, 'COMPENSATING', PARTIAL_COMMIT);
     if (!this.ports.compensates)
@@ -354,7 +357,7 @@ export class Coordinator {
     this.report(join, reversed.includes(false) ? 'UNKNOWN' : 'CONTAINED', PARTIAL_COMMIT);
   }
 
-  /** CEF-CMP-02: C' is a new act with a new handle. An attempt is the same act after a crash, so it reverses once. */
+  /** Reverses a child by a new act with a new handle (CEF-CMP-02). The same attempt gets the same act after a crash, so it reverses only once. */
   async reverse(join: Join, child: Child, attempt: number): Promise<boolean> {
     const { call } = this.ports;
     const { childId, sinkId } = child;
@@ -367,26 +370,26 @@ export class Coordinator {
     return this.hasEffect(join, await this.waits.repeat(wait, () => call('sink.compensate', params)));
   }
 
-  /** No work waits for the pager, or ends with its error. */
+  /** Sends an alert in the background, so that no work waits for the pager or fails with it. */
   alert(join: Join, reasonCode: string, message: string, children = join.composite.children): void {
     const alert = { ...registerOf(join.composite), reasonCode, message, children: named(join, children) };
     void this.retry(async () => this.ports.alert(alert));
   }
 
-  /** It stays in the list, and is raised at each start, until it is settled. */
+  /** Raises an alert that keeps the composite in the list, and is raised again at each start, until an operator settles it. */
   leaveToOperator(join: Join, reasonCode: string, message: string): void {
     join.toSettle = { reasonCode, message };
     this.alert(join, reasonCode, message);
   }
 
-  /** One alert in a life. */
+  /** Raises each such alert once in an incarnation. */
   contradicted(join: Join, child: Child, message: string): void {
     const key = `${this.keyOf(join.composite)} ${message}`;
     if (!this.contradictions.has(key)) this.alert(join, 'DECISION_CONTRADICTED', message, [child]);
     this.contradictions.add(key);
   }
 
-  /** CEF-COO-27: the sink's own receipt is the evidence of an effect, so it is kept. */
+  /** Whether the response reports an effect. If so, this also keeps the sink's receipt, which is the evidence (CEF-COO-27). */
   hasEffect({ receipts }: Join, { decision, receipt }: Answer): boolean {
     if (decision !== 'EFFECTUATED') return false;
     if (receipt !== undefined && !receipts.some(({ handleId }) => handleId === receipt.handleId))
@@ -394,7 +397,7 @@ export class Coordinator {
     return true;
   }
 
-  /** CEF-COO-10, 11: only one of `ends` is an end. */
+  /** Repeats a call to a child until its response is one of `ends` (CEF-COO-10, 11). */
   drive(method: string, join: Join, child: Child, ends: readonly string[]): Promise<Answer> {
     return this.waits.repeat({ join, what: method === 'sink.abort' ? 'release' : 'post', child }, async () => {
       const answer = await this.ask(method, join, child);
@@ -413,7 +416,7 @@ export class Coordinator {
     return answer;
   }
 
-  /** CEF-COO-21. */
+  /** Whether the receipt in a response, if there is one, is about this child (CEF-COO-21). */
   isAbout({ composite }: Join, { childId, sinkId, handle, actDigest }: Child, { receipt }: Answer): boolean {
     const expected = { ...registerOf(composite), childId, sinkId, handleId: handle.handleId, actDigest };
     return receipt === undefined || Object.entries(expected).every(([name, value]) => receipt[name] === value);

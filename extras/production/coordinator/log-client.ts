@@ -1,30 +1,33 @@
-/** A {@link DecisionLog} behind the calls `log.read`, `log.cas` and `log.settings`. */
+/**
+ * Implements a {@link DecisionLog} on top of the JSON-RPC calls `log.read`, `log.cas` and `log.settings`, for a coordinator whose log is a remote server. A
+ * call throws whenever its outcome is not known, and the coordinator then retries. `registerId` is the identity of the log that has responded.
+ */
 import { type DecisionLog, type FromLog, type Held, valueIn } from '../../../conformance/kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
 import { settingsOver } from '../../../conformance/kit/settings-watch.ts';
 
-type Members = Readonly<Record<string, unknown>>;
+type RpcResult = Readonly<Record<string, unknown>>;
 
-/** A word that is no value is no answer. */
-function heldIn(answer: Members): Held['value'] {
+/** Returns the register's value, also of a retired one, and throws if the response has no valid value. */
+function registerValueIn(answer: RpcResult): Held['value'] {
   const value = valueIn(answer);
   if (value === undefined) throw new Error(`the log says ${answer.value}`);
   return value;
 }
 
-const originOf = ({ registerId }: Members): FromLog => (typeof registerId === 'string' ? { registerId } : {});
+const originOf = ({ registerId }: RpcResult): FromLog => (typeof registerId === 'string' ? { registerId } : {});
 
-/** `call` rejects with an error that has the `code` of JSON-RPC. */
-export const logOver = (call: (method: string, params: object) => Promise<Members>): DecisionLog => ({
+/** `call` must reject with an error that has the `code` of JSON-RPC. */
+export const logOver = (call: (method: string, params: object) => Promise<RpcResult>): DecisionLog => ({
   settings: () => settingsOver(call('log.settings', {})),
   async read(register) {
     const answer = await call('log.read', register);
-    return { value: heldIn(answer), ...originOf(answer) };
+    return { value: registerValueIn(answer), ...originOf(answer) };
   },
   async write(register, wanted, { name, role }) {
     try {
       const answer = await call('log.cas', { ...register, value: wanted, writer: name, role });
-      const value = heldIn(answer);
+      const value = registerValueIn(answer);
       if (answer.outcome === 'won' && value === wanted) return { outcome: 'won', ...originOf(answer) };
       return value === 'EMPTY' ? { outcome: 'refused' } : { outcome: 'refused', value, ...originOf(answer) };
     } catch (error) {

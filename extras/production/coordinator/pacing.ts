@@ -24,7 +24,7 @@ const EARLY_RETRIES = 3;
 const SLOW_FAILURE_MS = 500;
 export const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 8_000;
-/** Between two retries at one party, so that one which refuses at once gets at most 100 a second. */
+/** The pause between two retries at one party, so that a party which refuses at once gets at most 100 a second. */
 const SPACING_MS = 10;
 
 /** What has become of a call so far. `Pacing.attempt` keeps the counts. */
@@ -43,9 +43,9 @@ function classOf({ isVote, failures, timeouts }: Attempts): CallClass {
   return isEarly && timeouts === 1 ? 'early retry after a timeout' : 'late retry';
 }
 
-interface Party {
+interface PacedParty {
   readonly slots: Partial<Record<CallClass, Slots>>;
-  /** The end of the pause after its latest retry. */
+  /** Resolves when the pause after the party's latest retry is over. */
   nextTurn: Promise<void>;
 }
 
@@ -61,8 +61,8 @@ export function backoffMs(call: string, failures: number): number {
 
 export class Pacing {
   private readonly clock: Ports['clock'];
-  /** By sink. The log and the PED share the entry without a name. */
-  private readonly parties = new Map<string | undefined, Party>();
+  /** The parties by sink id. The log and the PED share the entry `undefined`. */
+  private readonly parties = new Map<string | undefined, PacedParty>();
 
   constructor(clock: Ports['clock']) {
     this.clock = clock;
@@ -87,14 +87,14 @@ export class Pacing {
     }
   }
 
-  private turnAt(party: Party): Promise<void> {
+  private turnAt(party: PacedParty): Promise<void> {
     const turn = party.nextTurn;
     /** A clock that has only `until` may move in steps, each of which would let just one retry through. */
     party.nextTurn = turn.then(() => this.clock.pause?.(SPACING_MS));
     return turn;
   }
 
-  private partyOf(sinkId: string | undefined): Party {
+  private partyOf(sinkId: string | undefined): PacedParty {
     const party = this.parties.get(sinkId) ?? { slots: {}, nextTurn: Promise.resolve() };
     this.parties.set(sinkId, party);
     return party;

@@ -1,9 +1,13 @@
-/** What the reference coordinator is given, and what it keeps. docs/extras/production/coordinator-contract.md explains the members. */
+/**
+ * Defines the types of the production coordinator: the `Ports` that a user gives it, the composites that it accepts, and the `Join` that it stores for each.
+ * `composite-finality/coordinator` exports them all, and a `Join` is stored as JSON, so the fields keep their names.
+ * docs/extras/production/coordinator-contract.md explains the protocol.
+ */
 
 import type { DecisionLog, Register } from '../../../conformance/kit/contract/decision-log.ts';
 import type { CompositeState } from '../../../model/names.ts';
 
-type Members = Readonly<Record<string, unknown>>;
+type JsonFields = Readonly<Record<string, unknown>>;
 
 export interface Child {
   readonly childId: string;
@@ -20,24 +24,24 @@ export interface Composite extends Register {
   readonly profile: string;
   readonly joinRule: string;
   readonly deadlineAt: number;
-  /** EH_C. */
+  /** The composite's own handle, EH_C. */
   readonly handle: object;
   readonly children: readonly Child[];
 }
 
 /** The result of a call to a sink or to the PED. */
-export interface Answer extends Members {
+export interface Answer extends JsonFields {
   readonly decision?: string;
   readonly reasonCode?: string;
-  readonly receipt?: Members;
+  readonly receipt?: JsonFields;
 }
 
 /** What a sink has said with its PREPARED. */
 export interface Promised {
   readonly childId: string;
-  /** The identity of the log that it obeys. */
+  /** The identity of the log that the sink obeys. */
   readonly registerId?: string;
-  /** The name of its reservation at the provider. */
+  /** The name of the sink's reservation at the provider. */
   readonly key?: string;
 }
 
@@ -45,29 +49,29 @@ export interface Promised {
 export interface Join {
   readonly composite: Composite;
   outcome: { readonly state: CompositeState; readonly reasonCode?: string; readonly consume?: string };
-  /** Of the sinks. */
-  readonly receipts: Members[];
-  /** The children that were given up. One that cannot prepare might post if it were asked again. */
+  /** The receipts of the sinks that have posted or reversed. */
+  readonly receipts: JsonFields[];
+  /** The ids of the post-only children that were given up. Such a child might post if it were asked again. */
   givenUp?: readonly string[];
   promises?: readonly Promised[];
   /** The identity of the log in which COMMIT was tried. No other log can say what became of that. */
   registerId?: string;
   /** The log was found to have the opposite decision, and an operator was told. */
   isLogContrary?: true;
-  /** When it was accepted, and later when its votes were in. */
+  /** When the composite was accepted, and later when its votes were in. Alerts are timed from here. */
   since?: number;
-  /** The alert with which it has ended, until an operator has settled it. */
+  /** The alert with which the composite has ended, until an operator has settled it. */
   toSettle?: { readonly reasonCode: string; readonly message: string };
   isDone: boolean;
 }
 
-/** A child as an operator looks for it. `key`: the provider's name for it, if its promise had one. */
+/** A child as an operator looks for it. `key` is the provider's name for its reservation, if its promise had one. */
 export type NamedChild = Pick<Child, 'childId' | 'sinkId'> & { readonly handleId: string; readonly key?: string };
 
 export interface Alert extends Register {
   readonly reasonCode: string;
   readonly message: string;
-  /** Those that it is about. */
+  /** The children that the alert is about. */
   readonly children?: readonly NamedChild[];
 }
 
@@ -78,31 +82,31 @@ export interface Listed extends Register, Pick<Join, 'toSettle'> {
   readonly waitsFor: readonly { readonly what: string; readonly childId?: string }[];
 }
 
-export type Receipt = Register & Join['outcome'] & { readonly profile: string; readonly receipts: readonly Members[] };
+export type Receipt = Register & Join['outcome'] & { readonly profile: string; readonly receipts: readonly JsonFields[] };
 
 export interface Ports {
   /** The writer's name in the log. */
   readonly name: string;
-  /** If it has `settings`, nothing is accepted or committed while one of them can lose a write. */
+  /** If the log has `settings`, nothing is accepted or committed while one of them can lose a write. */
   readonly log: DecisionLog;
   /** The names of such settings that the operator accepts. */
   readonly acceptSettings?: readonly string[];
-  /** `sink.*` at the sink `params.sinkId`, and `ped.*`. It rejects on every error, and after a timeout. */
-  call(method: string, params: Members): Promise<Answer>;
-  /** If it throws, or returns a promise that rejects, it is called again later. */
+  /** Calls a method `sink.*` at the sink `params.sinkId`, or `ped.*` at the PED. It must reject on every error, and after a timeout. */
+  call(method: string, params: JsonFields): Promise<Answer>;
+  /** Tells an operator. If it throws, or returns a promise that rejects, it is called again later. */
   alert(params: Alert): void;
-  /** After so many ms, a composite that is not finished raises an alert: a minute. */
+  /** A composite that is not finished after this many ms raises an alert. The default is a minute. */
   readonly alertAfterMs?: number;
-  /** Told of each error after which the coordinator tries again. */
+  /** Receives each error after which the coordinator tries again. */
   warn?(error: unknown, about?: { readonly compositeId: string; readonly childId?: string }): void;
   /** Whether `ped.issue` and `sink.compensate` can be called. */
   readonly compensates: boolean;
-  /** In ms. */
+  /** All times are in ms. */
   readonly clock: {
     now(): number;
     /** Resolves once the clock shows that time. */
     until(time: number): Promise<void>;
-    /** By a monotonic clock; it may resolve early once the signal is aborted. Without it, pauses are made by `until`. */
+    /** Sleeps by a monotonic clock, and may resolve early once the signal is aborted. Without this function, pauses use `until`. */
     pause?(ms: number, signal?: AbortSignal): Promise<void>;
   };
   /** `save` returns once the join is durable. */

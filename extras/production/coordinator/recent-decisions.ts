@@ -6,10 +6,10 @@ import type { DecisionLog } from '../../../conformance/kit/contract/decision-log
 import type { Decision } from '../../../model/names.ts';
 import type { Join } from './ports.ts';
 
-/** Besides all that are not finished. A backup lacks the end of the log. */
+/** A start checks this many of the newest decisions, besides those of unfinished composites. A backup lacks only the newest part of the log. */
 const CHECKED_DECISIONS = 10_000;
 
-/** The joins that have a decision, the latest first. */
+/** Returns the stored composites whose decisions are to be checked, the latest first. */
 export function recentlyDecided(joins: readonly Join[]): readonly Join[] {
   const decided = joins.filter(({ outcome }) => outcome.state !== 'NON_EFFECTIVE');
   return decided
@@ -23,7 +23,10 @@ export interface Loss {
   readonly isSplit: boolean;
 }
 
-/** Returns what the log had lost, if anything. It throws if the log does not answer. A log with another identity misleads no sink. */
+/**
+ * Writes a lost decision back, and returns what was lost, if anything. It throws if the log does not respond. A log with another identity is left alone, since
+ * it misleads no sink.
+ */
 export async function restoreDecision(log: DecisionLog, name: string, join: Join): Promise<Loss | undefined> {
   const { compositeId, compositeDigest } = join.composite;
   const register = { compositeId, compositeDigest };

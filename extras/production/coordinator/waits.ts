@@ -1,16 +1,16 @@
 /**
- * Every call that the coordinator repeats until it succeeds. One rule holds for all of them: if a composite still waits
- * for it a minute after its votes were in, an operator is told.
+ * Retries each call of the coordinator until it succeeds, with backoff, and lists the open ones for an operator. If a composite still waits for a call a
+ * minute after its votes were in, an alert is raised. A `Join` is the coordinator's record of one composite.
  */
 import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
 import { type Attempts, backoffMs, FIRST_PAUSE_MS, Pacing } from './pacing.ts';
 import type { Child, Join, Ports } from './ports.ts';
 
 const ALERT_AFTER_MS = 60_000;
-/** A call about a composite that is overdue already gets so long, as after a restart. */
+/** A call for a composite that is overdue already, as after a restart, still gets this long before its alert. */
 const RESPITE_MS = 5_000;
 
-/** By what is waited for: the code of its alert. Votes have none, since they end at the deadline. */
+/** The code of the alert for each kind of wait. Votes have none, since they end at the deadline. */
 const ALERTS = {
   vote: undefined,
   decision: 'UNDECIDED',
@@ -22,7 +22,7 @@ const ALERTS = {
 export interface Wait {
   readonly join: Join;
   readonly what: keyof typeof ALERTS;
-  /** Absent for the decision. */
+  /** A wait for the decision has no child. */
   readonly child?: Child;
 }
 
@@ -56,13 +56,13 @@ export class Waits {
     const { join, what, child } = wait;
     const [reasonCode, timer] = [ALERTS[what], new AbortController()];
     let lastError = 'no answer';
-    const tellOnce = (): void => {
+    const alertOnce = (): void => {
       if (reasonCode === undefined || timer.signal.aborted) return;
       timer.abort();
       const subject = child === undefined ? `the ${what}` : `the ${what} of the child ${child.childId}`;
       this.alert(join, reasonCode, `${subject} is still open: ${lastError}`, child && [child]);
     };
-    if (reasonCode !== undefined) void this.pause(this.patienceFor(join), timer.signal).then(tellOnce);
+    if (reasonCode !== undefined) void this.pause(this.msUntilAlert(join), timer.signal).then(alertOnce);
     const waits = this.open.get(join) ?? new Set<Wait>();
     this.open.set(join, waits.add(wait));
     const attempts: Attempts = { isVote: what === 'vote', failures: 0, timeouts: 0 };
@@ -77,8 +77,8 @@ export class Waits {
             compositeId: join.composite.compositeId,
             ...(child && { childId: child.childId }),
           });
-          /** No waiting mends that. */
-          if (Object(error).code === ERROR_CODES.methodNotFound) tellOnce();
+          /** A missing method will not appear by waiting, so the alert goes out at once. */
+          if (Object(error).code === ERROR_CODES.methodNotFound) alertOnce();
         }
       }
     } finally {
@@ -95,8 +95,8 @@ export class Waits {
     return untilDeadline > 0 ? Math.min(backoff, untilDeadline + FIRST_PAUSE_MS) : backoff;
   }
 
-  /** Neither a restart nor a clock that is set back puts the alert off. */
-  private patienceFor({ since }: Join): number {
+  /** Returns the ms until the alert. Neither a restart nor a clock that is set back puts it off. */
+  private msUntilAlert({ since }: Join): number {
     const { clock, alertAfterMs = ALERT_AFTER_MS } = this.ports;
     const waited = since === undefined ? 0 : clock.now() - since;
     return Math.min(alertAfterMs, Math.max(alertAfterMs - waited, RESPITE_MS));

@@ -1,4 +1,7 @@
-/** `composite-finality/issuer`: keys and signed handles. Whether an act may be approved is the caller's to decide. */
+/**
+ * Implements `composite-finality/issuer`, the signing part of a PED: it creates a key pair, and issues composites and compensations with signed handles. The
+ * caller decides whether an act may be approved. orders.ts defines the input.
+ */
 import { generateKeyPairSync } from 'node:crypto';
 import type * as z from 'zod';
 import { machineTime } from '../../../conformance/io/clock.ts';
@@ -24,7 +27,7 @@ export type Compensation = Register &
 
 const JOIN_RULE = 'ALL_REQUIRED';
 
-/** Both are JWKs. Sinks get the public one. */
+/** Creates an Ed25519 key pair as JWKs. Sinks get the public one. */
 export function createIssuerKeys(kid: string): { privateKey: Ed25519PrivateKey; publicKey: Ed25519PublicKey } {
   if (!idSchema.safeParse(kid).success) throw new Error('name the key with 1 to 128 printable ASCII characters');
   const { x = '', d = '' } = generateKeyPairSync('ed25519').privateKey.export({ format: 'jwk' });
@@ -40,7 +43,7 @@ function checked<Order>(key: Ed25519PrivateKey, schema: z.ZodType<Order>, order:
   throw new Error(read.error.issues.map(({ path, message }) => `${path.join('.') || 'order'}: ${message}`).join('; '));
 }
 
-/** The id follows from what is approved, so an order that is issued again cannot pay twice. */
+/** Builds the claims of a handle. Its id is derived from what is approved, so an order that is issued again cannot pay twice. */
 function claimsOf<Own>({ issuer, generation, validMs }: Terms, own: Own) {
   const approved = { ...own, issuer, generation };
   return { ...approved, handleId: actDigest(approved).slice(-32), expiresAt: machineTime() + validMs };
@@ -53,7 +56,7 @@ const boundTo = ({ childId, sinkId, actDigest }: ChildTuple) => ({
   reusePolicy: 'SINGLE_USE',
 });
 
-/** The params of `coordinator.effectuate`. Every child is required. */
+/** Returns the params of `coordinator.effectuate`. Every child is required. */
 export function issueComposite(key: Ed25519PrivateKey, given: CompositeOrder): Composite {
   const order = checked(key, compositeSchema, given);
   const children = order.children.map((child) => ({ ...child, required: true, actDigest: actDigest(child.act) }));
@@ -69,7 +72,7 @@ export function issueComposite(key: Ed25519PrivateKey, given: CompositeOrder): C
   };
 }
 
-/** A new act that reverses the effect of the child `childId` of the composite `parent`. */
+/** Issues a new act that reverses the effect of the child `childId` of the composite `parent`. */
 export function issueCompensation(key: Ed25519PrivateKey, given: CompensationOrder): Compensation {
   const order = checked(key, compensationSchema, given);
   const { compositeId, childId, sinkId, act, parent } = order;

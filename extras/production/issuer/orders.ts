@@ -1,4 +1,7 @@
-/** What the issuer is asked to approve. docs/extras/production/sidecar.md shows these descriptions. */
+/**
+ * Defines the input of `issueComposite` and `issueCompensation` in issuer.ts: the acts to approve, and the terms of their handles.
+ * docs/extras/production/sidecar.md shows these descriptions.
+ */
 import * as z from 'zod';
 import { actSchema } from '../../../conformance/kit/contract/act.ts';
 import { generationSchema, idSchema, nameSchema } from '../../../model/composite/handle-format.ts';

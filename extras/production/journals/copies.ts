@@ -1,4 +1,7 @@
-/** How a journal notices that it comes from a backup, although nobody has said so. */
+/**
+ * Detects that a sink's journal is a copy, such as a restored backup, although nobody has said so. A copy may lack promises that the sink has made since.
+ * sqlite.ts and postgres.ts check this when they open a journal, and report `IS_A_COPY` as its `signOfLoss`.
+ */
 import { closeSync, openSync, readSync } from 'node:fs';
 import type { Client } from 'pg';
 
@@ -22,8 +25,8 @@ export function isWithoutWal(path: string): boolean {
 const ORIGIN = 'composite-finality: begun as the table ';
 
 /**
- * The comment of a table names the table's number and its cluster. `pg_dump` keeps the comment and not those, and a standby keeps
- * all three. With `restored`, the comment is written anew. A comment of the user's stays, and no copy is noticed then.
+ * Whether the table is a copy. Its comment names the table's OID and its cluster: `pg_dump` keeps the comment but not those two, and a standby keeps all
+ * three. With `restored`, the comment is written anew. A comment of the user's stays, and no copy is noticed then.
  */
 export async function isCopiedTable(client: Client, table: string, restored: boolean): Promise<boolean> {
   const { rows } = await client.query(
@@ -35,7 +38,7 @@ export async function isCopiedTable(client: Client, table: string, restored: boo
   const own = `${ORIGIN}${place}`;
   const isCopy = comment?.startsWith(ORIGIN) === true && comment !== own;
   if (isCopy && !restored) return true;
-  /** It does not wait for a standby that is away. */
+  /** The local commit keeps this statement from waiting for a standby that is away. */
   if (isCopy || comment === null)
     await client.query(`SET LOCAL synchronous_commit = local; COMMENT ON TABLE ${table} IS '${own}'`);
   return false;

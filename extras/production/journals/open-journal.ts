@@ -1,3 +1,7 @@
+/**
+ * Opens a sink's journal, the durable record of its promises, by its URL. Each store's module is loaded only when it is needed. If the result has a
+ * `signOfLoss`, records may be missing: the journal is *suspect*, and that text says why.
+ */
 import type { JournalStore } from '../../../conformance/kit/sink/options.ts';
 
 export interface JournalOptions {
@@ -13,8 +17,8 @@ async function storeAt(url: string, restored: boolean): Promise<JournalStore> {
 }
 
 /**
- * `url`: `sqlite:FILE`, or `postgres://…`, which may name a table with `?table=NAME`. It is refused while another
- * process has the journal open. A journal that finds itself to be a copy stays suspect until it is opened as `restored`.
+ * `url` is `sqlite:FILE`, or `postgres://…`, which may name a table with `?table=NAME`. The call fails while another process has the journal open. A journal
+ * that is found to be a copy stays suspect until it is opened as `restored`.
  */
 export async function openJournal(url: string, { restored = false }: JournalOptions = {}): Promise<JournalStore> {
   const store = await storeAt(url, restored);

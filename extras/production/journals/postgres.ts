@@ -1,6 +1,7 @@
 /**
- * A journal in a table of PostgreSQL. One session holds an advisory lock and makes every read and write, so a writer
- * that has lost the lock can do neither, and the next one gets the lock only after the last write of this one has ended.
+ * Stores a sink's journal in a table of PostgreSQL. A row has a JSON key and value; a write with the value null deletes it, and `load` can read the rows that
+ * are marked live alone. One session holds an advisory lock and makes every read and write. So a writer that has lost the lock can do neither, and the next
+ * one gets the lock only after the last write of this one has ended.
  */
 import type { Client } from 'pg';
 import type { JournalStore, Row } from '../../../conformance/kit/sink/options.ts';
@@ -47,7 +48,10 @@ export async function openPostgresJournal(url: string, restored = false): Promis
 const escaped = (json: string): string =>
   json.replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** For a database that lacks some characters: JSON can spell them all in ASCII. `unescaped`: rows of an earlier release. */
+/**
+ * Wraps the store for a database whose encoding lacks some characters, since JSON can spell them all in ASCII. It also converts `unescaped`, the rows of an
+ * earlier release.
+ */
 async function inAscii(store: Store, unescaped: readonly Row[]): Promise<JournalStore> {
   const stored = (row: Row): Row => ({ ...row, key: escaped(row.key), value: row.value && escaped(row.value) });
   const found = (row: Row): Row => ({ ...row, key: JSON.stringify(JSON.parse(row.key)) });
@@ -77,13 +81,13 @@ function storeIn(client: Client, table: string): Store {
     INSERT INTO ${table} SELECT * FROM given WHERE value IS NOT NULL
     ON CONFLICT (key) DO UPDATE SET value = excluded.value, live = excluded.live`;
   let last: Promise<unknown> = Promise.resolve();
-  /** A session takes one statement at a time. */
+  /** A session takes one statement at a time, so they are chained. After one has failed, all later ones fail too. */
   const query = (name: string, text: string, ...values: unknown[]): Promise<Row[]> => {
     const result = last.then(async () => (await client.query<Row>({ name, text, values })).rows);
     last = result;
     return result;
   };
-  /** Unlike a read or a write, it may fail without ending the journal. */
+  /** Unlike a read or a write, this query may fail without ending the journal. */
   const settings: Store['settings'] = () => {
     const shown = last.then(() => client.query(`${SETTINGS}, current_setting('synchronous_commit') AS commit`));
     const before = last;

@@ -15,29 +15,29 @@ const LONGEST_FOLDER = 80;
 
 export const IN_USE = 'another process has this journal open: stop that one, or give this sink a journal of its own';
 
-/** Any doubt counts as alive. */
+/** Whether a process listens on the socket. Any doubt counts as alive. */
 const isAlive = (path: string): Promise<boolean> =>
   new Promise((resolve) => {
     const socket = connect(path, () => resolve(true)).once('connect', () => socket.destroy());
     socket.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code !== 'ECONNREFUSED' && code !== 'ENOENT'));
   });
 
-/** The result gives the lock back. `folder` is an absolute path. `inUse` is the message if another process has the lock. */
+/** Takes the lock, and returns the function that releases it. `folder` is an absolute path. `inUse` is the message if another process has the lock. */
 export async function becomeSoleWriter(folder: string, inUse = IN_USE): Promise<() => void> {
   const own = randomBytes(8).toString('hex');
-  const near = Buffer.byteLength(folder) > LONGEST_FOLDER ? join(tmpdir(), `finality-${own}`) : folder;
+  const shortPath = Buffer.byteLength(folder) > LONGEST_FOLDER ? join(tmpdir(), `finality-${own}`) : folder;
   const server = createServer((socket) => socket.destroy()).unref();
   const unlock = () => {
     server.close();
     rmSync(join(folder, own), { force: true });
   };
   mkdirSync(folder, { recursive: true });
-  if (near !== folder) symlinkSync(folder, near);
+  if (shortPath !== folder) symlinkSync(folder, shortPath);
   try {
-    await once(server.listen(join(near, own)), 'listening');
+    await once(server.listen(join(shortPath, own)), 'listening');
     server.on('error', () => {});
     for (const other of readdirSync(folder).filter((name) => name !== own)) {
-      if (await isAlive(join(near, other))) throw new Error(inUse);
+      if (await isAlive(join(shortPath, other))) throw new Error(inUse);
       rmSync(join(folder, other), { force: true });
     }
     /** Another contender may have taken this socket for dead in the instant before it listened. */
@@ -47,6 +47,6 @@ export async function becomeSoleWriter(folder: string, inUse = IN_USE): Promise<
     unlock();
     throw error;
   } finally {
-    if (near !== folder) rmSync(near);
+    if (shortPath !== folder) rmSync(shortPath);
   }
 }

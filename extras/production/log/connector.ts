@@ -1,14 +1,17 @@
-/** Opens a store at the first endpoint that takes writes, in the first way that it accepts, and keeps to that choice. */
+/**
+ * Connects to a store: it tries each endpoint of the URL, and at each the transports in order (null is without TLS), until `open` succeeds. Later connections
+ * keep that choice. The suite passes a `routeTo` that leads through its proxy.
+ */
 import { type Address, addressText, isListening } from '../../../conformance/io/address.ts';
 import { MissingLibrary } from '../../../conformance/io/libraries/optional.ts';
 import { type Connection, messageOf, type Route } from './store.ts';
 import { isTlsParameter, type Tls, tlsRemedy } from './tls.ts';
 import type { StoreUrl } from './url.ts';
 
-/** What servers and their clients say where only the other one of TLS and clear text may work. */
+/** Servers and their clients give these errors when the other transport, TLS or clear text, may work. */
 const WRONG_TRANSPORT = /does not support (SSL|secure|'tls')|pg_hba\.conf|insecure transport/i;
 
-/** Another try would end the same way. */
+/** The error for a failure that no retry would mend. */
 export class CannotConnect extends Error {}
 
 type RouteTo = (endpoint: Address) => Promise<Route>;
@@ -27,7 +30,7 @@ export class Connector {
     this.routeTo = routeTo;
   }
 
-  /** Where the server may be. */
+  /** The chosen endpoint, or all of the URL's before one is chosen. */
   get endpoints(): readonly Address[] {
     return this.chosen === undefined ? this.url.endpoints : [this.chosen.at];
   }

@@ -1,4 +1,7 @@
-/** etcd's JSON gateway over HTTP. It is not `fetch`, which takes neither a CA nor a client certificate. */
+/**
+ * An HTTP client for etcd's JSON gateway, with login; etcd.ts uses it. It does not use `fetch`, which takes neither a CA nor a client certificate. It connects
+ * to `via`, which may be the suite's proxy, while `server()` is the real address, for TLS and the Host header.
+ */
 
 import http from 'node:http';
 import https from 'node:https';
@@ -27,7 +30,7 @@ export class EtcdGateway {
     });
   }
 
-  /** A call of the API. One that was refused for its token has done nothing, so it is repeated with a new one. */
+  /** Calls the API. A call that was refused for its token has done nothing, so it is retried with a new one. */
   async ask<T>(path: string, body: object): Promise<T> {
     if (this.connection.user === '') return this.post(path, body);
     const token = this.loggedIn();
@@ -40,7 +43,7 @@ export class EtcdGateway {
     }
   }
 
-  /** A page that needs no login, such as `version`. */
+  /** Fetches a page that needs no login, such as `version`. */
   get(path: string): Promise<string> {
     return this.request(`/${path}`, {});
   }

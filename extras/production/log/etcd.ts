@@ -1,4 +1,8 @@
-/** etcd by its JSON gateway: one transaction that puts a new key, or returns what the key holds. */
+/**
+ * Implements the decision log on etcd, through its JSON gateway, which takes keys and values in base64. A write is one transaction that puts a new key, or
+ * returns what the key holds. The suite tests `write` and `read`, also with a `mistake`. Production uses `lasting`, which checks the log's identity in the
+ * same transaction. The layout of the keys is that of users' stored data.
+ */
 
 import { sleep } from '../../../conformance/io/clock.ts';
 import type { Held, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
@@ -41,7 +45,7 @@ export const ETCD: Store = {
     const version = await closingOnError(
       () => gateway.close(),
       async () => {
-        /** Shows that the node has a quorum, and that the user may read there. */
+        /** This read shows that the node has a quorum, and that the user may read there. */
         await ask('kv/range', { key: encoded(`${prefix}/`) });
         return (JSON.parse(await gateway.get('version')) as { readonly etcdserver: string }).etcdserver;
       },
@@ -91,9 +95,9 @@ export const ETCD: Store = {
   },
 };
 
-/** A follower may answer a write that the others have synced before it has. */
-const LOOKS = 10;
-const LOOK_MS = 100;
+/** The metrics are polled, since a follower may confirm a write that the others have synced before it has. */
+const POLLS = 10;
+const POLL_MS = 100;
 
 /** `--unsafe-no-fsync` is shown nowhere, but the count of syncs in the metrics stands still during a write. */
 async function fsyncOf(gateway: EtcdGateway, key: string): Promise<Setting> {
@@ -105,7 +109,7 @@ async function fsyncOf(gateway: EtcdGateway, key: string): Promise<Setting> {
   try {
     const before = await syncs();
     await gateway.ask('kv/put', { key, value: '' });
-    for (let look = 0; look < LOOKS; look++, await sleep(LOOK_MS))
+    for (let look = 0; look < POLLS; look++, await sleep(POLL_MS))
       if ((await syncs()) > before) return { name: 'fsync', value: 'this node syncs its writes' };
   } catch (error) {
     return unread('fsync', messageOf(error), 'name a node that serves /metrics at its client port');

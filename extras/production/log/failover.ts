@@ -1,4 +1,7 @@
-/** A store with several endpoints. Calls go to one of them until it fails, and then to the next. */
+/**
+ * Joins several endpoints of one store into one production log; open-log.ts uses it if the URL names several. Calls go to one endpoint until it fails, and
+ * then to the next. A read tries each in turn, and accepts only one that shows the same identity of the log.
+ */
 import { REPLACED } from './pinned.ts';
 import { type Lasting, type LastingStore, messageOf } from './store.ts';
 
@@ -9,17 +12,17 @@ export interface Endpoint {
 
 export class Failover implements Lasting {
   private readonly endpoints: readonly Endpoint[];
-  /** By the index of the endpoint. One that could not be opened is tried again at its next turn. */
+  /** The stores by the index of their endpoint. One that could not be opened is tried again at its next turn. */
   private readonly opened = new Map<number, Promise<LastingStore>>();
   private current = 0;
-  /** The first one that an endpoint has shown. */
+  /** The first identity of the log that an endpoint has shown. */
   private identity: string | undefined;
 
   constructor(endpoints: readonly Endpoint[]) {
     this.endpoints = endpoints;
   }
 
-  /** Throws if no endpoint can be opened. */
+  /** Opens the first endpoint that works, and throws if none does. */
   async open(): Promise<LastingStore> {
     const first = await this.atAny(async (store) => store);
     const settings = () => this.atAny(async (store) => (await store.settings?.()) ?? []);
@@ -35,7 +38,7 @@ export class Failover implements Lasting {
     });
   }
 
-  /** A write that has failed may have taken effect, so it is not repeated: the repeat would be answered as refused. */
+  /** A failed write may have taken effect, so it is not retried here: the retry would be reported as refused. */
   write(...written: Parameters<Lasting['write']>): Promise<boolean> {
     return this.at(this.current, ({ lasting }) => lasting.write(...written));
   }

@@ -1,4 +1,4 @@
-/** Every store behind a server. */
+/** Lists the stores that run as a server, from which `finality test log` picks one by the scheme of its URL. SQLite is a file, and is handled apart. */
 import { ETCD } from './etcd.ts';
 import { MYSQL } from './mysql.ts';
 import { NATS } from './nats.ts';

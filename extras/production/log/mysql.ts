@@ -1,4 +1,7 @@
-/** MariaDB and MySQL: an insert that gives way, and a locking read of what it met. */
+/**
+ * Implements the decision log on MariaDB or MySQL, for `finality test log`. A write is an `INSERT IGNORE`. If the row exists, a locking read then returns the
+ * decision that has won. `id` makes the table's name unique, and `mistake` selects a wrong write that the suite must catch.
+ */
 import { connect } from 'node:net';
 import type { PoolOptions, ResultSetHeader, RowDataPacket } from 'mysql2';
 import { optionalLibrary } from '../../../conformance/io/libraries/optional.ts';
@@ -27,7 +30,7 @@ export const MYSQL: Store = {
     const { createPool } = await optionalLibrary('mysql2', () => import('mysql2/promise'));
     const pool = createPool(optionsOf(connection));
     const table = `finality_log_${id}`;
-    /** Bytes: text columns take capital letters, accents and spaces at the end for no difference. */
+    /** The keys are varbinary: text collations ignore case, accents and trailing spaces, so different ids would collide. */
     const columns = 'id varbinary(512), digest varbinary(128), value varchar(8) not null, writer text not null';
     const version = await closingOnError(
       () => pool.end().catch(() => {}),
@@ -75,6 +78,7 @@ export const MYSQL: Store = {
   },
 };
 
+/** The socket goes to `via`, which may be the suite's proxy, while the client is given the real address, `server()`. */
 function optionsOf({ user, password, database, params, via, server, tls }: Connection): PoolOptions {
   const at = server();
   const { mode, ...files } = tls ?? {};

@@ -1,4 +1,7 @@
-/** NATS JetStream: `create` of a key-value bucket, which fails if the key is there. */
+/**
+ * Implements the decision log on NATS JetStream, for `finality test log`. A write is the `create` of a key-value bucket, which fails if the key exists; a read
+ * then returns the decision that has won. `id` makes the bucket's name unique, and `mistake` selects a wrong set-up that the suite must catch.
+ */
 import { readFileSync } from 'node:fs';
 import type * as Kv from '@nats-io/kv';
 import { addressText } from '../../../conformance/io/address.ts';
@@ -7,7 +10,7 @@ import type { Held, Register, Setting } from '../../../conformance/kit/contract/
 import { closingOnError, messageOf, type Store, setting, unread } from './store.ts';
 import { tlsOptions } from './tls.ts';
 
-/** A key has letters, digits and a few signs. */
+/** The parts are encoded, since a key of NATS may have only letters, digits and a few signs. */
 const keyOf = ({ compositeId, compositeDigest }: Register): string =>
   [compositeId, compositeDigest].map((text) => Buffer.from(text).toString('base64url')).join('.');
 
@@ -58,7 +61,7 @@ export const NATS: Store = {
             throw new Error(`a bucket with ${replicas} replicas: ${messageOf(error)}; ?replicas=N asks for others`);
           }),
     );
-    /** The client would wait out its timeout for an answer that was lost with the connection. */
+    /** Open requests are rejected at a disconnect, since the client would wait out its timeout for a response that was lost with the connection. */
     const waiting = new Set<(error: Error) => void>();
     void (async () => {
       for await (const { type } of connection.status())
@@ -107,7 +110,7 @@ interface Jsz {
   readonly config?: { readonly sync_always?: boolean; readonly sync_interval?: number };
 }
 
-/** Clients are not shown `sync_interval`; the monitoring port is. */
+/** Reads `sync_interval` from the monitoring port, since the server does not show it to clients. */
 export async function syncSetting(version: string, serverId: string, monitor: string | undefined): Promise<Setting> {
   const name = 'sync_interval';
   const risk = 'a power failure forgets the decisions since the last sync';

@@ -1,4 +1,7 @@
-/** `composite-finality/log`: a store as the lasting {@link DecisionLog} of a running system. */
+/**
+ * Implements `composite-finality/log`, which opens a store as the {@link DecisionLog} of a running system. It reads the URL (reach.ts), opens the store at one
+ * endpoint or with failover among several, and wraps it in `pinned`, which checks at each call that the store is still the same one.
+ */
 import { randomUUID } from 'node:crypto';
 import { type Address, addressText } from '../../../conformance/io/address.ts';
 import { within } from '../../../conformance/io/clock.ts';
@@ -12,13 +15,13 @@ import { IDENTITY, type Lasting, SILENT_MS } from './store.ts';
 
 export type { DecisionLog, Held, Register, Writer, Written } from '../../../conformance/kit/contract/decision-log.ts';
 
-/** Ends the name of the table `finality_log_decisions`, and of the keys `finality/decisions/*`. */
+/** This ends the name of the table `finality_log_decisions`, and of the keys `finality/decisions/*`. Changing it would hide users' decisions. */
 const NAMESPACE = 'decisions';
-/** A silent connection never confirms its end. */
+/** `close` waits no longer than this, since a silent connection never confirms its end. */
 const CLOSING_MS = 1_000;
 
 export interface LogOptions {
-  /** After so many ms without an answer of a server, a call fails: 5,000. */
+  /** A call fails after this many ms without a response of a server. The default is 5,000. */
   readonly timeoutMs?: number;
 }
 
@@ -51,8 +54,8 @@ export async function openDecisionLog(url: string, { timeoutMs = SILENT_MS }: Lo
 }
 
 /**
- * The `registerId` of a log. The first who asks writes a random name into it, so that another store, or one that has
- * lost its data, is another register (CEF-TIM-07).
+ * Returns the `registerId` of a log. The first caller writes a random name into a reserved register, so that another store, or one that has lost its data, has
+ * another identity (CEF-TIM-07).
  */
 export async function identityOf(log: DecisionLog): Promise<string | undefined> {
   if (log.identity !== undefined) return log.identity;

@@ -1,17 +1,20 @@
-/** A log that stays the one that was opened. */
+/**
+ * Turns a store into a production `DecisionLog` that notices if the store is emptied or replaced, since an empty register would then wrongly permit a second
+ * decision. The log's identity is a random name, stored as the writer of the reserved register `IDENTITY`.
+ */
 import { randomUUID } from 'node:crypto';
 import type { DecisionLog, Held, Register } from '../../../conformance/kit/contract/decision-log.ts';
 import { closingOnError, IDENTITY, type Lasting, type LastingStore } from './store.ts';
 
 export const REPLACED = 'the decision log was emptied or replaced since it was opened: bring its data back';
 
-/** UTF-8 has no half characters, so two such names would be one register. */
+/** Refuses a name with a lone surrogate. UTF-8 cannot encode that, so two such names would be one register. */
 function checked(register: Register): Register {
   if (!/\p{Surrogate}/u.test(`${register.compositeId} ${register.compositeDigest}`)) return register;
   throw new Error('the name of this register has half a character, which no store can keep');
 }
 
-/** Each read and write proves, in the same operation, that the store has the identity that it has now (CEF-TIM-07). */
+/** Reads or creates the identity. Each later read and write checks it in the same atomic operation (CEF-TIM-07). */
 export async function pinned(store: LastingStore): Promise<DecisionLog> {
   const { lasting, ...about } = store;
   const identity = await closingOnError(

@@ -1,17 +1,18 @@
 /**
- * The log of a running system in PostgreSQL. A statement that the client gives up goes on at the server, and keeps its
- * connection there. So the server itself bounds what may wait, over all parties and all their restarts.
+ * Implements the reads and writes of a production log in PostgreSQL; postgres.ts calls `lastingIn`. A statement that the client gives up goes on at the
+ * server, and keeps its connection there. So the server itself limits how many writes may wait, over all parties and their restarts: each needs a *place*,
+ * which is one of a few advisory locks. `lastingSql` (store.ts) has the SQL, which also checks the log's identity.
  */
 import type { Pool, PoolClient, PoolConfig, QueryResult } from 'pg';
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
 import { SETTINGS, settingsIn } from './postgres-settings.ts';
 import { type Lasting, lastingSql, readIn } from './store.ts';
 
-/** For reads, and as many for writes, so that reads go on while writes wait. */
+/** Reads and writes each have a pool of this size, so that reads go on while writes wait. */
 const CONNECTIONS = 8;
 const LONGEST_PAUSE_MS = 250;
 
-/** For this transaction alone, so that it also holds behind a pooler. A stricter value stays. */
+/** Turns `synchronous_commit` on for this transaction alone, so that it also holds behind a pooler. A stricter value stays. */
 const DURABLY = `set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), true)`;
 
 /**
@@ -21,7 +22,7 @@ const DURABLY = `set_config('synchronous_commit', replace(current_setting('synch
 const TAKE_PLACE = `SELECT FROM generate_series(1, greatest(4, current_setting('max_connections')::int / 6)) AS place
   WHERE pg_try_advisory_xact_lock(hashtext('finality log writes'), place) LIMIT 1`;
 
-type Members = Readonly<Record<string, unknown>>;
+type SqlRow = Readonly<Record<string, unknown>>;
 
 export function lastingIn(
   poolOf: (config: PoolConfig) => Pool,
@@ -33,7 +34,7 @@ export function lastingIn(
   const [readers, writers] = [poolOf(config), poolOf(config)];
 
   /** Two statements in one message are one transaction. Such a message takes no parameters, so they are literals. */
-  async function rowOf(client: Pool | PoolClient, statement: string): Promise<Members> {
+  async function rowOf(client: Pool | PoolClient, statement: string): Promise<SqlRow> {
     const limit = `SELECT set_config('lock_timeout', '${Math.ceil(timeoutMs)}', true)`;
     const results = (await client.query(`${limit}; ${statement}`)) as unknown as readonly QueryResult[];
     return results[1]?.rows[0];
@@ -45,7 +46,7 @@ export function lastingIn(
     return lastingSql(table, (number) => quoted(values[number - 1] ?? ''));
   }
 
-  /** Undefined if no place has become free in time. Nothing was written then. */
+  /** Returns whether the row was written, or undefined if no place has become free in time. Nothing was written then. */
   async function writeInPlace(client: PoolClient, statement: string): Promise<boolean | undefined> {
     const until = preciseTime() + timeoutMs;
     for (let pauseMs = 2; preciseTime() < until; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {

@@ -1,4 +1,8 @@
-/** PostgreSQL: an insert that gives way, and a second statement that reads what the first one met. */
+/**
+ * Implements the decision log on PostgreSQL. A write is an `INSERT … ON CONFLICT DO NOTHING`. If the row exists, a second statement reads the decision that
+ * has won. The suite tests `write` and `read`, also with a `mistake`, and production uses `lasting` (postgres-lasting.ts). Users' stored data has this table's
+ * layout.
+ */
 import { Socket } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import type { Pool, PoolConfig } from 'pg';
@@ -89,7 +93,7 @@ export const POSTGRES: Store = {
   },
 };
 
-/** A standby has the identity of its primary, and may lack its latest rows. */
+/** Refuses a standby, which has the identity of its primary but may lack its latest rows. */
 export async function refuseStandby(client: Pick<Pool, 'query'>): Promise<void> {
   const { rows } = await client.query('SELECT pg_is_in_recovery() AS standby');
   if (rows[0].standby) throw new Error('this server is a read-only standby: name the primary');
@@ -105,7 +109,7 @@ async function createUnlessFound(pool: Pool, table: string): Promise<void> {
   if (await isFound()) return;
   const columns = 'id text, digest text, value text NOT NULL, writer text NOT NULL, PRIMARY KEY (id, digest)';
   try {
-    /** It may wait for a standby. Each one that was given up would keep a connection at the server. */
+    /** The statement gets no timeout. It may wait for a standby, and each one that was given up would keep a connection at the server. */
     const create = { text: `CREATE TABLE ${table} (${columns}); ${FLUSHED}`, query_timeout: LONGEST_TIMER_MS };
     await pool.query(create);
   } catch (error) {
@@ -114,7 +118,7 @@ async function createUnlessFound(pool: Pool, table: string): Promise<void> {
   }
 }
 
-/** `pg` is told the real server, by which it looks into `.pgpass`, and gets sockets that follow the route. */
+/** `pg` is given the real server, by which it looks into `.pgpass`, but its sockets connect to `via`, which may be the suite's proxy. */
 export function configOf({ user, password, database, params, via, server, tls }: Connection): PoolConfig {
   const at = server();
   return {

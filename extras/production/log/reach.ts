@@ -1,4 +1,7 @@
-/** How a running system gets to a store: by the same URLs as the suite, and with nothing in between. */
+/**
+ * Reads the URL of a production log or journal, and connects to PostgreSQL for a journal. The URLs are those that the suite takes, but no proxy lies in
+ * between, and a URL to another machine must say whether to use TLS (`readStatedTls`).
+ */
 import type { Client } from 'pg';
 import { Connector } from './connector.ts';
 import { ETCD } from './etcd.ts';
@@ -7,8 +10,8 @@ import { closingOnError, type Store } from './store.ts';
 import { readStatedTls } from './tls.ts';
 import { readUrl } from './url.ts';
 
-/** It connects to nothing yet. `what` begins the message about a URL that cannot be read. */
-function wayTo(store: Store, url: string, what: string) {
+/** Parses the URL and its TLS parameters, without connecting. `what` begins the message about a URL that cannot be read. */
+function parseStoreUrl(store: Store, url: string, what: string) {
   const read = readUrl(url, store, process.env);
   const transports = read.ok ? readStatedTls(read.value, store, process.env) : read;
   if (!transports.ok || !read.ok) {
@@ -18,15 +21,15 @@ function wayTo(store: Store, url: string, what: string) {
   return { store, url: read.value, transports: transports.value };
 }
 
-export function wayToLog(url: string): ReturnType<typeof wayTo> {
+export function wayToLog(url: string): ReturnType<typeof parseStoreUrl> {
   const store = [POSTGRES, ETCD].find(({ schemes }) => schemes.some((scheme) => url.startsWith(`${scheme}://`)));
   if (store === undefined) throw new Error('a decision log is postgres://…, etcd://HOST:PORT or sqlite:FILE');
-  return wayTo(store, url, 'the URL of the decision log');
+  return parseStoreUrl(store, url, 'the URL of the decision log');
 }
 
-/** One session, straight to the server. It is never replaced, and a statement that hangs fails after `timeoutMs`. */
+/** Opens one session, straight to the server. It is never replaced, and a statement that hangs fails after `timeoutMs`. */
 export async function connectToPostgres(url: string, what: string, timeoutMs: number): Promise<Client> {
-  const way = wayTo(POSTGRES, url, what);
+  const way = parseStoreUrl(POSTGRES, url, what);
   const { default: pg } = await import('pg');
   return new Connector(way.url, way.transports).connect(async (connection) => {
     const { stream: _, ...config } = configOf(connection);

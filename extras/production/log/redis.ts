@@ -1,4 +1,7 @@
-/** Redis and Valkey: one command that writes only if the key is new, and returns what it holds. */
+/**
+ * Implements the decision log on Redis or Valkey, for `finality test log`. A write is one `SET … NX GET`, which sets only a new key, and returns what an
+ * existing one holds. `id` makes the prefix of the keys unique, and `mistake` selects a wrong write that the suite must catch.
+ */
 import type { Redis } from 'ioredis';
 import { optionalLibrary } from '../../../conformance/io/libraries/optional.ts';
 import type { Held, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
@@ -6,7 +9,7 @@ import { closingOnError, messageOf, type Store, setting, unread } from './store.
 import { tlsOptions } from './tls.ts';
 
 const heldIn = (text: string): Held => JSON.parse(text) as Held;
-/** Enough to find a slot of one node among a hundred. */
+/** This many hash tags are enough to find a slot of one node among a hundred. */
 const MAX_TAGS = 1_000;
 
 export const REDIS: Store = {
@@ -25,11 +28,11 @@ export const REDIS: Store = {
       ...(tls === null ? {} : { tls: tlsOptions(tls, server) }),
       lazyConnect: true,
       connectTimeout: 5_000,
-      /** That check needs INFO, which an ordinary user may lack. */
+      /** The ready check needs INFO, which an ordinary user may lack. */
       enableReadyCheck: false,
     });
     let first: Error | undefined;
-    /** It connects again by itself; what was asked meanwhile is asked again. */
+    /** The client reconnects by itself, and resends what was asked meanwhile. The first error is kept to explain a failed start. */
     redis.on('error', (error: Error) => {
       first ??= error;
     });
@@ -44,12 +47,12 @@ export const REDIS: Store = {
         return Promise.race([failed, greeted]).catch((error: unknown) => Promise.reject(first ?? error));
       },
     );
-    const said = (name: string) => (hello.includes(name) ? String(hello[hello.indexOf(name) + 1]) : 'unknown');
+    const helloField = (name: string) => (hello.includes(name) ? String(hello[hello.indexOf(name) + 1]) : 'unknown');
     const keyOf = ({ compositeId, compositeDigest }: Register) => `${prefix}${compositeDigest}:${compositeId}`;
     const written = new Set<string>();
     return {
-      ...(said('server') === 'valkey' ? { title: 'Valkey' } : {}),
-      version: said('version'),
+      ...(helloField('server') === 'valkey' ? { title: 'Valkey' } : {}),
+      version: helloField('version'),
       namespace: `the keys ${prefix}*`,
       async write(register, value, { name }) {
         written.add(keyOf(register));
@@ -79,7 +82,7 @@ export const REDIS: Store = {
   },
 };
 
-/** In a cluster the tag in braces puts all keys into one slot, and that must be a slot of this node. */
+/** Finds a prefix for the keys. In a cluster the tag in braces puts all keys into one slot, and that must be a slot of this node. */
 async function prefixOn(redis: Redis, id: string): Promise<string> {
   for (let tag = 0; ; tag++) {
     const prefix = `finality:{${id}-${tag}}:`;

@@ -1,4 +1,4 @@
-/** An SQLite file that is durable by our own settings, under the locks that every other SQLite program obeys. */
+/** Opens an SQLite file with durable settings, for the log and the journal. It uses only SQLite's own locks, which every other SQLite program obeys. */
 import { closeSync, existsSync, fsyncSync, openSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -29,7 +29,9 @@ export interface SqliteFile {
   close(): void;
 }
 
-/** The real path. A file that exists is not opened: closing any descriptor of it drops all locks of this process. */
+/**
+ * Creates the file if it is missing, and returns its real path. An existing file is not opened: closing any descriptor of it drops all locks of this process.
+ */
 export function createdFile(path: string): string {
   if (!existsSync(path)) closeSync(openSync(path, 'a', 0o600));
   return realpathSync(path);
@@ -67,7 +69,7 @@ export function inTransaction<T>(db: DatabaseSync, work: () => T): T {
   }
 }
 
-/** `schema`: statements that may be repeated. */
+/** `schema` runs at every opening, so its statements must be idempotent. */
 export async function openSqliteFile(path: string, mode: JournalMode, schema: string): Promise<SqliteFile> {
   const file = path === ':memory:' ? undefined : createdFile(path);
   const db = await setUp(() => new DatabaseSync(file ?? path), `${SETTINGS[mode]}; ${schema}`);

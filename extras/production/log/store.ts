@@ -1,19 +1,23 @@
-/** What all stores have in common. */
+/**
+ * Defines what the adapter of a store, such as postgres.ts, must provide, and the helpers that adapters share. `Store.open` returns an `OpenStore`, whose
+ * `read` and `write` the suite tests. A store that is fit for production also has `lasting`, whose operations check the log's identity; pinned.ts builds a log
+ * on that.
+ */
 
 import type { Address } from '../../../conformance/io/address.ts';
 import type { DecisionLog, Held, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
 import type { Tls, TlsDefaults } from './tls.ts';
 import type { StoreUrl, UrlDefaults } from './url.ts';
 
-/** The name of its writer is the identity of a lasting log. */
+/** This reserved register holds the identity of a production log, as the name of its writer. */
 export const IDENTITY: Register = { compositeId: 'the identity of this log', compositeDigest: 'none' };
 
 /** What a lasting log needs of its store. Each function is one atomic operation, and `identity` is undefined in a new log. */
 export interface Lasting {
   read(register: Register): Promise<{ readonly held: Held; readonly identity: string | undefined }>;
-  /** Writes durably if the register is empty and the log has this identity. False if it has not written. */
+  /** Writes durably if the register is empty and the log has this identity, and returns whether it has written. */
   write(register: Register, entry: Required<Held>, identity: string | undefined): Promise<boolean>;
-  /** If they differ from those of an ordinary connection. */
+  /** A store has this if its settings differ from those of an ordinary connection. */
   settings?(): Promise<readonly Setting[]>;
 }
 
@@ -29,7 +33,7 @@ export function lastingSql(
   const row = `FROM ${table} WHERE id = ${parameter(1)} AND digest = ${parameter(2)}`;
   return {
     read: `SELECT max(value) AS value, max(writer) AS writer, (${identity}) AS identity ${row}`,
-    /** Without NOT EXISTS it would wait for a DELETE of all rows, and then win by the identity that it saw before. */
+    /** Without NOT EXISTS the insert would wait for a concurrent DELETE of all rows, and then win by the identity that it saw before. */
     writeIf: (
       condition,
     ) => `INSERT INTO ${table} SELECT ${parameter(1)}, ${parameter(2)}, ${parameter(3)}, ${parameter(4)}
@@ -37,24 +41,24 @@ export function lastingSql(
   };
 }
 
-/** The row that `read` of {@link lastingSql} gives. */
+/** Parses the row that `read` of {@link lastingSql} gives. */
 export function readIn(row: unknown): Awaited<ReturnType<Lasting['read']>> {
   const { value, writer, identity } = Object(row);
   return { held: value === null ? { value: 'EMPTY' } : { value, writer }, identity: identity ?? undefined };
 }
 
 export interface OpenStore extends Pick<DecisionLog, 'write' | 'read'> {
-  /** Of the server, if it is not the store's title. */
+  /** The server's name, if it differs from the store's title, as with Valkey. */
   readonly title?: string;
-  /** Of the server. */
+  /** The server's version. */
   readonly version: string;
-  /** After how long it forgets a decision, if it does. */
+  /** The ms after which the store forgets a decision, if it does. */
   readonly keepsMs?: number;
-  /** What it has made, as a person would look for it: `the table finality_log_…`. */
+  /** What the adapter has created, as a person would look for it: `the table finality_log_…`. */
   readonly namespace: string;
   settings(): Promise<readonly Setting[]>;
   readonly lasting?: Lasting;
-  /** Removes all that it has made. It may be called again after an error. */
+  /** Removes all that the adapter has created. It may be called again after an error. */
   remove(): Promise<void>;
   close(): Promise<void>;
 }
@@ -70,7 +74,7 @@ export interface Route {
 /** How a client library reaches its server. */
 export interface Connection extends Route, Pick<StoreUrl, 'user' | 'password' | 'database' | 'params'> {
   readonly tls: Tls | null;
-  /** After so long without an answer, a call of a lasting log fails: {@link SILENT_MS}. */
+  /** A call of a production log fails after this long without a response. The default is {@link SILENT_MS}. */
   readonly timeoutMs?: number;
 }
 
@@ -78,11 +82,11 @@ export const SILENT_MS = 5_000;
 
 export interface Store extends UrlDefaults, TlsDefaults {
   readonly title: string;
-  /** What its URLs begin with. The first is its name on the command line. */
+  /** The schemes of the store's URLs. The first is its name on the command line. */
   readonly schemes: readonly [string, ...string[]];
-  /** Ways of writing or reading that are seen in the field and are wrong: what each does, by name. */
+  /** Describes, by name, the wrong ways of writing or reading that the adapter can imitate. */
   readonly mistakes: Readonly<Record<string, string>>;
-  /** `id`: random, for the name of what it makes. `mistake`: one of them, or undefined for what is right. */
+  /** `id` ends the name of the table, bucket or prefix. `mistake` is a key of `mistakes`, or undefined for the correct behaviour. */
   open(connection: Connection, id: string, mistake: string | undefined): Promise<OpenStore>;
 }
 

@@ -1,4 +1,7 @@
-/** TLS to a store. The parameters and modes are libpq's for every store; the names that other clients use are read too. */
+/**
+ * Reads the TLS parameters of a store's URL, and turns them into options for Node's TLS. Every store takes the parameters and modes of libpq, and also the
+ * names that other clients use.
+ */
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, createSecureContext } from 'node:tls';
@@ -10,9 +13,9 @@ import type { Environment, StoreUrl, UrlDefaults } from './url.ts';
 type Transport = 'disable' | 'require' | 'verify-ca' | 'verify-full';
 
 export interface TlsDefaults {
-  /** What is tried, in this order, if the URL says nothing of TLS. */
+  /** These are tried in order if the URL says nothing of TLS. */
   readonly transports: readonly Transport[];
-  /** What a CA in a URL without a mode means to the store's own clients. Absent: `verify-full`. */
+  /** The mode that the store's own clients use if a URL has a CA but no mode. The default is `verify-full`. */
   readonly withCa?: Transport;
 }
 
@@ -24,7 +27,7 @@ export interface Tls {
   readonly passphrase?: string;
 }
 
-/** By libpq's name. Case, `-` and `_` do not count. */
+/** The spellings of each parameter, by libpq's name. Case, `-` and `_` do not count. */
 const NAMES = {
   sslmode: ['sslmode', 'sslcertreqs', 'sslaccept', 'ssl', 'tls', 'usessl'],
   sslrootcert: ['sslrootcert', 'sslca', 'sslcacerts', 'cacert', 'tlsca'],
@@ -47,7 +50,7 @@ const plain = (name: string): string => name.toLowerCase().replace(/[-_\s]/g, ''
 export const isTlsParameter = (name: string): boolean =>
   Object.values<readonly string[]>(NAMES).some((names) => names.includes(plain(name)));
 
-/** The ways to connect, in the order in which they are tried; null is without TLS. */
+/** Returns the ways to connect, in the order in which they are tried. Null is without TLS. */
 export function readTls(
   { isEncrypted, params }: StoreUrl,
   store: TlsDefaults & UrlDefaults,
@@ -74,7 +77,7 @@ export function readTls(
     }
     if (!files[member].includes('-----BEGIN ')) return refused(name, 'its file is not in PEM', 'name a file in PEM');
   }
-  /** One file may hold both. */
+  /** One file may hold both the certificate and its key. */
   if (files.cert !== undefined) files.key ??= files.cert;
   try {
     createSecureContext(files);
@@ -106,7 +109,7 @@ export function readTls(
   );
 }
 
-/** Like `readTls`, but there is no default for another machine. */
+/** Like `readTls`, but a URL that leads to another machine must say whether to use TLS. */
 export const readStatedTls: typeof readTls = (url, store, environment) => {
   const transports = readTls(
     url,
@@ -122,7 +125,7 @@ const KEY_REMEDY = 'name the certificate with sslcert and its key with sslkey, a
 
 export const hostOf = (at: Address): string => ('host' in at ? at.host : 'localhost');
 
-/** The certificate is held against the name of the server that the route leads to. */
+/** The certificate is checked against the name of the real server, also if the connection goes through a proxy. */
 export function tlsOptions({ mode, ...files }: Tls, server: () => Address): ConnectionOptions {
   return {
     ...files,
@@ -150,5 +153,5 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** What to do about an error that is about a certificate; undefined for any other. */
+/** Returns what to do about an error that concerns a certificate, and undefined for any other. */
 export const tlsRemedy = (message: string): string | undefined => REMEDIES.find(([about]) => about.test(message))?.[1];

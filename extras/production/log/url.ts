@@ -1,4 +1,7 @@
-/** The URL of a store, in the spellings of its own clients. No problem quotes a part of it, which may be a password. */
+/**
+ * Parses the URL of a store, in the spellings that its own clients accept: several hosts, Unix sockets, and parts in the query or the environment. An example
+ * is `postgres://user@a:5432,b:5433/db?sslmode=require`. No error message quotes a part of the URL, which may be a password.
+ */
 
 import type { Address } from '../../../conformance/io/address.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
@@ -8,30 +11,32 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 
 export interface UrlDefaults {
   readonly port: number;
-  /** By parameter: the variable of the environment that stands in for it. */
+  /** Maps a parameter to the environment variable that stands in for it. */
   readonly variables?: Readonly<Record<string, string>>;
-  /** For a URL without a host. */
+  /** These hosts are tried if the URL names none. */
   readonly hosts?: readonly string[];
-  /** The socket of a host that is a path. Absent: that path itself. */
+  /** Returns the socket for a host that is a path. By default it is that path itself. */
   readonly socketIn?: (folder: string, port: number) => string;
 }
 
 export interface StoreUrl {
   /** The scheme asks for TLS, as `rediss` does. */
   readonly isEncrypted: boolean;
-  /** In the order in which they are tried. */
+  /** The addresses, in the order in which they are tried. */
   readonly endpoints: readonly [Address, ...Address[]];
   readonly user: string;
   readonly password: string;
   readonly database: string;
-  /** Of the query, without those that stand for one of the members above. */
+  /** The parameters of the query, without those that stand for one of the fields above. */
   readonly params: ReadonlyMap<string, string>;
 }
 
+/** The groups are scheme, login, hosts, path, query and fragment. */
 const PARTS = /^(?:([a-z][a-z\d+]*):\/\/)?(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(?:\?([^#]*))?(#.*)?$/is;
 /** `https://a:2379,https://b:2379` names two endpoints. */
 const FURTHER_URL = /\/?,\s*[a-z]+:\/\/(?:[^/?#,]*@)?/gi;
 const HOST_AND_PORT = /^(?:\[([^\]]+)\]|([^:]*))(?::(.*))?$/s;
+/** A scheme asks for TLS if it has `tls` or `ssl`, or an `s` appended to its plain form. */
 const ENCRYPTED = /tls|ssl|^(?!postgres$|redis$|nats$).*s$/i;
 
 export function readUrl(text: string, defaults: UrlDefaults, environment: Environment): Parsed<StoreUrl> {
@@ -76,4 +81,5 @@ export function readUrl(text: string, defaults: UrlDefaults, environment: Enviro
 }
 
 const ESCAPES = 'write / ? # @ and % in a password as %2F %3F %23 %40 %25';
+/** An `@` after the host means that an unescaped character of the password has ended the login early. */
 const cutPassword = (): Parsed<never> => refused('', 'this URL cannot be read', ESCAPES);

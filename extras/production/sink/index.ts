@@ -1,4 +1,7 @@
-/** `composite-finality/sink`: a whole sink from four functions. docs/extras/production/sidecar.md is its manual. */
+/**
+ * Implements `composite-finality/sink`, which makes a whole sink of a vendor's four hooks. This file converts the hooks from their public form to the kit's
+ * (`kitHooks`), and open.ts does the rest. docs/extras/production/sidecar.md is the manual.
+ */
 
 import { kitHooks, type SinkHooks } from '../../../conformance/kit/sink/hook-names.ts';
 import type { AnyAct, Hooks } from '../../../conformance/kit/sink/hooks.ts';
@@ -14,10 +17,10 @@ export { openJournal } from '../journals/open-journal.ts';
 type WithHooks<Options, Act> = Omit<Options, 'hooks'> & { readonly hooks: SinkHooks<Act> };
 
 export type SinkOptions<Act = AnyAct> = WithHooks<KitOptions, Act>;
-/** What a sink under test is not given by the harness. */
+/** The options of a sink under test, which gets its log, keys and clock from the harness. */
 export type OwnOptions<Act = AnyAct> = WithHooks<OwnKitOptions, Act>;
 
-/** The sink owns its journal, so that one is closed if the hooks are refused. */
+/** The sink owns its journal, so the journal is closed if the hooks are refused. */
 async function kitHooksOf({ hooks, journal }: OwnOptions): Promise<Hooks> {
   try {
     return kitHooks(hooks);
@@ -27,7 +30,7 @@ async function kitHooksOf({ hooks, journal }: OwnOptions): Promise<Hooks> {
   }
 }
 
-/** Reads the journal, and takes up what the last life has left. */
+/** Reads the journal, and resumes the work that the previous process has left. */
 export function createSink<Act = AnyAct>(options: SinkOptions<Act>): Promise<Sink>;
 export function createSink(options: SinkOptions): Promise<Sink>;
 export async function createSink(options: SinkOptions): Promise<Sink> {

@@ -1,4 +1,4 @@
-/** The keys that a sink is given. No message quotes a key. */
+/** Validates the JWKs with which a sink verifies signatures; `use` says whose signatures a key is for. No error message quotes a key. */
 import * as z from 'zod';
 import type { VerificationKey } from '../../../model/json/signature.ts';
 

@@ -1,4 +1,7 @@
-/** The decision logs that a sink may be given, each as the calls `log.read` and `log.cas`. */
+/**
+ * Adapts each form of a sink's option `log` to a `Callee`, through which the kit makes the calls `log.read` and `log.cas`. The log may be an HTTP URL, the URL
+ * of a store, or a `DecisionLog` object. A sink only ever writes ABORT. `registerId` is the identity of the log.
+ */
 import type { IncomingMessage } from 'node:http';
 import { json } from 'node:stream/consumers';
 import type { DecisionLog, FromLog, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
@@ -15,7 +18,7 @@ export interface Callee {
 
 const MOST_CONNECTIONS = 128;
 
-/** JSON-RPC by POST, over connections that stay open. A user and a password in the URL are sent as credentials. */
+/** Sends JSON-RPC by POST, over connections that stay open. A user and a password in the URL are sent as credentials. */
 export async function calleeAt(url: string, timeoutMs: number): Promise<Callee> {
   if (!URL.canParse(url)) throw new Error('the URL of the decision log cannot be read: write http://HOST:PORT/PATH');
   const { Agent, request } = await (url.startsWith('https:') ? import('node:https') : import('node:http'));
@@ -43,7 +46,7 @@ export async function calleeAt(url: string, timeoutMs: number): Promise<Callee> 
 }
 
 function calleeOf(log: Exclude<SinkOptions['log'], string>): Callee {
-  /** Such a log may leave its name out of the answer to a write. A read then says which log holds what. */
+  /** A log may leave its identity out of the response to a write. If its reads have one, a read then supplies it. */
   let hasNamedReads = false;
   const nameIn = (answer: FromLog): string => log.identity ?? answer.registerId ?? '';
   async function read(register: Register): Promise<object> {
@@ -66,7 +69,7 @@ function calleeOf(log: Exclude<SinkOptions['log'], string>): Callee {
   };
 }
 
-/** The store is opened by the first call that finds it running, so that a sink can post and release while it is away. */
+/** Checks the URL now, but opens the store only at the first call that finds it running, so that a sink can post and release while the store is away. */
 async function calleeInStore(url: string, timeoutMs: number): Promise<Callee> {
   const { openDecisionLog } = await import('../log/open-log.ts');
   if (!url.startsWith('sqlite:')) (await import('../log/reach.ts')).wayToLog(url);

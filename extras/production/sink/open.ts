@@ -1,4 +1,7 @@
-/** Joins the core's kit with a journal and a log. The hooks have the kit's own form, which `index.ts` and the sidecar give them. */
+/**
+ * Builds a running sink: it checks the options, joins the kit with a journal and a log, and starts the kit's background work. index.ts and the sidecar call
+ * it, with hooks in the kit's own form. `Outside` is all that the kit needs from its environment. Under test, `world` is the harness's simulated provider.
+ */
 
 import type { SinkParams } from '../../../conformance/kit/contract/sink-methods.ts';
 import { notNow } from '../../../conformance/kit/sink/answers.ts';
@@ -18,11 +21,11 @@ import { idSchema } from '../../../model/composite/handle-format.ts';
 import { checkedKeys } from './keys.ts';
 import { type Callee, calleeAt, reachLog } from './logs.ts';
 
-/** What a sink under test is not given by the harness. */
+/** The options of a sink under test, which gets its log, keys and clock from the harness. */
 export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock' | 'acceptSettings'> &
   Partial<Pick<SinkOptions, 'alert'>>;
 
-function check({ sinkId, hooks, retryMs, timeoutMs, graceMs, alertAfterMs }: OwnOptions): void {
+function checkOptions({ sinkId, hooks, retryMs, timeoutMs, graceMs, alertAfterMs }: OwnOptions): void {
   if (!idSchema.min(1).safeParse(sinkId).success) throw new Error('sinkId has 1 to 128 printable ASCII characters');
   const canReserve = hooks.reserve !== undefined || hooks.release !== undefined;
   const needed = canReserve ? Object.keys(OUTCOMES) : ['post', 'lookUp'];
@@ -67,10 +70,10 @@ function outsideOf(options: OwnOptions, log: Callee, alert: KitDependencies['ale
   };
 }
 
-/** The sink owns its journal, so that one is closed if there will be no sink. */
-async function opened<K extends Kit>(options: OwnOptions, create: () => Promise<K>): Promise<K> {
+/** Creates and opens the kit. The sink owns its journal, so the journal is closed if that fails. */
+async function openKit<K extends Kit>(options: OwnOptions, create: () => Promise<K>): Promise<K> {
   try {
-    check(options);
+    checkOptions(options);
     const kit = await create();
     kit.clock.retryMs = options.retryMs ?? kit.clock.retryMs;
     await kit.open();
@@ -86,7 +89,7 @@ async function opened<K extends Kit>(options: OwnOptions, create: () => Promise<
 export async function openSink(options: SinkOptions): Promise<Sink> {
   const { journal, acceptSettings = [] } = options;
   let log: Callee | undefined;
-  const kit = await opened(options, async () => {
+  const kit = await openKit(options, async () => {
     const keys = checkedKeys(options.keys);
     if (typeof options.alert !== 'function')
       throw new Error('alert is missing: give a function that tells an operator');
@@ -105,7 +108,7 @@ export async function openSink(options: SinkOptions): Promise<Sink> {
   return { handle: (method, params) => kit.handle(method, params), failed: kit.failed, close: () => kit.close() };
 }
 
-/** The method `initialize` names the log and the keys of this sink. */
+/** Opens a sink whose log and keys the harness names later, in `initialize`. */
 export async function openSinkUnderTest(options: OwnOptions, role: 'sink' | 'system'): Promise<Sink> {
   let log: Callee | undefined;
   let world: Callee | undefined;
@@ -113,11 +116,11 @@ export async function openSinkUnderTest(options: OwnOptions, role: 'sink' | 'sys
     call: async (method, params) => log?.call(method, params),
     close: async () => void (await Promise.all([log?.close?.(), world?.close?.()])),
   };
-  const alert: KitDependencies['alert'] = async (told) => {
-    await options.alert?.(told);
-    if (role === 'sink') await world?.call('alert', told);
+  const alert: Outside['alert'] = async (alertParams) => {
+    await options.alert?.(alertParams);
+    if (role === 'sink') await world?.call('alert', alertParams);
   };
-  const kit = await opened(options, async () => new KitUnderTest(outsideOf(options, named, alert)));
+  const kit = await openKit(options, async () => new KitUnderTest(outsideOf(options, named, alert)));
   kit.hasSimulatedProvider = role === 'sink';
   if (role === 'system') kit.clock.source = MACHINE_CLOCK;
   const reach = ({ url }: { readonly url?: string | undefined } = {}) =>

@@ -110,7 +110,7 @@ export const WAIT_FOR_THE_END = wait('when it has ended');
 export const ask = (question: Question = 'as it should be'): Step => ({ do: 'ask', question });
 export const crowd = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, isNew: true, steps });
 export const latest = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, isNew: false, steps });
-export const see = (sight: Sight, or: string) => ({ see: sight, or });
+export const see = (expectation: Sight, or: string) => ({ see: expectation, or });
 
 export const CARD_FOLLOWS = see('the card follows the earlier one', 'A2A-CARD');
 export const CANCELED: readonly Step[] = [CANCEL, see('the task is canceled', 'A2A-ENDS')];

@@ -68,7 +68,7 @@ export const turnTo = (to: TaskSelector): Step => ({ do: 'turn', to });
 export const wait = (days: number): Step => ({ do: 'wait', days });
 export const crowd = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, steps });
 export const forCrowd = (steps: readonly Step[]): Step => ({ do: 'crowd', steps });
-export const see = (sight: Sight, or: string): Step => ({ see: sight, or });
+export const see = (expectation: Sight, or: string): Step => ({ see: expectation, or });
 export const CANCEL: Step = { do: 'cancel' };
 export const WRITE_OFF: Step = { do: 'write off' };
 /** The time limit of the delegator's HTTP client passes. */

@@ -113,14 +113,14 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, KnownCapabi
   faults: FAULTS,
   defaultRuns: () => 500,
   baseScenarios: basesOf,
-  draw(dice, learnt) {
+  draw(dice, known) {
     const atEachCall = dice.chance(0.25)
       ? dice.weighted(AT_EACH_CALL, (each) => (each === 'kill-after' ? 4 : 1))
       : undefined;
     const logAlways = LOG_STYLES.filter(() => dice.chance(0.3));
     const isBase = atEachCall !== undefined && dice.chance(0.7);
     return {
-      composites: isBase ? dice.one(basesOf(learnt)).composites : drawComposites(dice, learnt),
+      composites: isBase ? dice.one(basesOf(known)).composites : drawComposites(dice, known),
       outageMs: dice.magnitude(500, 400_000_000),
       steps: dice.magnitude(1, 30),
       newestFirst: dice.chance(0.4),

@@ -122,9 +122,9 @@ export const CASES: readonly SystemCase[] = [
 ];
 
 class SingleFaultInjector extends Injector<string> {
-  private readonly plannedFault: SystemCase['strikes'];
+  private readonly plannedFault: SystemCase['plannedFault'];
 
-  constructor(plannedFault: SystemCase['strikes']) {
+  constructor(plannedFault: SystemCase['plannedFault']) {
     super([]);
     this.plannedFault = plannedFault;
   }

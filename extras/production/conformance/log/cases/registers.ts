@@ -1,6 +1,6 @@
 /**
  * These cases check which register an id and a digest name, who may write what, and what a log keeps beside the decision. `trial.register()` makes a fresh
- * register, `trial.write` and `trial.read` call the log, and `notFor` returns why a case is skipped. scene.ts defines the `context`.
+ * register, `trial.write` and `trial.read` call the log, and `notFor` returns why a case is skipped. context.ts defines the `context`.
  */
 
 import { sleep } from '../../../../../conformance/io/clock.ts';
