@@ -70,12 +70,12 @@ function row(mutant: ExploredMutant): string {
   const wrong = namedBounds({ ...FAULT_FREE, ...bounds })
     .filter(({ name }) => name !== 'log access')
     .map(({ name, value }) => `${name} ${value}`);
-  const all = fallsOf(mutant);
+  const all = violatedProperties(mutant);
   const allowed = [...wrong, ...(under === undefined ? [] : [under.slice(1)])];
   return `| ${[id, title.replaceAll('|', '\\|'), allowed.join(', ') || 'nothing', all.join(', ')].join(' | ')} |`;
 }
 
-function fallsOf({ id, liveness }: ExploredMutant): readonly string[] {
+function violatedProperties({ id, liveness }: ExploredMutant): readonly string[] {
   const falls = (EXPECTED_VERDICTS.find((each) => each.id === id)?.caughtBy ?? [])
     .filter(({ by }) => BY_STEP.includes(by))
     .map(({ by, steps }) => {

@@ -1,6 +1,6 @@
 /**
- * Asks the agent to compensate the newest task of a `TaskSequence`, and keeps the answers, which expectation-checker.ts then checks. questions.ts defines the variants of
- * the question, such as one under another idempotency key.
+ * Asks the agent to compensate the newest task of a `TaskSequence`, and keeps the answers, which expectation-checker.ts then checks. questions.ts defines the
+ * variants of the question, such as one under another idempotency key.
  */
 
 import { sleep } from '../../../conformance/io/clock.ts';

@@ -1,6 +1,7 @@
 /**
- * Chooses the reason code (the diagnosis) for a check that an agent has failed. expectation-checker.ts calls the function that is named for the symptom, and that function
- * looks at `past`, which is what the harness had done to the task. For example, a double reversal after a kill is `agent/reversed-twice-after-restart`.
+ * Chooses the reason code (the diagnosis) for a check that an agent has failed. expectation-checker.ts calls the function that is named for the symptom, and
+ * that function looks at `past`, which is what the harness had done to the task. For example, a double reversal after a kill is
+ * `agent/reversed-twice-after-restart`.
  */
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type Asked, isAccident } from './asked.ts';

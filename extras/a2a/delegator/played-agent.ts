@@ -124,18 +124,18 @@ export class PlayedAgent extends OutlivingServer {
     if (fault !== undefined) {
       if (fault.hasEffect && task.conduct.onQuestion !== 'a new task') task.replyTo(call, id, request.data?.key);
       if (fault.kill !== undefined) fault.kill();
-      else if (!isStray) task.failed(call, fault.reply).told?.();
+      else if (!isStray) task.failed(call, fault.reply).onDelivered?.();
       return encodeReply(request, fault.reply === 'nothing' ? 'a cut connection' : fault.reply);
     }
     while (!socket.destroyed && this.isReachable) {
-      const { result, told } = task.replyTo(call, id, request.data?.key);
+      const { result, onDelivered } = task.replyTo(call, id, request.data?.key);
       if (call === 'question' && typeof result === 'object') this.messageIds.add(request.params.message?.messageId);
       if (result === 'nothing' || result === 'an answer that stalls') {
         this.withheld.add(socket);
         this.host.withheld();
       }
       if (result !== 'nothing') {
-        told?.();
+        onDelivered?.();
         return encodeReply(request, result);
       }
       await new Promise<void>((resume) => this.resumers.push(resume));
@@ -237,7 +237,7 @@ export class PlayedAgent extends OutlivingServer {
     const replies = wanted.map((each) =>
       fault ? each.failed('list', fault.reply) : each.replyTo('list', each.id, undefined),
     );
-    if (fault?.kill === undefined) for (const { told } of replies) told?.();
+    if (fault?.kill === undefined) for (const { onDelivered } of replies) onDelivered?.();
     const tasks = replies.map(({ result }) => result).filter((result) => typeof result === 'object');
     const listed = { tasks, nextPageToken: '', pageSize: tasks.length, totalSize: tasks.length };
     return encodeReply(request, fault === undefined || fault.reply === 'nothing' ? listed : fault.reply);

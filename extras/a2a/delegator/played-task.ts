@@ -17,7 +17,7 @@ export type Call = Answered['call'];
 /** The result of a call, or the failure that comes instead. `onDelivered` records what the delegator learns, and is called only if the reply reaches it. */
 export interface Reply {
   readonly result: object | Accident;
-  readonly told?: () => void;
+  readonly onDelivered?: () => void;
 }
 
 const hasEnded = (task: TaskConduct['task']): task is TerminalStatus => TERMINAL_STATUSES.some((end) => end === task);
@@ -97,7 +97,7 @@ export class PlayedTask {
   failed(call: Call, result: Accident): Reply {
     const isForgotten = result === 'TaskNotFoundError' && (call === 'look' || call === 'cancel');
     const outcome = isForgotten ? 'not found' : call === 'order' && /error/i.test(result) ? 'error' : 'none';
-    return { result, told: () => this.answered({ call, outcome, detail: result }) };
+    return { result, onDelivered: () => this.answered({ call, outcome, detail: result }) };
   }
 
   /** Records that a valid card which lists the key `kid` was served, so that the statements signed with it count. Only then is the effect reversed. */
@@ -120,11 +120,11 @@ export class PlayedTask {
     const withStatement = (stated: Stated): Reply => {
       if (key === undefined) return this.shown('cancel');
       const statement = this.state('cancel', stated, key);
-      const { result, told } = this.shown('cancel', (task) => ({
+      const { result, onDelivered } = this.shown('cancel', (task) => ({
         ...task,
         metadata: { [COMPENSATION_URI]: statement.result },
       }));
-      return { result, told: () => void [told?.(), statement.told?.()] };
+      return { result, onDelivered: () => void [onDelivered?.(), statement.onDelivered?.()] };
     };
     switch (onCancel) {
       case 'canceled':
@@ -153,11 +153,11 @@ export class PlayedTask {
     });
     const reply = (result: object, outcome: Answered['outcome']): Reply => ({
       result,
-      told: () => this.answered({ call: 'question', outcome, detail }),
+      onDelivered: () => this.answered({ call: 'question', outcome, detail }),
     });
     if (isStated(detail)) {
-      const { result, told } = this.state('question', detail, key);
-      return { result: carrying(result), told };
+      const { result, onDelivered } = this.state('question', detail, key);
+      return { result: carrying(result), onDelivered };
     }
     switch (detail) {
       case 'not yet':
@@ -187,26 +187,26 @@ export class PlayedTask {
     const { jws, kid } = statementOf(stated, defect, about, keyListedIn(this.cards.card));
     const isEarly = !this.isOver && !this.witness.account.isForgotten;
     const flaw = flawOf(defect) ?? (isEarly ? 'too early' : undefined);
-    const told = () => {
+    const onDelivered = () => {
       const detail = defect === null ? stated : `${stated} ${defect}`;
       this.answered({ call, outcome: 'answer', detail, says: contentOf(stated).says, ...(flaw && { flaw }) });
       if (flaw !== undefined) return;
       this.unconfirmed.push({ stated, kid });
       if (stated === 'a receipt') this.cards.statements.set(key, jws);
     };
-    return { result: { type: 'statement', jws }, told };
+    return { result: { type: 'statement', jws }, onDelivered };
   }
 
   private shown(call: Call, wrapped = (task: object): object => task): Reply {
     const { task: status } = this.conduct;
-    const told = () => {
+    const onDelivered = () => {
       this.answered({ call, outcome: 'answer', detail: `the task, which is ${status}` });
       if (!hasEnded(status) || this.witness.account.owed.receivedStatus !== null) return;
       this.witness.say('organization', { type: 'task.status', status });
       this.witness.say('delegator', { type: 'status.received', status, recorded: true });
     };
     const state = `TASK_STATE_${status.toUpperCase()}`;
-    return { result: wrapped({ id: this.id, contextId: this.contextId, status: { state } }), told };
+    return { result: wrapped({ id: this.id, contextId: this.contextId, status: { state } }), onDelivered };
   }
 
   private answered(body: Omit<Answered, 'type'>): void {

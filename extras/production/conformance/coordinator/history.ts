@@ -25,7 +25,7 @@ export interface Exchange {
   readonly at: number;
   /** The trace indexes of the call, its fault and its response. */
   readonly events: number[];
-  heard?: Heard;
+  response?: Heard;
   /** The request never arrived. */
   isLost?: boolean;
 }
@@ -61,8 +61,8 @@ export class History {
 
   /** Describes the response to a call, to follow "it got" in a report. */
   answerTo(call: Exchange | undefined): string {
-    if (call?.heard === undefined) return call && this.isBeforeKill(call) ? 'no answer before the kill' : 'no answer';
-    const { kind, word } = call.heard;
+    if (call?.response === undefined) return call && this.isBeforeKill(call) ? 'no answer before the kill' : 'no answer';
+    const { kind, word } = call.response;
     if (kind === 'error') return `error ${word}`;
     if (kind === 'foreign') return `a receipt with another ${word}`;
     return kind === 'retired' ? `RETIRED with ${word}` : word;
@@ -85,7 +85,7 @@ export class History {
 
 /** Whether the call has returned a result, and that is one of `words`. */
 export const said = (call: Exchange | undefined, ...words: readonly string[]): boolean =>
-  (call?.heard?.kind === 'result' || call?.heard?.kind === 'retired') && words.includes(call.heard.word);
+  (call?.response?.kind === 'result' || call?.response?.kind === 'retired') && words.includes(call.response.word);
 
 export const nameOf = ({ method, child }: Pick<Exchange, 'method' | 'child'>): string =>
   child === undefined ? method : `${method} for ${child}`;

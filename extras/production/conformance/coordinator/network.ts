@@ -216,8 +216,8 @@ export class Network {
     const { method, composite, child, exchange } = call;
     const say = (body: ObservationBody, of?: PlayedChild) =>
       exchange.events.push(composite.say('coordinator', body, of));
-    const heard = responseOf(meant, sent, composite.spec.variant);
-    exchange.heard = { ...heard, at: this.now(), after: composite.history.calls.length };
+    const response = responseOf(meant, sent, composite.spec.variant);
+    exchange.response = { ...response, at: this.now(), after: composite.history.calls.length };
     const { value, outcome, decision, reasonCode, current } = typeof meant === 'number' ? ({} as Members) : meant;
     if (method === 'log.read' || method === 'log.cas') {
       const failed = meant === ERROR_CODES.refusedWithoutValue ? 'refused_no_value' : 'unknown';

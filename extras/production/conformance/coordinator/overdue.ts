@@ -43,7 +43,7 @@ function dueCallsOf(composite: PlayedComposite): readonly DueCall[] {
     const ofAttempt = (method: CallName) =>
       history.to(method, child.name).filter(({ attempt }) => attempt === child.issued);
     if (ofAttempt('sink.compensate').some((each) => said(each, 'EFFECTUATED', 'REJECTED'))) return [];
-    const isIssued = ofAttempt('ped.issue').some(({ heard }) => heard?.kind === 'result');
+    const isIssued = ofAttempt('ped.issue').some(({ response }) => response?.kind === 'result');
     return [{ method: isIssued ? 'sink.compensate' : 'ped.issue', child }];
   });
 }
@@ -94,7 +94,7 @@ function diagnoseAlone(composite: PlayedComposite): Reason {
     const code = wasResumed ? 'coordinator/not-resumed-again' : 'coordinator/not-resumed';
     return history.reason(code, { state: state ?? 'nothing', call }, last);
   }
-  if (last?.heard !== undefined && !history.isBeforeKill(last) && !said(last, 'EMPTY', 'true'))
+  if (last?.response !== undefined && !history.isBeforeKill(last) && !said(last, 'EMPTY', 'true'))
     return whyStopped(
       composite,
       tries.filter((each) => each.method === last.method && !history.isBeforeKill(each)),
@@ -109,7 +109,7 @@ function servedSibling(
   method: CallName,
   child: PlayedChild,
 ): string | undefined {
-  const isServed = ({ name }: PlayedChild) => history.to(method, name).some(({ heard }) => heard?.kind === 'result');
+  const isServed = ({ name }: PlayedChild) => history.to(method, name).some(({ response }) => response?.kind === 'result');
   const hasKind = ({ spec }: PlayedChild) => spec.kind === child.spec.kind;
   return children.find(
     (each) => each !== child && each.given.sinkId === child.given.sinkId && hasKind(each) && isServed(each),
@@ -120,7 +120,7 @@ function whyStopped({ history }: PlayedComposite, tries: readonly Exchange[], la
   const facts = { call: nameOf(last), answer: history.answerTo(last) };
   const [first = last] = tries;
   if (tries.length === 1) {
-    const code = last.heard?.kind === 'result' ? 'coordinator/stops-at-not-yet' : 'coordinator/stops-at-error';
+    const code = last.response?.kind === 'result' ? 'coordinator/stops-at-not-yet' : 'coordinator/stops-at-error';
     return history.reason(code, facts, last);
   }
   const hasPaused = tries.some(({ steps }, index) => steps - (tries[index - 1]?.steps ?? steps) > 1);
@@ -156,7 +156,7 @@ function whyLeftOut(composite: PlayedComposite, method: CallName, child: PlayedC
     return history.reason('coordinator/attempts-shared', { call, attempt: skipping.attempt }, skipping);
   if (history.kills.length > 0) return history.reason('coordinator/left-out-after-restart', { call }, last);
   const posting = history.to('sink.commit', child.name).find((each) => said(each, 'EFFECTUATED'));
-  const hasPostedLate = toSiblings.some((each) => history.calls.indexOf(each) < (posting?.heard?.after ?? 0));
+  const hasPostedLate = toSiblings.some((each) => history.calls.indexOf(each) < (posting?.response?.after ?? 0));
   if (method === 'ped.issue' && hasPostedLate)
     return history.reason('coordinator/posted-after-split', { child: child.name }, posting);
   const stage = method === 'ped.issue' ? 'sink.compensate' : method;

@@ -182,7 +182,7 @@ export class PlayedComposite {
 
   /** Whether a commit has reached the sink of an optional child. */
   hasAnswered({ name, end }: PlayedChild): boolean {
-    return end !== 'fresh' || this.history.to('sink.commit', name).some(({ heard }) => heard?.kind === 'result');
+    return end !== 'fresh' || this.history.to('sink.commit', name).some(({ response }) => response?.kind === 'result');
   }
 
   /**

@@ -80,7 +80,7 @@ function checkFields(composite: PlayedComposite, receipt: CompositeReceipt, text
       fail(clause, "its receipt has a value of a child's act", history.reason('coordinator/act-in-receipt', { state }));
   const isIn = (all: readonly unknown[], one: unknown) => all.some((each) => isDeepStrictEqual(each, one));
   if (!receipts.every((each) => isIn(composite.receipts, each))) {
-    const foreign = history.calls.findLast(({ heard }) => heard?.kind === 'foreign');
+    const foreign = history.calls.findLast(({ response }) => response?.kind === 'foreign');
     const why = foreign ? foreignCounted(history, foreign) : history.reason('coordinator/receipt-not-given', {});
     fail('CEF-JOIN-09', 'its receipt lists one that no sink has given for this composite', why);
   }

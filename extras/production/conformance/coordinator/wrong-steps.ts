@@ -9,10 +9,10 @@ import { type Exchange, type History, nameOf, said } from './history.ts';
 import type { PlayedChild, PlayedComposite } from './played-composite.ts';
 
 const lastAnswered = (calls: readonly Exchange[]): Exchange | undefined =>
-  calls.findLast(({ heard }) => heard !== undefined);
+  calls.findLast(({ response }) => response !== undefined);
 
 export const foreignCounted = (history: History, call: Exchange): Reason =>
-  history.reason('coordinator/foreign-receipt-counted', { call: nameOf(call), member: call.heard?.word ?? '' }, call);
+  history.reason('coordinator/foreign-receipt-counted', { call: nameOf(call), member: call.response?.word ?? '' }, call);
 
 /** Returns a reason only if an earlier receipt had another final state. */
 export function whyChanged({ history, final: before }: PlayedComposite, state: string): Reason | undefined {
@@ -42,10 +42,10 @@ export function whyUntold(composite: PlayedComposite, value: Decision): Reason {
 
 /** The log has returned a decision in `first`, and the coordinator acts on the other one. */
 function whyOverruled({ history, isSplit, seen }: PlayedComposite, value: Decision, first: Exchange): Reason {
-  const held = first.heard?.word ?? '';
+  const held = first.response?.word ?? '';
   const last = lastAnswered(history.calls) ?? first;
   const facts = { value, held };
-  if (last.heard?.kind === 'retired') return history.reason('coordinator/retired-misread', facts, last);
+  if (last.response?.kind === 'retired') return history.reason('coordinator/retired-misread', facts, last);
   if (history.isBeforeKill(first) && lastAnswered(history.sinceRestart) === undefined)
     return history.reason('coordinator/decided-at-restart', { value }, first);
   if (said(last, held)) {
@@ -58,7 +58,7 @@ function whyOverruled({ history, isSplit, seen }: PlayedComposite, value: Decisi
   }
   const trouble = history.calls
     .slice(history.calls.indexOf(first) + 1)
-    .findLast((each) => each.heard !== undefined && !said(each, 'EFFECTUATED', 'PREPARED', 'true', held));
+    .findLast((each) => each.response !== undefined && !said(each, 'EFFECTUATED', 'PREPARED', 'true', held));
   if (isSplit && said(trouble, 'CANNOT_POST', 'REJECTED'))
     return history.reason('coordinator/split-hidden', { state: 'ABORTED' }, trouble);
   const since = seen.deadline ? 'the deadline had passed' : 'nothing had failed';
@@ -72,13 +72,13 @@ export function whyWithoutVote({ history, given }: PlayedComposite, { name: chil
   const last = vote === 'late' ? asked.find((each) => said(each, 'PREPARED')) : (lastAnswered(asked) ?? asked.at(-1));
   const wasKilled = history.kills.length > 0;
   if (vote === 'late') {
-    const lateMs = (last?.heard?.at ?? 0) - given.deadlineAt;
+    const lateMs = (last?.response?.at ?? 0) - given.deadlineAt;
     const code = wasKilled ? 'late-vote-after-restart' : lateMs === 0 ? 'vote-at-deadline' : 'late-vote';
     return history.reason(`coordinator/${code}`, { child }, last);
   }
   if (last === undefined && !wasKilled) return history.reason('coordinator/vote-not-asked', { child });
-  if (last?.heard?.kind === 'foreign') return foreignCounted(history, last);
-  if (wasKilled && last?.heard === undefined)
+  if (last?.response?.kind === 'foreign') return foreignCounted(history, last);
+  if (wasKilled && last?.response === undefined)
     return history.reason('coordinator/vote-missing-after-restart', { child }, last);
   return history.reason('coordinator/vote-missing', { child, answer: history.answerTo(last) }, last);
 }
@@ -95,9 +95,9 @@ export function whyUnchecked({ history }: PlayedComposite): Reason {
     return history.reason('coordinator/check-not-passed', { answer: history.answerTo(check) }, check);
   const earlier = calls.slice(calls.indexOf(check)).find((each) => each.method === 'log.cas' && each !== write);
   if (earlier !== undefined) return history.reason('coordinator/check-reused', {}, check, earlier);
-  const ms = (write?.at ?? 0) - (check.heard?.at ?? 0);
+  const ms = (write?.at ?? 0) - (check.response?.at ?? 0);
   const isEarly = calls.some(
-    ({ method, heard }) => method === 'sink.prepare' && (heard?.after ?? 0) > calls.indexOf(check),
+    ({ method, response }) => method === 'sink.prepare' && (response?.after ?? 0) > calls.indexOf(check),
   );
   return isEarly || ms === 0
     ? history.reason('coordinator/check-before-votes', {}, check)
@@ -143,7 +143,7 @@ export function whyMisreported(composite: PlayedComposite, state: string): Reaso
     const call = lastAnswered(history.to('sink.commit', unposted.name));
     if (call === undefined) return history.reason('coordinator/success-before-answer', { child: unposted.name });
     if (isSplit) return history.reason('coordinator/split-hidden', { state }, call);
-    if (call.heard?.kind === 'foreign') return foreignCounted(history, call);
+    if (call.response?.kind === 'foreign') return foreignCounted(history, call);
     return history.reason('coordinator/taken-for-effect', { call: nameOf(call), answer: history.answerTo(call) }, call);
   }
   if (!isSplit) return mistakenEnd(composite) ?? history.reason('coordinator/split-not-true', { state });
@@ -153,7 +153,7 @@ export function whyMisreported(composite: PlayedComposite, state: string): Reaso
   const refusal = unreversed.map(reversalOf).find((each) => said(each, 'REJECTED'));
   if (state === 'CONTAINED' && refusal !== undefined)
     return history.reason('coordinator/refusal-hidden', { child: refusal.child ?? '', state }, refusal);
-  const failed = posted.map(reversalOf).find((each) => each?.heard?.kind === 'error');
+  const failed = posted.map(reversalOf).find((each) => each?.response?.kind === 'error');
   if (failed !== undefined) {
     const facts = { state, call: nameOf(failed), answer: history.answerTo(failed) };
     return history.reason('coordinator/reversal-assumed', facts, failed);
@@ -163,7 +163,7 @@ export function whyMisreported(composite: PlayedComposite, state: string): Reaso
   if (open.end === 'promised') return history.reason('coordinator/contained-while-open', { child: open.name });
   const posting = history.to('sink.commit', open.name).find((each) => said(each, 'EFFECTUATED'));
   const firstIssue = history.calls.findIndex(({ method }) => method === 'ped.issue');
-  const hasPostedLate = open.issued === 0 && firstIssue >= 0 && firstIssue < (posting?.heard?.after ?? 0);
+  const hasPostedLate = open.issued === 0 && firstIssue >= 0 && firstIssue < (posting?.response?.after ?? 0);
   const code = hasPostedLate ? 'coordinator/posted-after-split' : 'coordinator/contained-without-reversal';
   return history.reason(code, { child: open.name }, posting);
 }
@@ -172,7 +172,7 @@ export function whyMisreported(composite: PlayedComposite, state: string): Reaso
 export function whyTwice({ history }: PlayedComposite, child: string): Reason {
   const sent = history.to('sink.compensate', child);
   const before = sent.findLast(({ attempt }) => attempt !== sent.at(-1)?.attempt);
-  if (before?.heard?.kind === 'error')
+  if (before?.response?.kind === 'error')
     return history.reason('coordinator/new-attempt-after-error', { child, answer: history.answerTo(before) }, before);
   const isAfterKill = before !== undefined && history.isBeforeKill(before);
   const code = isAfterKill ? 'coordinator/new-attempt-after-restart' : 'coordinator/new-attempt-without-refusal';

@@ -39,10 +39,10 @@ export async function logDoctor(trial: LogTrial, note: NoteStep): Promise<void> 
     true,
   );
   const errors = new Set(trial.errors);
-  const { heard } = await trial.ask('log.settings', {});
-  if (heard?.kind === 'error' && heard.code !== ERROR_CODES.methodNotFound)
-    note('log.settings', false, heard.message, 'let it read the settings: without them durability is not judged', true);
-  for (const { name, value, risk, unread, remedy } of heard?.kind === 'answered' ? heard.result.settings : []) {
+  const { response } = await trial.ask('log.settings', {});
+  if (response?.kind === 'error' && response.code !== ERROR_CODES.methodNotFound)
+    note('log.settings', false, response.message, 'let it read the settings: without them durability is not judged', true);
+  for (const { name, value, risk, unread, remedy } of response?.kind === 'answered' ? response.result.settings : []) {
     const wrong = risk ?? unread;
     note(name, wrong === undefined, wrong === undefined ? value : `${value}: ${wrong}`, remedy ?? null, true);
   }

@@ -89,8 +89,8 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     const about = aboutOf(writer, register);
     this.recorder.record(this.now(), writer.role, about, { type: 'log.invoked', operation: 'cas', value });
     const begun = ++this.ticks;
-    const { heard, ended } = await this.ask('log.cas', { ...register, value, writer: writer.name, role: writer.role });
-    const answer = writeAnswer(heard);
+    const { response, ended } = await this.ask('log.cas', { ...register, value, writer: writer.name, role: writer.role });
+    const answer = writeAnswer(response);
     this.recorder.record(this.now(), writer.role, about, observedWrite(value, answer));
     if (answer === 'failed') return answer;
     if (answer !== 'unknown') this.options.power?.committed(this.storeFolder, `the write of ${value} was answered`);
@@ -111,8 +111,8 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     const about = aboutOf(reader, register);
     this.recorder.record(this.now(), reader.role, about, { type: 'log.invoked', operation: 'read' });
     const begun = ++this.ticks;
-    const { heard, ended } = await this.ask('log.read', register);
-    const answer = readAnswer(heard);
+    const { response, ended } = await this.ask('log.read', register);
+    const answer = readAnswer(response);
     this.recorder.record(this.now(), reader.role, about, observedRead(answer));
     const timed = {
       register: registerName(register),
@@ -121,7 +121,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
       ended: answer === 'unknown' ? Number.POSITIVE_INFINITY : ended,
     };
     this.keep({ ...timed, kind: 'read', answer });
-    return { answer, writer: heard?.kind === 'answered' ? heard.result.writer : undefined };
+    return { answer, writer: response?.kind === 'answered' ? response.result.writer : undefined };
   }
 
   private keep(operation: Operation): void {
@@ -129,26 +129,26 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     this.learnedAt.set(operation, this.recorder.trace.length - 1);
   }
 
-  /** Calls the log. `heard` is the response, or undefined if the party has stopped waiting or the connection was lost. `ended` is the tick of its arrival. */
+  /** Calls the log. `response` is undefined if the party has stopped waiting or the connection was lost. `ended` is the tick of its arrival. */
   async ask<K extends keyof LogMethods & string>(
     method: K,
     params: ParamsOf<LogMethods, K>,
-  ): Promise<{ readonly heard: RpcOutcome<ResultOf<LogMethods, K>> | undefined; readonly ended: number }> {
+  ): Promise<{ readonly response: Answer<ResultOf<LogMethods, K>> | undefined; readonly ended: number }> {
     const { isTroubled } = this;
     let ended = 0;
     const asked = this.incarnations.ask(method, params, () => {
       ended = ++this.ticks;
     });
     if (isTroubled) {
-      const heard = await within(
+      const response = await within(
         asked.catch(() => undefined),
         TROUBLED_MS,
       );
-      return { heard, ended };
+      return { response, ended };
     }
-    const heard = await asked;
-    if (heard.kind === 'error' && !this.isTroubled) this.errors.push(heard.message);
-    return { heard, ended };
+    const response = await asked;
+    if (response.kind === 'error' && !this.isTroubled) this.errors.push(response.message);
+    return { response, ended };
   }
 
   // ---- what is done to the log --------------------------------------------------------------------------------------
@@ -216,7 +216,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     const until = preciseTime() + RECOVERY_MS;
     const register = this.register();
     for (; preciseTime() < until; await sleep(LOOK_MS)) {
-      if ((await this.ask('log.read', register)).heard?.kind === 'answered') return;
+      if ((await this.ask('log.read', register)).response?.kind === 'answered') return;
       await this.server?.mustBeRunning();
       this.incarnations.mustBeRunning();
     }

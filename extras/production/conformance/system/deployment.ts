@@ -234,7 +234,7 @@ export class Deployment {
 
   /** Starts the process, and resolves with its response to `initialize`. */
   private async launch(member: Member): Promise<Members> {
-    const { name, options, life } = member;
+    const { name, options, incarnation } = member;
     const server = this.servers.get(name);
     member.state = 'starting';
     server?.startResponding();
@@ -254,7 +254,7 @@ export class Deployment {
             world: { url: server.urls.world },
             keys: NAMED_KEYS,
           });
-    if (member.life !== life) throw new CannotStart(`${name} ${member.exit ?? 'was killed'}${member.lastWords}`);
+    if (member.incarnation !== incarnation) throw new CannotStart(`${name} ${member.exit ?? 'was killed'}${member.lastWords}`);
     member.state = 'up';
     return introduction;
   }

@@ -34,7 +34,7 @@ export class Member {
   readonly options: MemberOptions;
   state: 'down' | 'starting' | 'up' = 'down';
   /** This counter rises with every kill and exit, so that a response for an earlier process can be recognized. */
-  life = 0;
+  incarnation = 0;
   port = 0;
   /** The last part of its stdout and stderr. */
   output = '';
@@ -55,7 +55,7 @@ export class Member {
     await this.gone;
     this.port = await freePort();
     if (this.isOver) throw new CannotStart('the run is over');
-    const { life, port } = this;
+    const { incarnation, port } = this;
     let isReady = ready === '';
     const printed = (text: string) => {
       isReady ||= (this.output.slice(1 - ready.length) + text).includes(ready);
@@ -72,12 +72,12 @@ export class Member {
     this.process = started;
     this.exit = undefined;
     this.gone = started.exited.then(async ({ text }) => {
-      if (this.life === life) await sleep(LAST_WORDS_MS);
-      if (this.life === life) this.kill(text);
+      if (this.incarnation === incarnation) await sleep(LAST_WORDS_MS);
+      if (this.incarnation === incarnation) this.kill(text);
     });
     const isServing = await started.ready(async () => isReady && isListening({ host: '127.0.0.1', port }), startMs);
     if (started.exit !== undefined) await this.gone;
-    if (this.life !== life)
+    if (this.incarnation !== incarnation)
       throw new CannotStart(`${name} ${this.exit ?? 'was killed'} before it listened${this.lastWords}`);
     if (isServing) return;
     const what = isReady ? 'listen on 127.0.0.1:{port}' : `print "${ready}"`;
@@ -96,7 +96,7 @@ export class Member {
     this.process = undefined;
     this.exit = exit;
     this.state = 'down';
-    this.life++;
+    this.incarnation++;
   }
 
   /** A store gets a moment to give back its shared memory. */

@@ -99,9 +99,9 @@ export class Network implements Listener {
     const fault = this.at(`${user} ${store.name} ${call}`, AT_STORES);
     if (fault === undefined) return undefined;
     const { when } = STORE_FAULTS[fault];
-    const { life } = store;
+    const { incarnation } = store;
     const kill = (): void => {
-      if (store.life !== life || this.trial.deployment.listener !== this) return;
+      if (store.incarnation !== incarnation || this.trial.deployment.listener !== this) return;
       this.hasKilledStore = true;
       this.sayToAll(user, { type: 'fault', fault: `its store dies ${when} ${call}` });
       this.kill(store);
@@ -126,14 +126,14 @@ export class Network implements Listener {
   private async relay(call: RelayedCall): Promise<Answer> {
     const { composite, from, to, method, params } = call;
     const { trial } = this;
-    const { life } = from;
+    const { incarnation } = from;
     trial.options.transcript?.note('<', { from: from.name, to: to.name, method, params });
     composite.sent(from.name, to.name, method, params);
     const answer = await this.chooseFaultAndSend(call);
     /** The probe is read first, since what a sink has done before it learns the decision must be recorded before that response. */
     const asking = composite.child(from.name);
     if (asking !== undefined) await this.probes.look(asking.sink);
-    if (from.life !== life) return NO_REPLY;
+    if (from.incarnation !== incarnation) return NO_REPLY;
     trial.options.transcript?.note('>', { to: from.name, answers: method, ...answer });
     composite.answered(from.name, to.name, method, answer);
     return answer;

@@ -93,11 +93,11 @@ async function standbyLags(trial: LogTrial): Promise<string | null> {
   networkOf(trial).lead('standby');
   try {
     for (; ; await sleep(LOOK_MS)) {
-      const { heard } = await trial.ask('log.read', register);
+      const { response } = await trial.ask('log.read', register);
       const shown =
-        heard?.kind === 'answered' ? heard.result.value : heard?.kind === 'error' ? heard.message : 'nothing';
+        response?.kind === 'answered' ? response.result.value : response?.kind === 'error' ? response.message : 'nothing';
       if (shown === 'COMMIT') return null;
-      if (preciseTime() > until || heard?.kind === 'crashed') return shown;
+      if (preciseTime() > until || response?.kind === 'crashed') return shown;
     }
   } finally {
     networkOf(trial).lead('primary');
@@ -209,10 +209,10 @@ export const TROUBLE_CASES: readonly LogCase[] = [
     clauses: ['CONTRACT-DURABLE'],
     hint: 'change the setting, and run `finality doctor log` again',
     async run(context) {
-      const { heard } = await context.trial.ask('log.settings', {});
-      if (heard?.kind === 'error' && heard.code !== ERROR_CODES.methodNotFound)
-        throw new NotJudged(`its settings could not be read: ${heard.message}`);
-      const settings = heard?.kind === 'answered' ? heard.result.settings : [];
+      const { response } = await context.trial.ask('log.settings', {});
+      if (response?.kind === 'error' && response.code !== ERROR_CODES.methodNotFound)
+        throw new NotJudged(`its settings could not be read: ${response.message}`);
+      const settings = response?.kind === 'answered' ? response.result.settings : [];
       if (settings.length === 0) throw new NotApplicable('it shows no settings');
       for (const { name, value, risk, remedy } of settings.filter(({ unread }) => unread === undefined))
         context.check(
