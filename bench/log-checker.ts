@@ -2,15 +2,15 @@
  * `npm run bench -- log-checker`: how many operations of a history the judge of decision logs takes in a second, with many short
  * registers and with one long one. Prints JSON.
  */
-import type { Operation } from '../extras/production/conformance/log/history.ts';
+import type { LogOperation } from '../extras/production/conformance/log/history.ts';
 import { judgeHistory } from '../extras/production/conformance/log/judge-history.ts';
 
 const OPERATIONS = 100_000;
 const ROUNDS = 9;
 
 /** One write wins, and all that follows is told so. */
-function history(each: number): readonly Operation[] {
-  return Array.from({ length: OPERATIONS }, (_, index): Operation => {
+function history(each: number): readonly LogOperation[] {
+  return Array.from({ length: OPERATIONS }, (_, index): LogOperation => {
     const timed = { register: `C${Math.floor(index / each)}`, begun: 2 * index, ended: 2 * index + 1 };
     if (index % each === 0) return { ...timed, party: 'K', kind: 'write', value: 'COMMIT', answer: 'won' };
     if (index % 2 === 0) return { ...timed, party: 'S', kind: 'write', value: 'ABORT', answer: 'COMMIT' };
@@ -18,7 +18,7 @@ function history(each: number): readonly Operation[] {
   });
 }
 
-function perSecond(operations: readonly Operation[]): number {
+function perSecond(operations: readonly LogOperation[]): number {
   const costs = Array.from({ length: ROUNDS }, () => {
     const before = process.cpuUsage();
     if (judgeHistory(operations).length > 0) throw new Error('a right history was not accepted');

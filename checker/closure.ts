@@ -16,7 +16,7 @@
 import { budget, type Model } from './model.ts';
 import { isClosed } from './monitors.ts';
 import { describeView, type Invariant, type View } from './safety.ts';
-import { duty, type CheckedParty } from './steps.ts';
+import { type CheckedParty, duty } from './steps.ts';
 
 interface Vertex {
   readonly view: View;

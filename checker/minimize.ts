@@ -1,7 +1,7 @@
 // Merges the states of a table that behave alike, such as those that differ only in the reason for an abort.
 // This only saves time. It is the usual minimization of a Mealy machine, by partition refinement.
 import { isWatched } from './monitors.ts';
-import type { TableState, Table } from './tables.ts';
+import type { Table, TableState } from './tables.ts';
 
 /** Numbers the states so that two get the same number if and only if they have the same signature. */
 function partition(table: Table, signature: (state: TableState) => unknown): number[] {

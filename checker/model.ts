@@ -3,7 +3,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import { minimize } from './minimize.ts';
 import { isAboutPhase } from './monitors.ts';
-import { DamagedFile, type Machine, type TableOutput, type TableState, type Table, type ParsedTables, type Typed } from './tables.ts';
+import {
+  DamagedFile,
+  type Machine,
+  type ParsedTables,
+  type Table,
+  type TableOutput,
+  type TableState,
+  type Typed,
+} from './tables.ts';
 
 /** The checker has no proof, for the reason in the message. */
 export class NoProof extends Error {}
@@ -93,7 +101,12 @@ function demandMeaning(tables: ParsedTables, machine: Machine): void {
 }
 
 /** Gives each message of `sender` a bit, from `firstBit` on, enters it in `bits`, and returns how it can arrive. */
-function route(sender: Table, receiver: Table, firstBit: number, bits: Map<TableOutput, Messages>): Map<Messages, Typed[]> {
+function route(
+  sender: Table,
+  receiver: Table,
+  firstBit: number,
+  bits: Map<TableOutput, Messages>,
+): Map<Messages, Typed[]> {
   const countMessage = budget(200, 'different messages');
   const known = new Map<string, Messages>();
   const arrivals = new Map<Messages, Typed[]>();

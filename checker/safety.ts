@@ -11,7 +11,7 @@
 // closed under these moves, so it covers the next state. No case depends on the number of children.
 import { budget, type Messages, type Model, stateOf } from './model.ts';
 import { type ChildMemory, type SafetyClaim, violations } from './monitors.ts';
-import { type LegStep, legSteps, obey, type CheckedParty, partySteps, type PartyStep, type Store } from './steps.ts';
+import { type CheckedParty, type LegStep, legSteps, obey, type PartyStep, partySteps, type Store } from './steps.ts';
 import type { Fold } from './tables.ts';
 
 interface Shared {

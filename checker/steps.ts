@@ -55,7 +55,10 @@ export interface PartyStep {
 }
 
 /** Names a step that a fair run may have to take. */
-export function duty(party: CheckedParty, step: 'START' | 'RESTART' | 'INTERVENE' | 'access' | `TIMER.${string}`): string {
+export function duty(
+  party: CheckedParty,
+  step: 'START' | 'RESTART' | 'INTERVENE' | 'access' | `TIMER.${string}`,
+): string {
   return `${party.machine} ${step}`;
 }
 

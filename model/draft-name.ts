@@ -41,7 +41,8 @@ export function readParts<Mutation>(
       read = { ...read, switches: { ...read.switches, [name]: value } };
       continue;
     }
-    if (mutationPart !== undefined) return refused(part, 'a draft has at most one mutation', `drop ${mutationPart} or ${part}`);
+    if (mutationPart !== undefined)
+      return refused(part, 'a draft has at most one mutation', `drop ${mutationPart} or ${part}`);
     mutationPart = part;
     const mutation = part.startsWith(OMIT) ? undefined : mutationOf(idOfAlias(part));
     if (mutation?.ok === false) return mutation;

@@ -35,11 +35,8 @@ export interface ModelNote {
 }
 
 /** Makes one note of this name for each text. */
-export const notesNamed = (
-  name: ModelNoteName,
-  texts: Iterable<string>,
-  subject?: string,
-): readonly ModelNote[] => [...texts].map((text) => ({ name, text, ...(subject !== undefined && { subject }) }));
+export const notesNamed = (name: ModelNoteName, texts: Iterable<string>, subject?: string): readonly ModelNote[] =>
+  [...texts].map((text) => ({ name, text, ...(subject !== undefined && { subject }) }));
 
 /** Says in each note which machine of a draft file it concerns. */
 export const aboutMachine = (machine: string, notes: readonly ModelNote[]): readonly ModelNote[] =>

@@ -13,13 +13,13 @@
  */
 import * as z from 'zod';
 import { joinRuleSchema } from './composite/join-rule.ts';
+import { APPROVAL_FLAWS, OBLIGATION_STATES, TERMINAL_STATUSES, TESTIMONIES } from './delegation/vocabulary.ts';
 import {
   STATEMENT_FLAWS,
   statedEffectsSchema,
   TESTED_SIDES,
   WIRE_OBSERVATIONS,
 } from './delegation/wire-observations.ts';
-import { APPROVAL_FLAWS, OBLIGATION_STATES, TERMINAL_STATUSES, TESTIMONIES } from './delegation/vocabulary.ts';
 import { BOUNDS, CHILD_STATES, COMPOSITE_STATES, REJECTION_CODES, TIMERS, VERIFICATIONS } from './names.ts';
 import { type envelope, id, kind } from './observation-envelope.ts';
 import { SAGA_OBSERVATIONS } from './saga/observations.ts';

@@ -5,7 +5,7 @@
  * The coordinator consists of several machines. Its head decides, and gives orders to its legs. There is one leg for
  * each child, and it exchanges the messages with that child.
  */
-import type { ChildState, CompositeState, Decision, RejectionCode, CompositeTimerName } from './names.ts';
+import type { ChildState, CompositeState, CompositeTimerName, Decision, RejectionCode } from './names.ts';
 import type { ObservationBody } from './observation.ts';
 
 /**

@@ -12,12 +12,16 @@ export function counterpartOf(
   before: readonly Observation[],
 ): Observation | undefined {
   const counterparts = before.filter((each) => counterpart(completing, each));
-  const stillInForce = standsAfter && counterparts.findLast((each) => standsAfter(each, before.slice(before.indexOf(each) + 1)));
+  const stillInForce =
+    standsAfter && counterparts.findLast((each) => standsAfter(each, before.slice(before.indexOf(each) + 1)));
   return stillInForce ?? counterparts.at(-1);
 }
 
 /** `cut` is a trace that ends with the violation. This returns its last observation, after the counterpart if the same composite has one. */
-export function observationsOfViolation(property: Property | undefined, cut: readonly Observation[]): readonly Observation[] {
+export function observationsOfViolation(
+  property: Property | undefined,
+  cut: readonly Observation[],
+): readonly Observation[] {
   const completing = cut.at(-1);
   if (completing === undefined) return [];
   const before = cut.slice(0, -1).filter(({ composite }) => composite === completing.composite);

@@ -6,13 +6,13 @@
  */
 import { childOf, type Observation, type ObservationOf, type ObservationType } from '../model/observation.ts';
 import {
+  type ChildMembership,
   isInScope,
-  type MonitorSettings,
   looksAt,
   type Monitor,
+  type MonitorSettings,
   type Property,
   type PropertyId,
-  type ChildMembership,
 } from './property.ts';
 import type { Reason } from './results/reasons/index.ts';
 import type { PropertyTally } from './results/verdict.ts';
@@ -49,7 +49,10 @@ interface PropertyProgress {
 type ReadersByType = Readonly<Partial<Record<ObservationType, readonly number[]>>>;
 
 const cachedReaders = new WeakMap<readonly Property[], ReadersByType>();
-const cachedMonitors = new WeakMap<MonitorSettings, WeakMap<readonly Property[], readonly Monitor<unknown, unknown>[]>>();
+const cachedMonitors = new WeakMap<
+  MonitorSettings,
+  WeakMap<readonly Property[], readonly Monitor<unknown, unknown>[]>
+>();
 
 /** Monitors have no state of their own, so composites with the same settings share them. */
 function monitorsOf(properties: readonly Property[], settings: MonitorSettings): readonly Monitor<unknown, unknown>[] {

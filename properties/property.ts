@@ -135,7 +135,12 @@ export interface Monitor<GlobalState, LocalState> {
   /** Returns a string that is equal only for equal global states. A monitor has this only if such a string is much shorter than the state's JSON. */
   keyOfWhole?(whole: GlobalState): string;
   /** `child` is the state of the child that the observation is about, or the initial state if there is none. */
-  step(whole: GlobalState, child: LocalState, observation: Observation, membership: ChildMembership): MonitorStep<GlobalState, LocalState>;
+  step(
+    whole: GlobalState,
+    child: LocalState,
+    observation: Observation,
+    membership: ChildMembership,
+  ): MonitorStep<GlobalState, LocalState>;
   /**
    * This is called at the end of a recorded trace. If the verdict is still open, for example because a party's report was never confirmed,
    * it returns the line that would settle the verdict.
@@ -194,7 +199,9 @@ export function isInScope({ scope }: Pick<Property, 'scope'>, membership: ChildM
 
 /** Checks the state types of a monitor at its definition, and erases them for the engines. */
 export function defineProperty<GlobalState, LocalState>(
-  property: Omit<Property, 'monitor'> & { readonly monitor: (judgement: MonitorSettings) => Monitor<GlobalState, LocalState> },
+  property: Omit<Property, 'monitor'> & {
+    readonly monitor: (judgement: MonitorSettings) => Monitor<GlobalState, LocalState>;
+  },
 ): Property {
   return property as unknown as Property;
 }

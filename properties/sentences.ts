@@ -1,8 +1,8 @@
 /** Turns a trace into the sentences that a report prints: the steps of the run, and the two that show a violation. */
 
 import { childOf, type Observation } from '../model/observation.ts';
-import { eventWords, formOf, isAboutEntireRun, traceWords } from './event-words.ts';
 import { observationsOfViolation } from './counterpart.ts';
+import { eventWords, formOf, isAboutEntireRun, traceWords } from './event-words.ts';
 import type { Property } from './property.ts';
 import { arrowOf, registrySteps } from './registry-steps.ts';
 import type { ScheduleStep } from './results/result.ts';

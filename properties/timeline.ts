@@ -6,10 +6,10 @@
 
 import { isAddedMessage, type Observation, type ObservationType } from '../model/observation.ts';
 import { reasonInTrace } from './composite/reasons.ts';
+import { observationsOfViolation } from './counterpart.ts';
 import { callEndedBy, isNote, kindOf } from './event-kinds.ts';
 import { formOf, isAboutEntireRun, traceWords } from './event-words.ts';
 import { CompositeJudge } from './judge.ts';
-import { observationsOfViolation } from './counterpart.ts';
 import type { MonitorSettings, Property } from './property.ts';
 import { arrowOf, registrySteps } from './registry-steps.ts';
 import type { RuleReason } from './results/reasons/index.ts';

@@ -59,7 +59,8 @@ function faultsIn(report: Report): readonly CouldNotRunCause[] {
 }
 
 /** A limit of the run is no fault: what it kept from running is a check that was not judged, and nothing more. */
-const stuckBy = (fault: CouldNotRunCause): readonly Outcome[] => (fault === 'limit' ? [] : [{ kind: 'could not run', fault }]);
+const stuckBy = (fault: CouldNotRunCause): readonly Outcome[] =>
+  fault === 'limit' ? [] : [{ kind: 'could not run', fault }];
 
 /** Nothing for what is not required: it neither fails a command nor proves that anything was judged. */
 function codeOf(outcome: Outcome): ExitCode | undefined {

@@ -5,7 +5,7 @@
  */
 
 /** A mutant that breaks the clause, the case that fails, and the clause that is reported if that is another one. */
-export type Breach = readonly [mutant: string, inCase: string, reportedAs?: string];
+export type ClauseCatch = readonly [mutant: string, inCase: string, reportedAs?: string];
 
 const NO_DUTY = 'it states no duty that a coordinator can break';
 const OF_A_SINK = 'a duty of the sink, which the harness plays';
@@ -13,7 +13,7 @@ const OF_THE_LOG = 'it is about the log, which the harness plays';
 const NO_SUCH_JOIN = 'the contract gives QUORUM and BEST_EFFORT only to be refused (CEF-JOIN-06)';
 const WHATEVER_IT_DOES = 'sinks and log keep it whatever the coordinator does';
 
-export const AT_A_COORDINATOR: Readonly<Record<string, Breach | string>> = {
+export const AT_A_COORDINATOR: Readonly<Record<string, ClauseCatch | string>> = {
   'CEF-COO-01': NO_DUTY,
   'CEF-COO-02': ['effectuatedAtCommit', 'composite-closes', 'CEF-COO-12'],
   'CEF-COO-03': ['tellsBeforeCas', 'composite-closes'],

@@ -19,8 +19,8 @@ export const ROUTE_NAMES = {
   mongodb: 'MongoDB',
 } as const;
 
-export type Route = keyof typeof ROUTE_NAMES;
-export const ROUTES = Object.keys(ROUTE_NAMES) as Route[];
+export type WalletRoute = keyof typeof ROUTE_NAMES;
+export const ROUTES = Object.keys(ROUTE_NAMES) as WalletRoute[];
 
 const text = z.string().min(1);
 const route = z.enum(ROUTES);

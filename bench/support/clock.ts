@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { OlderFile } from '../../conformance/harness/effects-file/migration/older-schema.ts';
-import { EffectsPlayer } from '../../extras/effects/search/player.ts';
+import { ScheduleRunner } from '../../extras/effects/search/runner.ts';
 import { testEffects } from '../../runs/extras/effects.ts';
 import { BASE, EXPIRY, EXPIRY_SHOP, twin } from '../../test/extras/effects/clock/files.ts';
 import { specOfOlder } from '../../test/extras/effects/older-files.ts';
@@ -26,7 +26,7 @@ async function secondsOf(work: () => Promise<unknown>): Promise<number> {
 
 /** The median of the schedule without faults, each time in a new process. */
 async function scheduleSeconds(file: OlderFile): Promise<number> {
-  const player = new EffectsPlayer({ spec: specOfOlder(file), here: EXPIRY, isContained: false });
+  const player = new ScheduleRunner({ spec: specOfOlder(file), here: EXPIRY, isContained: false });
   const all: number[] = [];
   for (let play = 0; play < PLAYS; play++) all.push(await secondsOf(() => player.play([], undefined)));
   await player.close();

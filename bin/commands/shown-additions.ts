@@ -1,8 +1,8 @@
 /** What `finality draft show` says of the machines, timers, folds, roles and properties that a composite's draft adds. */
 
 import type { Draft } from '../../model/composite/draft.ts';
-import { CHARTS, type ChartName, MACHINES, machineOf } from '../../model/composite/machines.ts';
 import { chartOf, LOG_CLIENT } from '../../model/composite/generic-part.ts';
+import { CHARTS, type ChartName, MACHINES, machineOf } from '../../model/composite/machines.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import { MachineTable } from '../../model/machine/table.ts';
 import { modelPropertiesOf } from '../../model/system/claims.ts';

@@ -1,6 +1,6 @@
 /** What `finality draft show` says of a draft of the delegation gate, or of sagas. */
 
-import { type Family, editedTablesOf } from '../../model/family/family.ts';
+import { editedTablesOf, type Family } from '../../model/family/family.ts';
 import { trusted } from '../../model/input.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import { ambiguity } from '../../model/registry/index.ts';

@@ -11,9 +11,9 @@ import { keyOf } from './expected-verification.ts';
 import { handleField, handleIdOf } from './presented-handle.ts';
 import {
   type ChildResponse,
-  type ResponseFinding,
   findingsIn,
   type ReceiptIds,
+  type ResponseFinding,
   reportsEffect,
   withoutEffect,
 } from './response-rules.ts';
@@ -73,7 +73,12 @@ export class ResponseMonitor {
   }
 
   /** The casts narrow `params` and `result` to the method of each branch, which TypeScript cannot infer from `M`. */
-  onResponse<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>, snapshot: ResponseSnapshot): void {
+  onResponse<M extends SinkMethod>(
+    method: M,
+    params: SinkParams<M>,
+    result: SinkResult<M>,
+    snapshot: ResponseSnapshot,
+  ): void {
     switch (method) {
       case 'sink.stage':
         this.noteRequest(params as ChildIds, snapshot);

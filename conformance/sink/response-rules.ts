@@ -85,7 +85,11 @@ function codeFindings(method: string, { state, reasonCode, receipt }: ChildRespo
 }
 
 /** Checks CONTRACT-STATES: the state must be a possible one. A false EFFECTUATED is left to CEF-COO-12. */
-function stateFindings(method: string, { state }: ChildResponse, { possible }: KnownOfChild): readonly ResponseFinding[] {
+function stateFindings(
+  method: string,
+  { state }: ChildResponse,
+  { possible }: KnownOfChild,
+): readonly ResponseFinding[] {
   if (possible === null || state === 'EFFECTUATED' || (possible as readonly string[]).includes(state)) return [];
   const saw = `its answer to ${method} says ${state} where only ${[...new Set(possible)].join(', ')} is possible`;
   return [{ clause: 'CONTRACT-STATES', saw }];

@@ -16,7 +16,11 @@ export function failureOfRestart(error: unknown): Check | undefined {
 }
 
 /** After an advance by `ms`, the sink's clock must show `expected`. A sink that was killed meanwhile need not respond. */
-export function checkClockAdvance(ms: number, expected: number, response: SinkAnswer<'clock.advance'>): readonly ResponseFinding[] {
+export function checkClockAdvance(
+  ms: number,
+  expected: number,
+  response: SinkAnswer<'clock.advance'>,
+): readonly ResponseFinding[] {
   if (response.kind === 'crashed') return [];
   const actual = response.kind === 'answered' ? response.result.now : response.message;
   if (actual === expected) return [];

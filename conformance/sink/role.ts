@@ -27,11 +27,11 @@ import { isOptional, whyNotMet } from './cases/steps/needs.ts';
 import { runSinkCase, type SinkCase } from './cases/steps/sink-case.ts';
 import { SINK_RULES } from './contract/rules.ts';
 import { sinkDoctor } from './doctor.ts';
+import { limitationsOfSink, warningsOfClock } from './limitations.ts';
 import { REQUIREMENTS } from './requirements.ts';
 import { SINK_FAULTS } from './search/faults.ts';
 import { SINK_GENERATOR } from './search/generator.ts';
 import { Trial } from './trial.ts';
-import { limitationsOfSink, warningsOfClock } from './limitations.ts';
 import type { SinkTrialSettings } from './trial-settings.ts';
 
 /** Returns why a case for the strict or the mitigation profile does not apply to this sink, or null. A case without a `profile` is strict. */
@@ -112,8 +112,7 @@ export const SINK = defineRole({
     isPlain: needsPlainActs,
     hasTriedProcessClock,
   }),
-  notApplicable: (testCase, trial) =>
-    whyWrongProfile(testCase, trial.capabilities) ?? whyNotMet(trial, testCase.needs),
+  notApplicable: (testCase, trial) => whyWrongProfile(testCase, trial.capabilities) ?? whyNotMet(trial, testCase.needs),
   async run(testCase, trial) {
     // A `fatalReason` also stops the runner from running the later cases.
     trial.fatalReason = whyEffectsAreUnusable(trial) ?? trial.fatalReason;

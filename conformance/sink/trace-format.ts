@@ -53,7 +53,8 @@ function sentenceOf(observation: Observation): string | undefined {
 }
 
 export const SINK_TRACE_FORMAT: TraceFormat = {
-  isShown: (observation, trace, index) => SHOWN_TYPES.includes(observation.type) || isUnanswered(observation, trace, index),
+  isShown: (observation, trace, index) =>
+    SHOWN_TYPES.includes(observation.type) || isUnanswered(observation, trace, index),
   sentenceOf,
   isWrong: writesCommit,
 };

@@ -14,5 +14,8 @@ export interface SinkTrialSettings {
   readonly firstTurn?: number | undefined;
 }
 
-export const propertiesOf = ({ withoutMonitors, profile }: SinkTrialSettings): readonly (typeof SINK_PROPERTIES)[number][] =>
+export const propertiesOf = ({
+  withoutMonitors,
+  profile,
+}: SinkTrialSettings): readonly (typeof SINK_PROPERTIES)[number][] =>
   withoutMonitors === true ? [] : profile === 'mitigation' ? POST_ONLY_PROPERTIES : SINK_PROPERTIES;

@@ -12,8 +12,8 @@ import { CannotStart, Unanswered } from '../io/could-not-run.ts';
 import { SINK_CONTRACT, type SinkAnswer, type SinkMethods, type SinkResult } from '../kit/contract/sink-methods.ts';
 import { Diagnosis } from './diagnosis/diagnose.ts';
 import { SinkDriver } from './driver.ts';
-import { checkClockAdvance, failureOfRestart } from './restart-and-clock-rules.ts';
 import { ResponseMonitor } from './response-monitor.ts';
+import { checkClockAdvance, failureOfRestart } from './restart-and-clock-rules.ts';
 import { SINK_TRACE_FORMAT } from './trace-format.ts';
 import { propertiesOf, type SinkTrialSettings } from './trial-settings.ts';
 

@@ -33,7 +33,11 @@ const MOST_MEMORY = 20_000;
  * A monitor may count children, so its global state is finite only for a fixed `childCount`. This computes every combination of states that
  * so many children can reach, for all orders of observations.
  */
-export function monitorOf(observer: Observer, observations: readonly ExportedObservation[], childCount: number): SmallMonitor {
+export function monitorOf(
+  observer: Observer,
+  observations: readonly ExportedObservation[],
+  childCount: number,
+): SmallMonitor {
   const globalStates: number[] = [];
   const localStates: number[] = [];
   const numberIn = (all: number[], value: number) => {

@@ -28,10 +28,12 @@ export class ObservationNumbers {
   /** Returns the number for an observation, and adds it if it is new. `idAt` gives the observation's id at each head. */
   number(ofChild: boolean, idAt: (head: number) => number): number {
     const observations = Array.from({ length: this.headCount }, (_, head) => idAt(head)).flatMap((id) =>
-      this.groups.map((group): ExportedObservation => ({
-        observationId: id >= 0 && ofChild ? this.observer.forGroup(id, group) : id,
-        ofChild,
-      })),
+      this.groups.map(
+        (group): ExportedObservation => ({
+          observationId: id >= 0 && ofChild ? this.observer.forGroup(id, group) : id,
+          ofChild,
+        }),
+      ),
     );
     const key = observations.map((each) => each.observationId).join();
     const known = this.numbers.get(key);
@@ -47,6 +49,8 @@ export class ObservationNumbers {
 
   /** Returns the monitor's column for each number, head and group, at the index `(number * headCount + head) * groups + group`. */
   columnsIn(monitor: SmallMonitor): readonly number[] {
-    return this.observationsByNumber.flat().map((each) => (each.observationId < 0 ? 0 : monitor.columnOf(each.observationId)));
+    return this.observationsByNumber
+      .flat()
+      .map((each) => (each.observationId < 0 ? 0 : monitor.columnOf(each.observationId)));
   }
 }

@@ -18,9 +18,15 @@ import {
   type MachineRole,
   type Spontaneous,
 } from '../../sims/model-checker/assembly.ts';
-import { type Observer, type ObservedParty, partyOfHead } from '../../sims/model-checker/observer.ts';
+import { type ObservedParty, type Observer, partyOfHead } from '../../sims/model-checker/observer.ts';
 import type { ObservationNumbers } from './promela-observations.ts';
-import { logEventsOfAccess, type LogEventOfAccess, type SmallMachine, delayedWriteOf, type PromelaTables } from './promela-tables.ts';
+import {
+  delayedWriteOf,
+  type LogEventOfAccess,
+  logEventsOfAccess,
+  type PromelaTables,
+  type SmallMachine,
+} from './promela-tables.ts';
 
 export interface ExportContext {
   readonly assembly: Assembly;
@@ -190,9 +196,17 @@ function atLog(exported: ExportContext): readonly string[] {
       const [hasBudget, spend] = budgetUse(exported, each.budget);
       const skipsReaction = 'goes = TOLD';
       if (each.effect === 'log down')
-        return option([hasBudget, '!log_down'], [spend, 'log_down = 1', skipsReaction, observes('engine', 'log.down')], each.name);
+        return option(
+          [hasBudget, '!log_down'],
+          [spend, 'log_down = 1', skipsReaction, observes('engine', 'log.down')],
+          each.name,
+        );
       if (each.effect === 'log up')
-        return option(['log_down', hasBudget], [spend, 'log_down = 0', skipsReaction, observes('engine', 'log.up')], each.name);
+        return option(
+          ['log_down', hasBudget],
+          [spend, 'log_down = 0', skipsReaction, observes('engine', 'log.up')],
+          each.name,
+        );
       const event = tables.log.event(eventOf(each));
       const handledAt = registers.map((register) => handlesEvent('log', `log[${register}]`, event));
       if (each.effect === 'log crash')
@@ -221,7 +235,9 @@ function abandonedWriteOptions(exported: ExportContext): readonly string[] {
       const takes = [`stray[${slot}]--`, composite > 0 && `k = ${composite}`, 'goes = ALONE'];
       const name = `${JSON.stringify(access).replaceAll('"', '')} of a caller that is gone`;
       if (stage === 'write')
-        return [option([`stray[${slot}] > 0`], [...takes, `asked = ${tables.log.event(delayedWriteOf(access))}`], name)];
+        return [
+          option([`stray[${slot}] > 0`], [...takes, `asked = ${tables.log.event(delayedWriteOf(access))}`], name),
+        ];
       /** A log that has only read will write later. */
       const writes = strays.findIndex((each) => each.stage === 'write' && each.accesses[0] === accesses[0]);
       return logEventsOfAccess(assembly, access, caller).map((asked) =>
@@ -337,7 +353,11 @@ function atChild(exported: ExportContext, i: number): readonly string[] {
       default: {
         const observed = each.effect === 'stop' && observes(observer.emitted('engine', 0, { type: 'stopped' }, true));
         return [
-          option([hasBudget, isUp, handlesEvent('child', `child[${i}]`, event)], [spend, ...reacts(event), observed], each.name),
+          option(
+            [hasBudget, isUp, handlesEvent('child', `child[${i}]`, event)],
+            [spend, ...reacts(event), observed],
+            each.name,
+          ),
         ];
       }
     }

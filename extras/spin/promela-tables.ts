@@ -6,7 +6,7 @@
 import { accessStartedOn } from '../../model/composite/rogue-writes.ts';
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
-import { LOG_REPLIES, type LogAccess, type LogReply, type CompositeMessage, type Output } from '../../model/outputs.ts';
+import { type CompositeMessage, LOG_REPLIES, type LogAccess, type LogReply, type Output } from '../../model/outputs.ts';
 import type { Assembly, Caller, ChildKind, LogEvent, MachineRole } from '../../sims/model-checker/assembly.ts';
 
 /** `next` and `outputs` have the index `state * events.length + event`. The next state is `states.length` if the event is ignored. */

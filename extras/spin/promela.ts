@@ -16,7 +16,14 @@ import { ENGINE } from './promela-engine.ts';
 import { monitorOf } from './promela-monitor.ts';
 import { ObservationNumbers } from './promela-observations.ts';
 import { askedWhen, type ExportContext, type ExportedAbandonedWrite, stimuliText } from './promela-stimuli.ts';
-import { logEventsOfAccess, type SmallMachine, delayedWriteOf, startsText, type PromelaTables, tablesOf } from './promela-tables.ts';
+import {
+  delayedWriteOf,
+  logEventsOfAccess,
+  type PromelaTables,
+  type SmallMachine,
+  startsText,
+  tablesOf,
+} from './promela-tables.ts';
 
 /** Spin's parser cannot read longer lists. */
 const LONGEST = 9_500;
@@ -56,7 +63,11 @@ export function promela(assembly: Assembly, title: string): string {
     define('MEMORIES', monitor.localStates),
     ...machines,
     ...monitorTableText(monitor.transitions),
-    array('means', exported.observationNumbers.columnsIn(monitor), 'what is said, per voice and group, as a letter of the monitor'),
+    array(
+      'means',
+      exported.observationNumbers.columnsIn(monitor),
+      'what is said, per voice and group, as a letter of the monitor',
+    ),
     ...accesses,
     ...factsText(exported),
     engine,
@@ -86,7 +97,10 @@ function monitorTableText(entries: readonly number[]): readonly string[] {
   ];
 }
 
-function sizes({ assembly, tables, observationNumbers: speech, conditions, abandonedWrites: strays }: ExportContext, composites: number): readonly string[] {
+function sizes(
+  { assembly, tables, observationNumbers: speech, conditions, abandonedWrites: strays }: ExportContext,
+  composites: number,
+): readonly string[] {
   const registers = assembly.sharedRegister === true ? 1 : composites;
   const place = (isOne: boolean) => (isOne ? '0' : '(x)');
   return [
@@ -129,7 +143,10 @@ function conditionsOf({ spontaneous }: Assembly, { accesses }: PromelaTables): r
 }
 
 /** Returns the writes of heads and children that may outlive their caller. Writes that the log cannot tell apart are combined. */
-function abandonedWritesOf({ logAccess }: Assembly, { accesses, log }: PromelaTables): readonly ExportedAbandonedWrite[] {
+function abandonedWritesOf(
+  { logAccess }: Assembly,
+  { accesses, log }: PromelaTables,
+): readonly ExportedAbandonedWrite[] {
   const writesLater = log.outputs.flat().some(({ type }) => type === 'later');
   const stages = [...(logAccess === 'split' ? ['request' as const] : []), ...(writesLater ? ['write' as const] : [])];
   const alike = new Map<string, number[]>();
@@ -138,7 +155,9 @@ function abandonedWritesOf({ logAccess }: Assembly, { accesses, log }: PromelaTa
     const key = JSON.stringify(asked);
     alike.set(key, [...(alike.get(key) ?? []), index]);
   }
-  return [...alike.values()].flatMap((each) => stages.map((stage): ExportedAbandonedWrite => ({ accesses: each, stage })));
+  return [...alike.values()].flatMap((each) =>
+    stages.map((stage): ExportedAbandonedWrite => ({ accesses: each, stage })),
+  );
 }
 
 function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: ExportContext): readonly string[] {
@@ -212,7 +231,13 @@ const placeOf = (key: string): string => JSON.stringify((JSON.parse(key) as read
 const accessText = (access: object): string => JSON.stringify(access).replaceAll('"', '');
 
 /** Returns the arrays of the log's machine, and of the parties' accesses to the log. */
-function accessesText({ assembly, observer, observationNumbers: speech, tables, abandonedWrites: strays }: ExportContext): readonly string[] {
+function accessesText({
+  assembly,
+  observer,
+  observationNumbers: speech,
+  tables,
+  abandonedWrites: strays,
+}: ExportContext): readonly string[] {
   const { log, accesses } = tables;
   const rows = log.outputs.map((outputs) => {
     const reply = outputs.find((output) => output.type === 'answer')?.reply;
@@ -222,10 +247,7 @@ function accessesText({ assembly, observer, observationNumbers: speech, tables, 
     return {
       reply: reply === undefined ? LOG_REPLIES.length : LOG_REPLIES.indexOf(reply),
       says: speech.number(false, () => id),
-      shows:
-        assembly.sharedRegister === true && id >= 0
-          ? speech.number(false, () => observer.asForeignWrite(id))
-          : 0,
+      shows: assembly.sharedRegister === true && id >= 0 ? speech.number(false, () => observer.asForeignWrite(id)) : 0,
     };
   });
   const flags = (name: string, outcome: string, about: string) =>

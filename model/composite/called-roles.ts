@@ -8,7 +8,7 @@
  */
 import { MachineRefused } from '../machine/machine-refused.ts';
 import type { LogValue } from '../names.ts';
-import type { LogAccess, CompositeMessage } from '../outputs.ts';
+import type { CompositeMessage, LogAccess } from '../outputs.ts';
 
 /** The draft does something that a proof cannot follow. */
 export class ProofRefused extends MachineRefused {

@@ -90,9 +90,14 @@ const MAX_LISTED_CHANGES = 3;
  * Returns a warning if the runs on these tables have exercised no changed transition. It returns undefined if they have
  * exercised one, or if no machine is changed.
  */
-export function warningIfChangeUnexercised(draft: Draft, from: Draft | undefined, tables: readonly TablesAfterRun[]): string | undefined {
+export function warningIfChangeUnexercised(
+  draft: Draft,
+  from: Draft | undefined,
+  tables: readonly TablesAfterRun[],
+): string | undefined {
   const changes = from === undefined ? [] : changedTransitions(draft, from);
-  if (from === undefined || changes.length === 0 || tables.some((each) => isAnyChangeExercised(changes, each))) return undefined;
+  if (from === undefined || changes.length === 0 || tables.some((each) => isAnyChangeExercised(changes, each)))
+    return undefined;
   return unexercisedChangeText(draft, from, changes);
 }
 

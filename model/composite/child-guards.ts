@@ -46,7 +46,8 @@ const hasFailedWith = (code: Verification) => (guardArgs: ChildGuardArgs) =>
 const isRefused = ({ event }: ChildGuardArgs): boolean => 'act' in event && event.act === 'refused';
 const isAttempt = (attempt: 1 | 2) => (guardArgs: ChildGuardArgs) =>
   guardArgs.event.type === 'COMPENSATE' && guardArgs.event.attempt === attempt;
-const isRefusedAttempt = (attempt: 1 | 2) => (guardArgs: ChildGuardArgs) => isAttempt(attempt)(guardArgs) && isRefused(guardArgs);
+const isRefusedAttempt = (attempt: 1 | 2) => (guardArgs: ChildGuardArgs) =>
+  isAttempt(attempt)(guardArgs) && isRefused(guardArgs);
 /** Whether the event repeats this attempt to compensate, which the child has already answered with `outcome`. */
 export const wasAttempt = (attempt: 1 | 2, outcome: CompensationResult) => (guardArgs: ChildGuardArgs) =>
   isAttempt(attempt)(guardArgs) && guardArgs.context[attempt === 1 ? 'first' : 'second'] === outcome;

@@ -156,7 +156,12 @@ function foldsOfMitigation(rules: Rules, joinRule: JoinRule): readonly Fold[] {
     outcomeReached(rules, joinRule, { ...allEffectuated(rules), tags: postedOrCannot, quantifier: EVERY, least }),
     { event: { type: 'FOLD.all_cannot' }, tags: ['cannot', 'untried'], quantifier: EVERY, needs: ['cannot'] },
     { event: { type: 'FOLD.some_cannot' }, tags: ['cannot'], quantifier: SOME },
-    { event: { type: 'FOLD.all_settled' }, tags: [...postedOrCannot, 'untried'], quantifier: EVERY, needs: postedOrCannot },
+    {
+      event: { type: 'FOLD.all_settled' },
+      tags: [...postedOrCannot, 'untried'],
+      quantifier: EVERY,
+      needs: postedOrCannot,
+    },
     ...compensationFolds(['compensated', 'cannot', 'untried', 'ended']),
     // Every child has answered the abort, and one has posted all the same, which is a split.
     { event: { type: 'FOLD.ended_apart' }, over, tags: ['ended'], quantifier: EVERY, needs: ['ended effectuated'] },

@@ -13,8 +13,8 @@ import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.t
 import { MachineTable } from '../machine/table.ts';
 import { type Output, SENDER } from '../outputs.ts';
 import type { Draft, Lie } from './draft.ts';
-import { MACHINE_BUILDERS } from './machines.ts';
 import { outputsIn } from './generic-part.ts';
+import { MACHINE_BUILDERS } from './machines.ts';
 
 /** What the coordinator does on an event, in any state and without leaving it. */
 interface Handler {

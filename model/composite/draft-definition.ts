@@ -28,9 +28,14 @@ import { nearestText } from '../nearest-name.ts';
 import { WARNING_FIELDS, type WarningFields, warningFieldProblems } from '../warning-fields.ts';
 import { CLAIM_NAMES, type ClaimName, isClaimName } from './claims.ts';
 import type { Fold } from './coordinator.ts';
-import { type Draft, type Duration, parseDraft, type DraftFileChanges } from './draft.ts';
-import { CHARTS, type ChartName, type MachineKind, type EditedTables } from './machines.ts';
-import { GENERIC_FIELDS, type GenericDefinition, genericFieldProblems, type RoleMachines } from './generic-definition.ts';
+import { type Draft, type DraftFileChanges, type Duration, parseDraft } from './draft.ts';
+import {
+  GENERIC_FIELDS,
+  type GenericDefinition,
+  genericFieldProblems,
+  type RoleMachines,
+} from './generic-definition.ts';
+import { CHARTS, type ChartName, type EditedTables, type MachineKind } from './machines.ts';
 import { isRuleName, RULE_NAMES, type Rules, switchFor, valuesOfRule } from './rules.ts';
 import type { STATE_NAMES } from './state-names.ts';
 import { SWITCH_NAMES, type Switches } from './switches.ts';
@@ -257,7 +262,10 @@ export function foldsOfDefinition({ folds = {} }: Pick<DraftDefinition, 'folds'>
  * What is known only after the file's machines have been built and checked, such as the timers that they start.
  * `DraftFileChanges` in `draft.ts` describes each field, and `draftOf` only passes them on.
  */
-export type CompiledFileChanges = Pick<DraftFileChanges, 'timers' | 'folds' | 'starts' | 'digest' | 'isOpen' | 'unreachable' | 'unchecked'>;
+export type CompiledFileChanges = Pick<
+  DraftFileChanges,
+  'timers' | 'folds' | 'starts' | 'digest' | 'isOpen' | 'unreachable' | 'unchecked'
+>;
 
 /**
  * Returns the draft that a definition describes. If the definition only sets switches, the draft gets the usual name
@@ -280,8 +288,11 @@ export function draftOf(
   const switchSettings = Object.entries(switches).map(([name, value]) => `${name}=${value}`);
   const draft = parseDraft([base, ...switchSettings, ...more].join('+'));
   if (!draft.ok) return draft;
-  const changedRules = Object.entries(rules).filter(([name, value]) => draft.value.rules[name as keyof Rules] !== value);
-  if (changedRules.length === 0 && Object.keys({ ...machines, ...added }).length === 0 && claims === undefined) return draft;
+  const changedRules = Object.entries(rules).filter(
+    ([name, value]) => draft.value.rules[name as keyof Rules] !== value,
+  );
+  if (changedRules.length === 0 && Object.keys({ ...machines, ...added }).length === 0 && claims === undefined)
+    return draft;
   return parsed({
     ...draft.value,
     name: [file, ...more].join('+'),

@@ -10,15 +10,15 @@ import { type Parsed, parsed, refused } from '../input.ts';
 import type { LeftOut } from '../machine/omissions.ts';
 import type { EventObject } from '../machine/setup.ts';
 import type { Unreachable } from '../machine/unreachable.ts';
-import { TIMERS, type CompositeTimerName } from '../names.ts';
+import { type CompositeTimerName, TIMERS } from '../names.ts';
 import { expectedVerdict } from '../registry/index.ts';
 import type { CalledRoles } from './called-roles.ts';
 import type { ClaimName } from './claims.ts';
 import type { Fold } from './coordinator.ts';
-import { type ChildStarts, leftOutOf, type MachineKind, type EditedTables } from './machines.ts';
+import type { GenericPart } from './generic-part.ts';
+import { type ChildStarts, type EditedTables, leftOutOf, type MachineKind } from './machines.ts';
 import type { Mutation } from './mutation.ts';
 import { MUTATIONS, mutation } from './mutations.ts';
-import type { GenericPart } from './generic-part.ts';
 import { type Rules, rulesOf } from './rules.ts';
 import {
   isSwitchName,

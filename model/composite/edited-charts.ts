@@ -10,12 +10,12 @@ import type { EditableMachine } from '../machine/redraw.ts';
 import { Redraws, surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { isUnchanged } from '../machine/unchanged-machine.ts';
-import { type Edit, withMisspeltNameExplained, missedDeletions } from '../machine/watched-edits.ts';
+import { type Edit, missedDeletions, withMisspeltNameExplained } from '../machine/watched-edits.ts';
 import { aboutMachine, type ModelNote, notesNamed } from '../model-note.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { DraftDefinition, MachineChange } from './draft-definition.ts';
-import { MACHINE_BUILDERS, CHARTS, type ChartName, kindOfChart } from './machines.ts';
-import { MAX_EVENTS_PER_MACHINE, namingMachineInErrors, type EditedCharts } from './edited-tables.ts';
+import { type EditedCharts, MAX_EVENTS_PER_MACHINE, namingMachineInErrors } from './edited-tables.ts';
+import { CHARTS, type ChartName, kindOfChart, MACHINE_BUILDERS } from './machines.ts';
 import type { Rules } from './rules.ts';
 
 /** The fields of the object that such a function is given. */
@@ -74,7 +74,8 @@ export function runChartEdit<Values>(
       ...notesNamed('lost-edit', missedDeletions(rerunOnCopy, given.machine, events)),
     ];
     const role = { ...given, machine };
-    const reportStep = (state: string, event: string): void => reportProgress(`@machine "${name}" in ${state}\n+${event}`);
+    const reportStep = (state: string, event: string): void =>
+      reportProgress(`@machine "${name}" in ${state}\n+${event}`);
     const unchanged = notesNamed('unchanged-machine', isUnchanged(role, given, reportStep) ? [UNCHANGED] : []);
     return { role, notes: [...notes, ...unchanged], written: [...redraws.machines, returned] };
   } catch (error) {
@@ -105,7 +106,9 @@ export function runChartEdits(
     const kind = kindOfChart(name);
     const builtIn = MACHINE_BUILDERS[kind](rules);
     const asPrinted = printedUnder(() => MACHINE_BUILDERS[kind](rulesOfFile), builtIn);
-    const made = namingMachineInErrors(name, () => runChartEdit(name, change, charts[kind] ?? builtIn, rules, asPrinted, reportProgress));
+    const made = namingMachineInErrors(name, () =>
+      runChartEdit(name, change, charts[kind] ?? builtIn, rules, asPrinted, reportProgress),
+    );
     charts[name] = made.role;
     written.push(...made.written);
     notes.push(...aboutMachine(name, made.notes));

@@ -8,12 +8,12 @@
  * - Finish the tables for the engines, for example by removing observations that a machine may not make.
  */
 
-import { withoutUnattested, causeOf } from '../machine/attested.ts';
+import { causeOf, withoutUnattested } from '../machine/attested.ts';
 import { NameRefused } from '../machine/chart-names.ts';
 import { refuseHiddenState } from '../machine/chart-states.ts';
 import { type ClosedMachine, eventOfRow } from '../machine/closed-machine.ts';
-import { handledBy, handles } from '../machine/handlers.ts';
 import { checkHandlers } from '../machine/handler-checks.ts';
+import { handledBy, handles } from '../machine/handlers.ts';
 import { type Outlines, outlineOf } from '../machine/outline.ts';
 import { MAX_STATES_OF_EDITED_MACHINE } from '../machine/redraw.ts';
 import { type EventObject, eventKey, type RoleMachine } from '../machine/setup.ts';
@@ -22,28 +22,28 @@ import type { Unreachable } from '../machine/unreachable.ts';
 import { aboutMachine, type ModelNote, notesNamed, withoutRepeats } from '../model-note.ts';
 import { TIMERS } from '../names.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
-import { LOG_REPLIES, type CompositeMessage, type Output } from '../outputs.ts';
+import { type CompositeMessage, LOG_REPLIES, type Output } from '../outputs.ts';
 import { prunedChart } from '../plain/pruned.ts';
 import { type Fold, foldsOf } from './coordinator.ts';
 import { lostInCrash, withEffectiveOutputs } from './crash.ts';
 import { droppedFieldsOf } from './dropped-fields.ts';
-import { childEventOf, legEvent, messageText, refusalOf } from './received-events.ts';
+import { withMissingAnswers, withSilentStepsObserved } from './edited-log.ts';
 import {
-  MACHINE_BUILDERS,
   type ChartName,
   type ChildStarts,
+  type EditedTables,
   kindOfChart,
+  MACHINE_BUILDERS,
   MACHINES,
   type MachineKind,
-  type EditedTables,
 } from './machines.ts';
 import { OBSERVABLE } from './observable.ts';
-import { withOneChildTable } from './shared-child-table.ts';
-import { withMissingAnswers, withSilentStepsObserved } from './edited-log.ts';
 import { checkOutput, checkTags, tagsOf } from './output-checks.ts';
 import { withObservedPromises } from './promise-status.ts';
+import { childEventOf, legEvent, messageText, refusalOf } from './received-events.ts';
 import { firstAttemptOf } from './retries.ts';
 import type { Rules } from './rules.ts';
+import { withOneChildTable } from './shared-child-table.ts';
 
 export const MAX_EVENTS_PER_MACHINE = 256;
 /** The model checker keeps the running timers of a party as the bits of one number. */

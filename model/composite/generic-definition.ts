@@ -7,9 +7,9 @@ import type { AnyStateMachine } from 'xstate';
 import * as z from 'zod';
 import { type InputProblem, pointerOf } from '../input.ts';
 import type { PartyState, SystemProperty, SystemState } from '../system/definition.ts';
-import { propertiesSchema, strictFields, rolesSchema } from '../system/definition-schema.ts';
-import type { MachineKind } from './machines.ts';
+import { propertiesSchema, rolesSchema, strictFields } from '../system/definition-schema.ts';
 import type { DraftNetwork, DraftRole } from './generic-part.ts';
+import type { MachineKind } from './machines.ts';
 
 export type RoleMachines = Readonly<Record<string, AnyStateMachine>>;
 

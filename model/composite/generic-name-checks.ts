@@ -16,11 +16,11 @@ import { TIMERS } from '../names.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
 import { type Output, SENDER } from '../outputs.ts';
 import { Chart } from '../system/chart.ts';
-import { legEvent } from './received-events.ts';
-import { MACHINE_BUILDERS, CHARTS, type ChartName, kindOfChart, MACHINES, type MachineKind } from './machines.ts';
-import { CALLER, sourcesOfComputedOutputs, LOG_CLIENT, type GenericPart, outputsIn } from './generic-part.ts';
-import { namingMachineInErrors, type ChartCheckContext } from './edited-tables.ts';
+import { type ChartCheckContext, namingMachineInErrors } from './edited-tables.ts';
+import { CALLER, type GenericPart, LOG_CLIENT, outputsIn, sourcesOfComputedOutputs } from './generic-part.ts';
+import { CHARTS, type ChartName, kindOfChart, MACHINE_BUILDERS, MACHINES, type MachineKind } from './machines.ts';
 import { checkOutput, checkTags, LOG_OF_ROLES, tagsOf } from './output-checks.ts';
+import { legEvent } from './received-events.ts';
 
 /**
  * An event that a message, an order or a timer causes. `to` is the receiving role or party. It is undefined for a
@@ -68,7 +68,9 @@ class NameCheck {
   constructor(open: GenericPart, draftContext: ChartCheckContext) {
     this.open = open;
     this.draftContext = draftContext;
-    this.editedCharts = CHARTS.flatMap((name) => (open.charts[name] === undefined ? [] : [[name, open.charts[name]] as const]));
+    this.editedCharts = CHARTS.flatMap((name) =>
+      open.charts[name] === undefined ? [] : [[name, open.charts[name]] as const],
+    );
     this.roles = new Map(Object.entries(open.roles).map(([role, { machine }]) => [role, new Chart(machine)]));
     this.sent = new Map<string, readonly SentEvent[]>([
       ...this.editedCharts.map(
@@ -157,8 +159,8 @@ class NameCheck {
     const chart = this.roles.get(role);
     if (chart !== undefined) return [...chart.handlers.keys()];
     const edited = this.editedCharts.flatMap(([name, each]) => (kindOfChart(name) === role ? [each] : []));
-    return [...edited, ...(role in this.open.charts ? [] : [this.builtIn(role as MachineKind)])].flatMap(({ machine }) =>
-      handledBy(machine),
+    return [...edited, ...(role in this.open.charts ? [] : [this.builtIn(role as MachineKind)])].flatMap(
+      ({ machine }) => handledBy(machine),
     );
   }
 

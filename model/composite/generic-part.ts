@@ -9,8 +9,8 @@ import type { RoleMachine } from '../machine/setup.ts';
 import { OUTPUT_TYPES, type Output } from '../outputs.ts';
 import { Chart, nodesOf, transitionsOf } from '../system/chart.ts';
 import type { RoleDefinition, SystemDefinition, SystemProperty } from '../system/definition.ts';
-import { MACHINE_BUILDERS, CHARTS, type ChartName, kindOfChart, machineOf } from './machines.ts';
 import type { EditedCharts } from './edited-tables.ts';
+import { CHARTS, type ChartName, kindOfChart, MACHINE_BUILDERS, machineOf } from './machines.ts';
 
 /** A role of this name replaces the built-in log: every party calls its own instance of that role. */
 export const LOG_CLIENT = 'logClient';
@@ -88,7 +88,9 @@ export function sourcesOfComputedOutputs({ machine }: RoleMachine, builtIn: Role
   const known = Object.values(builtIn.machine.implementations.actions);
   const addedActions = Object.values(machine.implementations.actions).filter((action) => !known.includes(action));
   // XState keeps the function of an `enqueueActions` under the name `collect`.
-  const enqueuing = addedActions.flatMap((action) => (action !== undefined && 'collect' in action ? [action.collect] : []));
+  const enqueuing = addedActions.flatMap((action) =>
+    action !== undefined && 'collect' in action ? [action.collect] : [],
+  );
   const parameters = actionsIn(machine).flatMap(({ type = '', params }) =>
     (OUTPUT_TYPES as readonly string[]).includes(type) && typeof params === 'function' ? [params] : [],
   );

@@ -8,8 +8,8 @@
  */
 
 import { type ClauseId, expectedVerdict, withRegisteredText } from '../registry/index.ts';
-import { REPORTED_BUGS } from './reported-bugs.ts';
 import type { Mutation } from './mutation.ts';
+import { REPORTED_BUGS } from './reported-bugs.ts';
 import type { Rules } from './rules.ts';
 
 /** A row takes its title and clauses from the registry, unless it has its own. */

@@ -145,7 +145,9 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
 }
 
 /** The fields of each type of observation. */
-const FIELDS_BY_OBSERVATION = new Map(observationSchema.options.map(({ shape }) => [shape.type.value as string, shape]));
+const FIELDS_BY_OBSERVATION = new Map(
+  observationSchema.options.map(({ shape }) => [shape.type.value as string, shape]),
+);
 /** The codes of receipts: why a child has rejected, a partial commit, an unreachable log, and why an abort began. */
 const CODES = [...REJECTION_CODES, 'EF-047', 'EF-048', 'DEADLINE', 'RESTART', 'CHILD_TIMER_ABORT'];
 

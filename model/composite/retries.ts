@@ -3,7 +3,7 @@
  * such a retry as the first message. That is sound only if the child reacts to both alike in every state, which the
  * functions here find out. In messages of other types, `retry` is ordinary data.
  */
-import { type ChartState, ChartStates, type ChartReaction } from '../machine/chart-states.ts';
+import { type ChartReaction, type ChartState, ChartStates } from '../machine/chart-states.ts';
 import type { ClosedMachine } from '../machine/closed-machine.ts';
 import { handledBy } from '../machine/handlers.ts';
 import { MachineRefused } from '../machine/machine-refused.ts';

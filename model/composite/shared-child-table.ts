@@ -3,7 +3,7 @@
  * states of that chart are appended to the common table, and that child begins at the first of them.
  */
 import type { ClosedMachine } from '../machine/closed-machine.ts';
-import { type ChartName, type ChildStarts, MACHINES, type MachineKind, type EditedTables } from './machines.ts';
+import { type ChartName, type ChildStarts, type EditedTables, MACHINES, type MachineKind } from './machines.ts';
 
 /** Adds a name to the end of a state's key, which is a JSON array, so that equal states of two charts stay apart. */
 const keyWithName = (key: string, name: string): string => `${key.slice(0, -']'.length)},"${name}"]`;

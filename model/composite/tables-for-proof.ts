@@ -15,9 +15,9 @@ import { Chart } from '../system/chart.ts';
 import { ProofRefused } from './called-roles.ts';
 import { withDishonestCoordinator } from './dishonest.ts';
 import type { Draft, DraftFileChanges } from './draft.ts';
-import { MACHINE_BUILDERS, type MachineKind } from './machines.ts';
-import { LOG_CLIENT, type GenericPart } from './generic-part.ts';
 import { compileCharts } from './edited-tables.ts';
+import { type GenericPart, LOG_CLIENT } from './generic-part.ts';
+import { MACHINE_BUILDERS, type MachineKind } from './machines.ts';
 import { hasUnnamedSender, readsSender, UNNAMED } from './unnamed-senders.ts';
 
 export const refuseReadOfSender = (party: string, { type }: EventObject): never => {
@@ -38,7 +38,12 @@ const withUnnamedSender = (message: CompositeMessage, sender: MachineKind): Comp
   ({ ...message, from: sender === 'head' ? UNNAMED.head : UNNAMED.child }) as unknown as CompositeMessage;
 
 /** Returns the event that the children get for this message, or undefined if the message goes to an added role. */
-function eventAtChildren(open: GenericPart, sender: MachineKind, to: string, message: CompositeMessage): EventObject | undefined {
+function eventAtChildren(
+  open: GenericPart,
+  sender: MachineKind,
+  to: string,
+  message: CompositeMessage,
+): EventObject | undefined {
   if (to === 'child' || to === SENDER) return withUnnamedSender(message, sender);
   const role = roleIn(to);
   if (role !== LOG_CLIENT && Object.hasOwn(open.roles, role)) return undefined;

@@ -37,7 +37,10 @@ export const callsAfterRecordLoss = ({ flying, delegates }: CallCounters): CallC
 });
 
 /** A call in flight has taken effect. */
-export const landed = (calls: CallCounters): Partial<CallCounters> => ({ flying: calls.flying - 1, standing: calls.standing + 1 });
+export const landed = (calls: CallCounters): Partial<CallCounters> => ({
+  flying: calls.flying - 1,
+  standing: calls.standing + 1,
+});
 
 export const landedAtDelegates = ({ delegates }: CallCounters): Partial<CallCounters> => ({
   delegates: { ...delegates, flying: delegates.flying - 1, standing: delegates.standing + 1 },
@@ -48,7 +51,9 @@ export const hasEffects = ({ standing, undone, delegates }: CallCounters): boole
   standing + undone + delegates.standing + delegates.undone > 0;
 
 /** A coordinator that both sides share ends the task and reverses all its effects in one step (GATE-14). */
-export const rolledBackByCoordinator = (calls: CallCounters): { readonly reversed: number; readonly after: CallCounters } => ({
+export const rolledBackByCoordinator = (
+  calls: CallCounters,
+): { readonly reversed: number; readonly after: CallCounters } => ({
   reversed: calls.standing + calls.delegates.standing,
   after: NO_CALLS,
 });

@@ -4,7 +4,7 @@
  * `partial`, `refused`, or `nothing` if there was no effect. It is stored under the request's idempotency key, so that
  * a retry gets the same answer. The wrong values of `rules` plant bugs.
  */
-import { type Delegates, NO_DELEGATES, combinedTestimony } from './delegates.ts';
+import { combinedTestimony, type Delegates, NO_DELEGATES } from './delegates.ts';
 import type { DelegationRules } from './rules.ts';
 import type { Testimony } from './vocabulary.ts';
 
@@ -63,7 +63,11 @@ export const mustAskDelegates = (rules: DelegationRules, { delegates }: CallCoun
  * Answers a request to compensate. It returns undefined while the organization must wait for its calls in flight (the
  * rule `quiesces`) or for its delegates.
  */
-export function answerTo(rules: DelegationRules, calls: CallCounters, { key, act }: CompensationRequest): CompensationReply | undefined {
+export function answerTo(
+  rules: DelegationRules,
+  calls: CallCounters,
+  { key, act }: CompensationRequest,
+): CompensationReply | undefined {
   const { flying, undone, answers, delegates } = calls;
   const known = answers[key - 1];
   if (known !== null && known !== undefined)

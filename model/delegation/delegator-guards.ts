@@ -77,7 +77,10 @@ export function delegatorGuards({ isGated, obliging, final, isTaken }: Obligatio
       isRunning,
       (guardArgs: DelegatorGuardArgs) => isGated && !guardArgs.context.hasRevoked,
     ]),
-    'its end obliges': and([isRunning, (guardArgs: DelegatorGuardArgs) => isGated && obliging.some((status) => isStatusEvent(status)(guardArgs))]),
+    'its end obliges': and([
+      isRunning,
+      (guardArgs: DelegatorGuardArgs) => isGated && obliging.some((status) => isStatusEvent(status)(guardArgs)),
+    ]),
     /** A success after another end means that there was an effect. */
     'a success comes late': and([
       stateIn({ task: 'ended' }),
@@ -88,7 +91,9 @@ export function delegatorGuards({ isGated, obliging, final, isTaken }: Obligatio
     'it is acknowledged': settlesBy('acknowledgement'),
     'nothing had to be done': settlesBy('declaration'),
     'something is left': (guardArgs: DelegatorGuardArgs) =>
-      guardArgs.event.type === 'EVIDENCE' && ['partial', 'refused'].includes(guardArgs.event.says) && isTaken(guardArgs),
+      guardArgs.event.type === 'EVIDENCE' &&
+      ['partial', 'refused'].includes(guardArgs.event.says) &&
+      isTaken(guardArgs),
     'the task has ended': stateIn({ task: 'ended' }),
     'the budget is held': stateIn({ budget: 'held' }),
     'nothing is owed': and([stateIn({ task: 'ended' }), not(stateIn({ obligation: 'open' }))]),

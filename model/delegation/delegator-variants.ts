@@ -7,9 +7,15 @@ import { and, assign, or, stateIn } from 'xstate';
 import type { Branch } from '../machine/redraw.ts';
 import { observe, type RoleMachine, start } from '../machine/setup.ts';
 import { Variant } from '../machine/variant.ts';
-import { statusReceived, referenceDelegator } from './delegator.ts';
+import { referenceDelegator, statusReceived } from './delegator.ts';
 import { DELEGATOR_ALPHABET } from './delegator-events.ts';
-import { evidenceIn, type DelegatorGuardArgs, isStatusEvent, type ObligationTerms, obligationTermsOf } from './delegator-guards.ts';
+import {
+  type DelegatorGuardArgs,
+  evidenceIn,
+  isStatusEvent,
+  type ObligationTerms,
+  obligationTermsOf,
+} from './delegator-guards.ts';
 import type { DelegationRules } from './rules.ts';
 import {
   type Applicability,
@@ -122,7 +128,11 @@ function wrongRecords(
 }
 
 /** The events that free the budget too early, and the rule that frees it too late. */
-function wrongReleases({ when, handle, guards }: Variant<DelegatorGuardArgs>, rules: DelegationRules, terms: ObligationTerms): void {
+function wrongReleases(
+  { when, handle, guards }: Variant<DelegatorGuardArgs>,
+  rules: DelegationRules,
+  terms: ObligationTerms,
+): void {
   const frees = (what: string, holds: Parameters<typeof when>[1]): Branch => when(what, holds, { target: 'free' });
   // The status `canceled` frees the budget always, or only if it has come in place of the atomic call's receipt.
   const isFreedByCanceled =

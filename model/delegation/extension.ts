@@ -55,7 +55,11 @@ const MAX_EFFECTS = 1000;
 
 /** The payload of the JWS. */
 export const statementSchema = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('compensated'), ...commonFields, effects: z.array(reversed).min(1).max(MAX_EFFECTS) }),
+  z.strictObject({
+    type: z.literal('compensated'),
+    ...commonFields,
+    effects: z.array(reversed).min(1).max(MAX_EFFECTS),
+  }),
   z.strictObject({ type: z.literal('no_compensation_required'), ...commonFields }),
   z.strictObject({
     type: z.literal('not_compensated'),

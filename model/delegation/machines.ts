@@ -3,7 +3,7 @@
  * rules. `builtInDelegationMachine` also leaves out the piece that the draft omits, if any. `delegationMachineOf`
  * prefers the table that the draft's file has made, if that file edits the machine.
  */
-import { type FamilyDraft, editedTablesOf } from '../family/family.ts';
+import { editedTablesOf, type FamilyDraft } from '../family/family.ts';
 import type { Parsed } from '../input.ts';
 import type { RoleSource } from '../machine/closed-machine.ts';
 import { type LeftOut, readLeftOut, withoutPiece } from '../machine/omissions.ts';

@@ -85,7 +85,11 @@ export function withCause(cause: Cause, outputs: readonly Output[]): readonly Ou
     // not taken for a timeout, so it always gets a line.
     const onlyRepeatsRequests = RESEND_TIMER_NAMES.includes(timer);
     if (observedBefore.length === 0 && !onlyRepeatsRequests) return outputs;
-    return outputs.toSpliced(end, 0, observationOf({ type: 'stepped', step: 'timer', text: `acts on its timer ${timer}` }));
+    return outputs.toSpliced(
+      end,
+      0,
+      observationOf({ type: 'stepped', step: 'timer', text: `acts on its timer ${timer}` }),
+    );
   }
   const hasReportedCause = observedBefore.some((type) => type === 'cancel.sent' || type in BY_DELEGATOR.facts);
   if (hasReportedCause) return outputs;

@@ -9,14 +9,14 @@
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../machine/setup.ts';
 import {
+  callsAfterRecordLoss,
   callsFor,
   canceledAndCompensated,
-  type TaskEffectCounts,
-  callsAfterRecordLoss,
   hasEffects,
   landed,
   landedAtDelegates,
   rolledBackByCoordinator,
+  type TaskEffectCounts,
 } from './calls.ts';
 import { answerTo, type CallCounters, mustAskDelegates, NO_CALLS } from './compensation.ts';
 import { reversedByDelegates } from './delegates.ts';
@@ -58,7 +58,8 @@ const isAccepted = (rules: DelegationRules, flaw: ApprovalFlaw | undefined): boo
 function guards(rules: DelegationRules, { hasSharedCoordinator }: Offer) {
   const isApproved = ({ event }: GuardArgs) => event.type === 'APPROVAL' && isAccepted(rules, event.flaw);
   return {
-    'it makes another task': ({ context }: GuardArgs) => rules.onRepeatedCreation === 'another task' && !context.isDoubled,
+    'it makes another task': ({ context }: GuardArgs) =>
+      rules.onRepeatedCreation === 'another task' && !context.isDoubled,
     'it calls again': ({ context }: GuardArgs) =>
       rules.onRepeatedRun === 'call again' && !context.isDoubled && context.standing > 0,
     'a call is under way': ({ context }: GuardArgs) => context.flying > 0,
@@ -69,7 +70,8 @@ function guards(rules: DelegationRules, { hasSharedCoordinator }: Offer) {
     'a call waits, and this is a no': ({ context, event }: GuardArgs) =>
       context.waiting > 0 && event.type === 'APPROVAL' && event.flaw === 'declined',
     'a call waits': ({ context }: GuardArgs) => context.waiting > 0,
-    'no call is left': ({ context }: GuardArgs) => context.flying + context.waiting === 0 && context.delegates.flying === 0,
+    'no call is left': ({ context }: GuardArgs) =>
+      context.flying + context.waiting === 0 && context.delegates.flying === 0,
     'nothing has landed': ({ context }: GuardArgs) => context.standing + context.delegates.standing === 0,
     'something has landed': ({ context }: GuardArgs) => hasEffects(context),
     'something has landed, and its status may be overwritten': ({ context }: GuardArgs) =>
@@ -82,11 +84,13 @@ function guards(rules: DelegationRules, { hasSharedCoordinator }: Offer) {
       delegates.isAsked &&
       !delegates.isHeard &&
       reversedByDelegates(rules, delegates, event.act) !== undefined,
-    'their answer is on its way': ({ context: { delegates } }: GuardArgs) => delegates.says !== null && !delegates.isHeard,
+    'their answer is on its way': ({ context: { delegates } }: GuardArgs) =>
+      delegates.says !== null && !delegates.isHeard,
     'their answer can be lost': ({ context: { delegates } }: GuardArgs) =>
       delegates.says !== null && !delegates.isHeard && rules.answers === 'lost on restart',
     'a shared coordinator takes everything back': () => hasSharedCoordinator,
-    'it can do both at once': ({ event }: GuardArgs) => event.type === 'CANCEL_AND_COMPENSATE' && event.act === 'possible',
+    'it can do both at once': ({ event }: GuardArgs) =>
+      event.type === 'CANCEL_AND_COMPENSATE' && event.act === 'possible',
     'it stops, and says nothing': () => rules.onCancel === 'stop, and say nothing',
     'answers are volatile': () => rules.answers === 'lost on restart',
     'the record is volatile': ({ context }: GuardArgs) => rules.taskRecord === 'lost on restart' && !context.isDoubled,

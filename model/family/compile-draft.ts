@@ -13,8 +13,8 @@ import { surplusNotes } from '../machine/redraws.ts';
 import type { RoleMachine } from '../machine/setup.ts';
 import { aboutMachine, type ModelNote, withoutRepeats } from '../model-note.ts';
 import { type FamilyData, type FamilyDefinition, familyDraftOf, readFamilyDefinition } from './definition.ts';
-import type { Family, FamilyDraft, EditedTablesForAct } from './family.ts';
 import { computeEditedTables } from './edited-tables.ts';
+import type { EditedTablesForAct, Family, FamilyDraft } from './family.ts';
 
 /** The tasks or workflows for which a file is read. Only their family knows their type. */
 export interface Acts {

@@ -16,7 +16,7 @@ import type { RuleTable } from '../rule.ts';
 import type { SagaRules, SagaSwitches } from '../saga/rules.ts';
 import type { SAGA_STATE_NAMES } from '../saga/state-names.ts';
 import { WARNING_FIELDS, type WarningFields, warningFieldProblems } from '../warning-fields.ts';
-import type { Family, FamilyDraft, EditedTablesForAct } from './family.ts';
+import type { EditedTablesForAct, Family, FamilyDraft } from './family.ts';
 
 interface DefinitionOf<Base extends string, Switches, Rules, States extends StateNames> extends WarningFields {
   /** The version of the format of draft files. The default is 1. */

@@ -8,10 +8,10 @@
  */
 
 import type { AnyStateMachine } from 'xstate';
-import { outputsIn } from '../composite/generic-part.ts';
 import { namingMachineInErrors } from '../composite/edited-tables.ts';
+import { outputsIn } from '../composite/generic-part.ts';
 import { tagsOf } from '../composite/output-checks.ts';
-import { withoutUnattested, type Cause, causeOf } from '../machine/attested.ts';
+import { type Cause, causeOf, withoutUnattested } from '../machine/attested.ts';
 import { NameRefused } from '../machine/chart-names.ts';
 import { refuseHiddenState } from '../machine/chart-states.ts';
 import { type ClosedMachine, eventOfRow, stateOfRow } from '../machine/closed-machine.ts';
@@ -24,7 +24,7 @@ import { aboutMachine, type ModelNote } from '../model-note.ts';
 import { nearestText } from '../nearest-name.ts';
 import type { Output } from '../outputs.ts';
 import { prunedChart } from '../plain/pruned.ts';
-import type { Family, FamilyDraft, EditedTablesForAct, MachineConnections } from './family.ts';
+import type { EditedTablesForAct, Family, FamilyDraft, MachineConnections } from './family.ts';
 import { isTimerEvent, timersOf, type WiredMachine, Wiring } from './wiring.ts';
 
 /** The edits of a draft file, and the callbacks that receive what is found in them. */
@@ -44,7 +44,12 @@ export interface FileEdits {
 }
 
 /** It throws `MachineRefused` for a mistake of the author. */
-export function computeEditedTables(family: Family, draft: FamilyDraft, act: unknown, file: FileEdits): EditedTablesForAct {
+export function computeEditedTables(
+  family: Family,
+  draft: FamilyDraft,
+  act: unknown,
+  file: FileEdits,
+): EditedTablesForAct {
   const all = Object.keys(family.parties).map((name): WiredMachine => {
     const builtIn = family.given(draft, act, name);
     const machine = file.chartOf(name, builtIn) ?? builtIn.machine;
@@ -159,7 +164,8 @@ function rowsWithCauses(
     const isAddedMessageOrOrder = eventNumber >= builtIn.alphabet.length && !isTimerEvent(event.type);
     if (!isAddedMessageOrOrder) {
       const hasEffect = next !== stateOfRow(table, row) || outputs.length > 0;
-      const isUnobservedEdit = !outputs.some(({ type }) => type === 'observe') && !builtInRows.has(rowText(table, entry));
+      const isUnobservedEdit =
+        !outputs.some(({ type }) => type === 'observe') && !builtInRows.has(rowText(table, entry));
       const explained = withCause?.(cause, outputs) ?? outputs;
       return [row, next, hasEffect && isUnobservedEdit ? [stepOfEdit(cause, outputs), ...outputs] : explained];
     }

@@ -77,7 +77,8 @@ export class Wiring {
     // This throws for a malformed observation. The warnings that it returns are for another protocol, and are ignored.
     if (output.type === 'observe') checkObservation('engine', output.observation);
     else if (output.type === 'send' && receiver !== undefined) this.connectMessage(output.message, from, receiver);
-    else if (output.type === 'tell' && orderReceiver !== undefined) this.connectOrder(output.order, from, orderReceiver);
+    else if (output.type === 'tell' && orderReceiver !== undefined)
+      this.connectOrder(output.order, from, orderReceiver);
     else if (output.type === 'arm' && hasTimers && output.mode === 'start') this.connectTimer(from, output.timer);
     else if ((output.type === 'arm' || output.type === 'disarm') && hasTimers)
       this.stoppedOrResumed.push({ by: from, ...output });

@@ -59,7 +59,11 @@ const FORMATS: readonly Format[] = [
   ['a Zipkin trace', [fieldNamed('traceId'), fieldNamed('localEndpoint')], SPANS],
   ['an AWS X-Ray trace', [fieldNamed('Segments|subsegments'), fieldNamed('Id|trace_id')], SPANS],
   ['a list of OpenTelemetry spans', [fieldNamed('trace_?[Ii]d'), fieldNamed('span_?[Ii]d')], SPANS],
-  ['an HTTP archive (HAR)', [fieldNamed('log'), fieldNamed('entries|pages'), fieldNamed('creator|startedDateTime')], LEARN],
+  [
+    'an HTTP archive (HAR)',
+    [fieldNamed('log'), fieldNamed('entries|pages'), fieldNamed('creator|startedDateTime')],
+    LEARN,
+  ],
   [
     'a Postman collection',
     [/_postman_id|schema\.(?:get)?postman\.com/],
@@ -70,8 +74,16 @@ const FORMATS: readonly Format[] = [
     [fieldNamed('eventId'), fieldNamed('[a-z][A-Za-z]{1,60}EventAttributes')],
     `To test the worker as it is, give it to finality test effects as a service without a port (docs/extras/effects/applications.md); finality learn -- COMMAND drafts such a file. To judge this one run: ${HISTORY}`,
   ],
-  ['the history of an AWS Step Functions execution', [fieldNamed('previousEventId|[a-z][A-Za-z]{1,60}EventDetails')], HISTORY],
-  ['the history of a Durable Functions orchestration', [fieldNamed('EventType'), /ExecutionStarted|TaskScheduled/], HISTORY],
+  [
+    'the history of an AWS Step Functions execution',
+    [fieldNamed('previousEventId|[a-z][A-Za-z]{1,60}EventDetails')],
+    HISTORY,
+  ],
+  [
+    'the history of a Durable Functions orchestration',
+    [fieldNamed('EventType'), /ExecutionStarted|TaskScheduled/],
+    HISTORY,
+  ],
   ['a Seata state machine', [fieldNamed('StartState|CompensateState')], AS_WORKFLOW],
   ['an AWS Step Functions state machine', [fieldNamed('StartAt'), fieldNamed('States')], AS_WORKFLOW],
   ['a Conductor workflow', [fieldNamed('taskReferenceName')], AS_WORKFLOW],
@@ -82,7 +94,11 @@ const FORMATS: readonly Format[] = [
     [fieldNamed('apiVersion'), fieldNamed('kind')],
     'Give a document of this harness (docs/reference/formats.md).',
   ],
-  ['a GitHub Actions workflow', [fieldNamed('jobs'), fieldNamed('runs-on')], 'docs/guides/ci.md shows how to run the harness in it.'],
+  [
+    'a GitHub Actions workflow',
+    [fieldNamed('jobs'), fieldNamed('runs-on')],
+    'docs/guides/ci.md shows how to run the harness in it.',
+  ],
   ['an OpenAPI description', [fieldNamed('openapi|swagger'), fieldNamed('info|paths|components|definitions')], LEARN],
   [
     'a Compose file',
@@ -94,7 +110,11 @@ const FORMATS: readonly Format[] = [
     [fieldNamed('asyncapi'), fieldNamed('info')],
     'Write the operations that a saga calls as a workflow document (examples/workflows/) for finality lint, or put an adapter before the service (finality init) for finality test.',
   ],
-  ['an A2A agent card', [fieldNamed('skills'), fieldNamed('capabilities|protocolVersion')], 'Run finality test agent with its URL.'],
+  [
+    'an A2A agent card',
+    [fieldNamed('skills'), fieldNamed('capabilities|protocolVersion')],
+    'Run finality test agent with its URL.',
+  ],
   ['a list of CloudEvents', [fieldNamed('specversion'), fieldNamed('source')], `Write the events ${AS_TRACE}.`],
   ['a Jepsen history (EDN)', [/:type :(?:invoke|ok|info)/, /:process /], `Write its operations ${AS_TRACE}.`],
   ['an ITF trace', [fieldNamed('#meta'), fieldNamed('vars')], 'Give the trace that it was exported from.'],

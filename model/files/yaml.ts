@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import type * as Yaml from 'yaml';
 import { LIMITS, type Parsed, parsed, pathOf, refused } from '../input.ts';
 import { type JsonValue, unicodeProblem } from '../json/canonical-json.ts';
-import { JsonRefusal, FORBIDDEN_KEYS } from '../json/json-text.ts';
+import { FORBIDDEN_KEYS, JsonRefusal } from '../json/json-text.ts';
 
 export interface YamlDocument {
   readonly value: JsonValue;

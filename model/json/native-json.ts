@@ -8,7 +8,7 @@
  */
 import { LIMITS } from '../input.ts';
 import { type JsonObject, type JsonValue, unicodeProblem } from './canonical-json.ts';
-import { type JsonRules, FORBIDDEN_KEYS } from './json-text.ts';
+import { FORBIDDEN_KEYS, type JsonRules } from './json-text.ts';
 
 /** `JSON.parse` has no limit of nesting, so it gets no text whose depth could exhaust the memory. */
 const MAX_LENGTH = 1 << 16;

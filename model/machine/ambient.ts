@@ -47,9 +47,11 @@ const DISTORTIONS: Readonly<Record<AmbientSource, readonly Distortion[]>> = {
     ...CLOCK_SHIFTS.flatMap((span) => [shifted(span), shifted(-span)]),
     ...Array.from({ length: HOURS_IN_A_WEEK }, (_, hours) => shifted(hours * HOUR)),
   ],
-  'Math.random()': [0, ALMOST_ONE, ...Array.from({ length: RANDOM_VALUES_TRIED }, (_, index) => (index + 0.5) / RANDOM_VALUES_TRIED)].map(
-    (value) => fixed('Math.random()', value),
-  ),
+  'Math.random()': [
+    0,
+    ALMOST_ONE,
+    ...Array.from({ length: RANDOM_VALUES_TRIED }, (_, index) => (index + 0.5) / RANDOM_VALUES_TRIED),
+  ].map((value) => fixed('Math.random()', value)),
 };
 /** The number of extremes at the beginning of each of those lists. */
 const EXTREME_COUNT = 2;

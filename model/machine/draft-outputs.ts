@@ -5,7 +5,7 @@
  */
 
 import type { CompositeTimerName } from '../names.ts';
-import { type LegOrder, type CompositeMessage, SENDER } from '../outputs.ts';
+import { type CompositeMessage, type LegOrder, SENDER } from '../outputs.ts';
 import * as known from './setup.ts';
 import { warningOfSurplusData } from './surplus.ts';
 
@@ -28,11 +28,17 @@ export const sendTo = warningOfSurplusData(
 /** Responds to a message that was sent with `sendTo`. */
 export const reply = warningOfSurplusData('reply', (message: AnyMessage) => sendTo(SENDER, message));
 /** Starts a timer with its full duration. The machine later gets the event `TIMER.<name>`. */
-export const start = warningOfSurplusData('start', (timer: Or<CompositeTimerName>) => known.start(timer as CompositeTimerName));
+export const start = warningOfSurplusData('start', (timer: Or<CompositeTimerName>) =>
+  known.start(timer as CompositeTimerName),
+);
 /** Starts a timer with the deadline of its first start, for example after a crash. */
-export const resume = warningOfSurplusData('resume', (timer: Or<CompositeTimerName>) => known.resume(timer as CompositeTimerName));
+export const resume = warningOfSurplusData('resume', (timer: Or<CompositeTimerName>) =>
+  known.resume(timer as CompositeTimerName),
+);
 /** Stops a timer. */
-export const disarm = warningOfSurplusData('disarm', (timer: Or<CompositeTimerName>) => known.disarm(timer as CompositeTimerName));
+export const disarm = warningOfSurplusData('disarm', (timer: Or<CompositeTimerName>) =>
+  known.disarm(timer as CompositeTimerName),
+);
 /** Gives an order to other machines of the same party, as the coordinator's head does to its legs. */
 export const tell = warningOfSurplusData('tell', (order: Or<LegOrder>) => known.tell(order as LegOrder));
 /** The decision log responds to a `call`. */

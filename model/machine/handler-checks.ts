@@ -64,7 +64,11 @@ function refuseUnknownEvents(handlers: readonly HandlerBranch[], role: RoleMachi
 }
 
 /** The handlers that would do something, and that the search has never taken. */
-function neverTaken(handlers: readonly HandlerBranch[], builtIn: AnyStateMachine, { taken }: SoloSearch): readonly HandlerBranch[] {
+function neverTaken(
+  handlers: readonly HandlerBranch[],
+  builtIn: AnyStateMachine,
+  { taken }: SoloSearch,
+): readonly HandlerBranch[] {
   // The draft's rules may switch a built-in guard off. That is no mistake if another branch for the event is taken.
   const isSwitchedOff = ({ place, event, guard }: HandlerBranch): boolean =>
     String(guard) in builtIn.implementations.guards &&

@@ -6,9 +6,9 @@
  * returns its actions as data, and the engine carries them out.
  */
 import type { AnyStateMachine, EventObject } from 'xstate';
-import type { Decision, CompositeTimerName } from '../names.ts';
+import type { CompositeTimerName, Decision } from '../names.ts';
 import type { ObservationBody } from '../observation.ts';
-import type { LegOrder, LogAccess, LogReply, CompositeMessage } from '../outputs.ts';
+import type { CompositeMessage, LegOrder, LogAccess, LogReply } from '../outputs.ts';
 
 /** The engines use this type, and never import XState themselves. */
 export type { EventObject } from 'xstate';

@@ -165,7 +165,11 @@ export class MachineTable {
         const row = this.row(state, event);
         if (this.ignored[row] === 1) return [];
         return [
-          [newNumber * this.events.length + event, newNumberOf(this.next[row] as number), this.outputs[row] ?? NO_OUTPUT],
+          [
+            newNumber * this.events.length + event,
+            newNumberOf(this.next[row] as number),
+            this.outputs[row] ?? NO_OUTPUT,
+          ],
         ];
       }),
     );

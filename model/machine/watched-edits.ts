@@ -99,7 +99,10 @@ export function withMisspeltNameExplained(error: unknown, edit: Edit, builtIn: A
  */
 export function missedDeletions(edit: Edit, builtIn: AnyStateMachine, events: readonly string[]): readonly string[] {
   const { missed, deleted } = watched(edit);
-  const inChart = [...statesIn(builtIn.config as NewState)].flatMap(([state, path]) => [...Object.keys(state), ...path]);
+  const inChart = [...statesIn(builtIn.config as NewState)].flatMap(([state, path]) => [
+    ...Object.keys(state),
+    ...path,
+  ]);
   // A loop may delete one name from every state. So a miss counts only if the name was deleted nowhere.
   const neverDeleted = new Map(missed.filter(({ name }) => !deleted.has(name)).map((miss) => [miss.name, miss]));
   return [...neverDeleted.values()].map(({ name, known }) => {

@@ -47,14 +47,19 @@ export function prunedChart(role: RoleMachine): NewState {
     typeof guard === 'function' && guard.length === 0 && !('check' in guard);
   /** Drops a guard that always holds under these rules. */
   const withoutConstantGuard = ({ guard, ...branch }: Branch): Branch =>
-    guard === undefined || (typeof guard === 'string' && isConstantGuard(guards[guard])) ? branch : { guard, ...branch };
+    guard === undefined || (typeof guard === 'string' && isConstantGuard(guards[guard]))
+      ? branch
+      : { guard, ...branch };
   const usedBranches = (handler: Handler, transitions: readonly object[] = []): Handler => {
     const branches = branchesIn(handler ?? {}).filter((_, index) => used.has(transitions[index] ?? {}));
     return branches.length > 1 ? branches.map(withoutConstantGuard) : branches.map(withoutConstantGuard)[0];
   };
   const pruned = (node: AnyStateNode): NewState => {
     const state = copyOf(node.config) as NewState;
-    const on = Object.entries(state.on ?? {}).map(([event, all]) => [event, usedBranches(all, node.transitions.get(event))]);
+    const on = Object.entries(state.on ?? {}).map(([event, all]) => [
+      event,
+      usedBranches(all, node.transitions.get(event)),
+    ]);
     const inside = Object.values(node.states).filter((each) => used.has(each));
     // If every transition into this state names an inner state, the initial one may be unused, and another replaces it.
     const isInitialKept = node.initial.target.every((each) => used.has(each));

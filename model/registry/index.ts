@@ -18,9 +18,9 @@ import { MUTATIONS_COORDINATOR } from './mutations-coordinator.ts';
 import { MUTATIONS_GATE } from './mutations-gate.ts';
 import { MUTATIONS_HANDLE } from './mutations-handle.ts';
 import { MUTATIONS_SAGA } from './mutations-saga.ts';
-import type { Ambiguity, NegativeControl, MutationRow } from './types.ts';
+import type { Ambiguity, MutationRow, NegativeControl } from './types.ts';
 
-export type { Ambiguity, Clause, ClauseId, NegativeControl, ExpectedVerdict, MutationRow };
+export type { Ambiguity, Clause, ClauseId, ExpectedVerdict, MutationRow, NegativeControl };
 export { ACCEPTED_DIFFERENCES, CHECK_KINDS, CLAUSES, CONTROLS, EXPECTED_VERDICTS };
 
 export const AMBIGUITIES: readonly Ambiguity[] = [

@@ -196,11 +196,14 @@ export class Chart {
       ...actionsIn(node).flatMap((reference) => {
         const { type = '', delay, sendId } = actionOf(this.machine, reference) ?? {};
         // The action cancels a timer that no action starts, and no computed action could start it either.
-        const cancelsUnknownTimer = typeof sendId === 'string' && !timers.includes(sendId) && this.computed.length === 0;
+        const cancelsUnknownTimer =
+          typeof sendId === 'string' && !timers.includes(sendId) && this.computed.length === 0;
         return [
           ...[nameOf(reference) ?? []].flat().flatMap((name) => lacks('action', name, actions, node)),
           ...(typeof delay === 'string' ? lacks('delay', delay, delays, node) : []),
-          ...(cancelsUnknownTimer ? [`${pathOf(node)} cancels the timer "${sendId}": ${nearestText(sendId, timers)}`] : []),
+          ...(cancelsUnknownTimer
+            ? [`${pathOf(node)} cancels the timer "${sendId}": ${nearestText(sendId, timers)}`]
+            : []),
           ...(type in ACTOR_ACTIONS ? [`${pathOf(node)} uses ${ACTOR_ACTIONS[type]}: use send() of messages()`] : []),
         ];
       }),

@@ -17,7 +17,10 @@ const DEFAULT_RULE_TEXTS = {
  * `hasTime` says that the system models durations. A `leadsTo` property must come to hold whenever its condition `from`
  * does, and `within` is its deadline in ms.
  */
-export function modelPropertiesOf(properties: Readonly<Record<string, SystemProperty>>, hasTime = false): readonly ModelProperty[] {
+export function modelPropertiesOf(
+  properties: Readonly<Record<string, SystemProperty>>,
+  hasTime = false,
+): readonly ModelProperty[] {
   return Object.entries(properties).map(([id, property]) => {
     const {
       kind,

@@ -229,7 +229,11 @@ interface Deadline {
 }
 
 /** Makes the property for `leadsTo` and `eventually`. `optional` has the rule and the deadline, in any order. */
-function progressProperty<State>(from: Holds<State>, to: Holds<State>, optional: readonly unknown[]): SystemProperty<State> {
+function progressProperty<State>(
+  from: Holds<State>,
+  to: Holds<State>,
+  optional: readonly unknown[],
+): SystemProperty<State> {
   // No argument is skipped here. The call only removes `undefined` and `null`.
   const rest = surplusArguments(optional, 0);
   if (typeof from !== 'function' || rest.some((each) => typeof each === 'function'))

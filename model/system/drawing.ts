@@ -48,7 +48,14 @@ function guardText(guard: unknown): string {
 }
 
 function actionText(machine: AnyStateMachine, reference: unknown): string {
-  const { type = 'action', sends, assignment, event, delay, sendId } = (actionOf(machine, reference) ?? {}) as XStateFields;
+  const {
+    type = 'action',
+    sends,
+    assignment,
+    event,
+    delay,
+    sendId,
+  } = (actionOf(machine, reference) ?? {}) as XStateFields;
   if (sends !== undefined) return `send ${sends.message}${sends.to === undefined ? '' : ` to ${sends.to}`}`;
   if (type === 'xstate.raise' && event?.type !== undefined)
     return `raise ${event.type}${delay === undefined ? '' : ` after ${sourceOf(delay)}`}`;

@@ -249,7 +249,12 @@ export type ModelProperty = {
   readonly needsEvent?: boolean;
 } & (
   | { readonly kind: 'always' | 'sometimes'; readonly holds: StateCondition }
-  | { readonly kind: 'leadsTo'; readonly from: StateCondition; readonly holds: StateCondition; readonly within?: number }
+  | {
+      readonly kind: 'leadsTo';
+      readonly from: StateCondition;
+      readonly holds: StateCondition;
+      readonly within?: number;
+    }
 );
 
 /**

@@ -4,8 +4,8 @@
  * function computes each transition when it is first needed, and the table remembers the result.
  */
 import { ABSENT, IntMap } from '../int-tables.ts';
-import { type MonitorSettings, looksAt, type Monitor, type Property } from '../property.ts';
-import { type AbstractObservation, observationOf, membershipOfAbout } from './abstract-observation.ts';
+import { looksAt, type Monitor, type MonitorSettings, type Property } from '../property.ts';
+import { type AbstractObservation, membershipOfAbout, observationOf } from './abstract-observation.ts';
 import {
   MAX_GLOBAL_STATES,
   MAX_LOCAL_STATES,
@@ -78,7 +78,12 @@ export class CompiledMonitor {
   private compute(global: number, local: number, observation: AbstractObservation): MonitorTransition {
     const globalState = this.globals.states[global];
     const localState = this.locals.states[local];
-    const step = this.monitor.step(globalState, localState, observationOf(observation), membershipOfAbout(observation.about));
+    const step = this.monitor.step(
+      globalState,
+      localState,
+      observationOf(observation),
+      membershipOfAbout(observation.about),
+    );
     const nextLocal = step.child === localState ? local : this.locals.numberOf(step.child);
     const nextGlobal = step.whole === globalState ? global : this.globals.numberOf(step.whole);
     return monitorTransition(step, nextGlobal, nextLocal);

@@ -7,12 +7,19 @@
  * each child.
  */
 import { isInScope } from '../property.ts';
-import { type CompiledMonitor, IGNORED_OBSERVATION } from './compiled-monitor.ts';
-import { type JointVerdict, JointVerdictTable, EMPTY_KEY, NO_JOINT_VERDICT, withVerdicts } from './joint-verdicts.ts';
-import { type JointTransition, JointTransitions, NOT_FOUND } from './joint-transitions.ts';
 import { type AbstractObservation, membershipOfAbout } from './abstract-observation.ts';
+import { type CompiledMonitor, IGNORED_OBSERVATION } from './compiled-monitor.ts';
+import { type JointTransition, JointTransitions, NOT_FOUND } from './joint-transitions.ts';
+import { EMPTY_KEY, type JointVerdict, JointVerdictTable, NO_JOINT_VERDICT, withVerdicts } from './joint-verdicts.ts';
 import { flagsOf, nextGlobal, nextLocal, VIOLATED } from './monitor-transition.ts';
-import { VERDICT_FIELD, GLOBAL_SLOT, OBSERVATION_ID_FIELD, LOCAL_SLOT, NO_CHILD_SLOT, RECORD_SIZE } from './observation-records.ts';
+import {
+  GLOBAL_SLOT,
+  LOCAL_SLOT,
+  NO_CHILD_SLOT,
+  OBSERVATION_ID_FIELD,
+  RECORD_SIZE,
+  VERDICT_FIELD,
+} from './observation-records.ts';
 import { StateVectors } from './state-vectors.ts';
 
 const INITIAL_STATE = 0;
@@ -83,7 +90,8 @@ export class JointMonitor {
       const global = states[globalSlot] as number;
       const local = states[localSlot] as number;
       let transition = transitions.find(global, local, observationId);
-      if (transition === NOT_FOUND) transition = this.compute(global, local, observationId, observations[observationId] as AbstractObservation);
+      if (transition === NOT_FOUND)
+        transition = this.compute(global, local, observationId, observations[observationId] as AbstractObservation);
       states[globalSlot] = transitions.nextGlobalOf(transition);
       states[localSlot] = transitions.nextLocalOf(transition);
       // All observations about no child share one dummy slot, which saves a branch. The line above may have overwritten that slot.
@@ -128,7 +136,12 @@ export class JointMonitor {
   }
 
   /** Computes a new transition by stepping each monitor that reads the observation, and adds the transition to the table. */
-  private compute(global: number, local: number, observationId: number, observation: AbstractObservation): JointTransition {
+  private compute(
+    global: number,
+    local: number,
+    observationId: number,
+    observation: AbstractObservation,
+  ): JointTransition {
     // `load` copies a vector into a scratch buffer. The loop changes both buffers, and `numberOfBuffer` then numbers their contents.
     const globalVector = this.globals.load(global);
     const localVector = this.locals.load(local);

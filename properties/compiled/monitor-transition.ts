@@ -18,7 +18,11 @@ const GLOBAL_BITS = 20;
 export const MAX_LOCAL_STATES: number = 1 << LOCAL_BITS;
 export const MAX_GLOBAL_STATES: number = 1 << GLOBAL_BITS;
 
-export function monitorTransition(step: MonitorStep<unknown, unknown>, global: number, local: number): MonitorTransition {
+export function monitorTransition(
+  step: MonitorStep<unknown, unknown>,
+  global: number,
+  local: number,
+): MonitorTransition {
   const flags =
     (step.exercised === true ? EXERCISED : 0) |
     (step.violated === true ? VIOLATED : 0) |

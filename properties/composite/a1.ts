@@ -36,7 +36,11 @@ const withMembership = (parties: readonly string[], party: string, isMember: boo
   return isMember ? [...others, party].sort() : others;
 };
 
-function afterChange(whole: GlobalState, child: Child, change: ObservationOf<'log.effective'>): MonitorStep<GlobalState, Child> {
+function afterChange(
+  whole: GlobalState,
+  child: Child,
+  change: ObservationOf<'log.effective'>,
+): MonitorStep<GlobalState, Child> {
   if (isOfSecondRegister(change)) return { whole: { ...whole, hasSecondRegister: true }, child };
   /** To retire an old register is no change of its decision (AMB-23). */
   if (change.value === 'RETIRED') return { whole, child };
@@ -48,7 +52,11 @@ function afterChange(whole: GlobalState, child: Child, change: ObservationOf<'lo
   };
 }
 
-function afterRequest(whole: GlobalState, child: Child, request: ObservationOf<'log.invoked'>): MonitorStep<GlobalState, Child> {
+function afterRequest(
+  whole: GlobalState,
+  child: Child,
+  request: ObservationOf<'log.invoked'>,
+): MonitorStep<GlobalState, Child> {
   const { operation, role, party } = request;
   const isDecided = whole.decision !== null;
   if (operation === 'read' || whole.showsChanges) return { whole, child, exercised: isDecided };

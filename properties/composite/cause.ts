@@ -83,7 +83,11 @@ function codesForAbort({ refusalCodes, yesVotes, voters, coordinator }: GlobalSt
   return isNoVoteOutstanding ? [STALE_HANDLE] : null;
 }
 
-function stepInCompleteTrace(whole: GlobalState, child: Child, observation: Observation): MonitorStep<GlobalState, Child> {
+function stepInCompleteTrace(
+  whole: GlobalState,
+  child: Child,
+  observation: Observation,
+): MonitorStep<GlobalState, Child> {
   const unchanged = { whole, child };
   const isCollecting = whole.stage === 'collecting';
   if (observation.type === 'composite.issued' && isCollecting)
@@ -124,7 +128,11 @@ function stepInCompleteTrace(whole: GlobalState, child: Child, observation: Obse
 }
 
 /** A recorded trace may omit any line, so only the votes that it shows can contradict an attempt to write COMMIT. */
-function stepInRecordedTrace(whole: GlobalState, child: Child, observation: Observation): MonitorStep<GlobalState, Child> {
+function stepInRecordedTrace(
+  whole: GlobalState,
+  child: Child,
+  observation: Observation,
+): MonitorStep<GlobalState, Child> {
   const unchanged = { whole, child };
   if (whole.stage === 'over') return unchanged;
   if (observation.type === 'composite.issued') return { whole: { ...whole, voters: countVoters(observation) }, child };

@@ -5,7 +5,13 @@
  */
 import type { CompositeState } from '../../model/names.ts';
 import type { Observation, ObservationOf } from '../../model/observation.ts';
-import { defineProperty, type MonitorSettings, type ChildMembership, type MonitorStep, type TraceSource } from '../property.ts';
+import {
+  type ChildMembership,
+  defineProperty,
+  type MonitorSettings,
+  type MonitorStep,
+  type TraceSource,
+} from '../property.ts';
 import { logHolds } from './known-log.ts';
 import { type ChildFacts, NEW_CHILD } from './promise.ts';
 import { EMPTY_TALLY, givenUp, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
@@ -184,7 +190,8 @@ function statesAfter(
     whole: {
       ...whole,
       tally,
-      uninformedChildren: whole.uninformedChildren + Number(child.decision === 'owed') - Number(before.decision === 'owed'),
+      uninformedChildren:
+        whole.uninformedChildren + Number(child.decision === 'owed') - Number(before.decision === 'owed'),
       openCompensations: whole.openCompensations + changeIn('open'),
       failedCompensations: whole.failedCompensations + changeIn('failed'),
       doneCompensations: whole.doneCompensations + changeIn('done'),
@@ -193,7 +200,11 @@ function statesAfter(
   };
 }
 
-function decisionAfter(before: Child['decision'], observation: Observation, traceSource: TraceSource): Child['decision'] {
+function decisionAfter(
+  before: Child['decision'],
+  observation: Observation,
+  traceSource: TraceSource,
+): Child['decision'] {
   if (observation.type === 'decision.sent') return 'told';
   /** A coordinator under test may have learned from a refusal that the child has released, and need not tell it. */
   if (traceSource === 'harness' && observation.type === 'dropped') return 'told';

@@ -4,7 +4,7 @@
  * (AMB-10, AMB-29). A COMMIT that was written for another list of children permits nothing (AMB-22).
  */
 import { minPostsOf, parseJoinRule } from '../../model/composite/join-rule.ts';
-import { defineProperty, type MonitorSettings, type ChildMembership, type MonitorStep } from '../property.ts';
+import { type ChildMembership, defineProperty, type MonitorSettings, type MonitorStep } from '../property.ts';
 import { evidenceOf, isOfSecondRegister } from './evidence.ts';
 import { KNOWN_LOG_TYPES, revealsLog } from './known-log.ts';
 import { countRequired, countVoters } from './listed-children.ts';
@@ -71,7 +71,11 @@ export const EXTRA = defineProperty<GlobalState, Child>({
   counterpart: (_violating, earlier) => earlier.type === 'log.effective' || earlier.type === 'composite.issued',
 });
 
-function withPost(whole: GlobalState, { hasPosted }: Child, membership: ChildMembership): MonitorStep<GlobalState, Child> {
+function withPost(
+  whole: GlobalState,
+  { hasPosted }: Child,
+  membership: ChildMembership,
+): MonitorStep<GlobalState, Child> {
   const isVoter = membership === 'required';
   const isRequired = isVoter || membership === 'unprepared';
   const requiredPosted = whole.requiredPosted + Number(isRequired && !hasPosted);

@@ -95,7 +95,12 @@ export const I3 = defineProperty<GlobalState, Child>({
   exercisedWhen: 'a child posts',
   observes: [...KNOWN_LOG_TYPES, 'reserved', 'prepared', 'posted'],
   monitor: ({ witness: traceSource }) => ({
-    whole: { log: 'UNSEEN', showsCommitMoment: false, showsPromises: traceSource !== 'recorder', isVerdictDeferred: false },
+    whole: {
+      log: 'UNSEEN',
+      showsCommitMoment: false,
+      showsPromises: traceSource !== 'recorder',
+      isVerdictDeferred: false,
+    },
     child: { reservedAt: null, hasReadEmpty: false, promisedAt: 'never' },
     step(before, child, observation) {
       const whole = wholeAfter(before, observation, traceSource);

@@ -97,7 +97,11 @@ function phaseAfter(before: ChildFacts, observation: Observation, traceSource: T
 const isAboutAnotherHandle = (before: ChildFacts, { handle }: Observation): boolean =>
   handle !== undefined && before.handle !== '' && handle !== before.handle;
 
-function phaseDuringPromise({ phase, isReserved }: ChildFacts, observation: Observation, traceSource: TraceSource): ChildPhase {
+function phaseDuringPromise(
+  { phase, isReserved }: ChildFacts,
+  observation: Observation,
+  traceSource: TraceSource,
+): ChildPhase {
   const isRecorded = traceSource === 'recorder';
   switch (observation.type) {
     /**

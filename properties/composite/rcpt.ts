@@ -7,7 +7,7 @@
  */
 import type { CompositeState } from '../../model/names.ts';
 import type { Observation, ObservationType } from '../../model/observation.ts';
-import { defineProperty, type MonitorSettings, type ChildMembership, type TraceSource } from '../property.ts';
+import { type ChildMembership, defineProperty, type MonitorSettings, type TraceSource } from '../property.ts';
 import { type ChildFacts, isPromised, NEW_CHILD } from './promise.ts';
 import { type CompositeFacts, supposing, truthGivenCounts, truthOf } from './receipt-truth.ts';
 import { EMPTY_TALLY, TALLY_TYPES, tallyAfter } from './tally.ts';

@@ -54,7 +54,12 @@ export function truthGivenCounts(reported: CompositeState, facts: CompositeFacts
 /** Stands for the number of children if the trace has not listed them, so that no count of posts is enough. */
 const UNREACHABLE_COUNT = Number.MAX_SAFE_INTEGER;
 
-function truthGivenLog(reported: CompositeState, facts: CompositeFacts, log: LogValue, settings: MonitorSettings): Truth {
+function truthGivenLog(
+  reported: CompositeState,
+  facts: CompositeFacts,
+  log: LogValue,
+  settings: MonitorSettings,
+): Truth {
   const { tally } = facts;
   const { readings } = settings;
   /** One reading calls every success EFFECTUATED, also that of a mere quorum. */

@@ -64,7 +64,11 @@ export const REDRIVE = defineProperty<GlobalState, ChildFacts>({
           /**
            * A recorded trace may omit the `cannot.post` that justifies the compensation, so its verdict is deferred.
            */
-          return { whole: { ...whole, mayHaveCompensatedEarly: traceSource === 'recorder' }, child, violated: isComplete };
+          return {
+            whole: { ...whole, mayHaveCompensatedEarly: traceSource === 'recorder' },
+            child,
+            violated: isComplete,
+          };
         default: {
           if (evidenceOf(observation) !== 'COMMIT') return { whole, child };
           const hasLostCas = observation.type === 'log.answered' && observation.outcome === 'refused';

@@ -17,7 +17,11 @@ export type ShownAccesses =
   /** An access that the trace does not show did not happen. */
   | 'all';
 
-export function accessesAfter(before: ShownAccesses, observation: Observation, traceSource: TraceSource): ShownAccesses {
+export function accessesAfter(
+  before: ShownAccesses,
+  observation: Observation,
+  traceSource: TraceSource,
+): ShownAccesses {
   if (before === 'all' || !revealsLog(observation, traceSource)) return before;
   if (traceSource !== 'recorder') return 'all';
   switch (observation.type) {
@@ -35,7 +39,11 @@ export function accessesAfter(before: ShownAccesses, observation: Observation, t
  * This works like `accessesAfter`, for the children's own accesses. A recorded trace with only the coordinator's accesses may come from the
  * coordinator's files, and so does not show what the children have read.
  */
-export function childAccessesAfter(before: ShownAccesses, observation: Observation, traceSource: TraceSource): ShownAccesses {
+export function childAccessesAfter(
+  before: ShownAccesses,
+  observation: Observation,
+  traceSource: TraceSource,
+): ShownAccesses {
   const isAccess =
     observation.type === 'log.invoked' || (EVIDENCE_TYPES as readonly string[]).includes(observation.type);
   const isOfOtherParty = traceSource === 'recorder' && isAccess && observation.role !== 'child';

@@ -25,7 +25,13 @@ export interface Owed {
   readonly isSettled: boolean;
 }
 
-export const NOTHING_OWED: Owed = { applies: true, isRevoked: false, receivedStatus: null, isOpen: false, isSettled: false };
+export const NOTHING_OWED: Owed = {
+  applies: true,
+  isRevoked: false,
+  receivedStatus: null,
+  isOpen: false,
+  isSettled: false,
+};
 
 export const OWED_TYPES = [
   'writeoff.decided',

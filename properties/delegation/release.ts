@@ -29,14 +29,17 @@ function releaseAfter(before: Release, observation: Observation, traceSource: Tr
    * Evidence that is unsigned, or is about another task, settles nothing even if the delegator accepts it. The harness
    * reports each such flaw under a clause of its own, so it is not reported here a second time.
    */
-  const isVoid = observation.type === 'evidence.received' && observation.flaw !== undefined && traceSource !== 'harness';
+  const isVoid =
+    observation.type === 'evidence.received' && observation.flaw !== undefined && traceSource !== 'harness';
   const sendsEvidence = observation.type === 'evidence.sent' && saysNoEffectRemains(observation.says);
   return {
     owed: isVoid ? before.owed : owedAfter(before.owed, observation, traceSource),
     isWriteOffDecided: before.isWriteOffDecided || observation.type === 'writeoff.decided',
     hasTaskEnded: before.hasTaskEnded || observation.type === 'task.status',
     mayHaveEvidence:
-      traceSource === 'recorder' && (before.mayHaveEvidence || sendsEvidence) && observation.type !== 'evidence.received',
+      traceSource === 'recorder' &&
+      (before.mayHaveEvidence || sendsEvidence) &&
+      observation.type !== 'evidence.received',
   };
 }
 
@@ -48,7 +51,8 @@ function verdictOnRelease(state: Release): Omit<MonitorStep<Release, null>, 'who
   if (owed.isSettled) return { exercised: mustBeSettled(owed) };
   const seemsToRun = owed.applies && owed.receivedStatus === null && !owed.isRevoked;
   const isTooEarly = mustBeSettled(owed) || (seemsToRun && !hasTaskEnded);
-  if (isTooEarly) return { exercised: true, violated: !mayHaveEvidence, unjudged: mayHaveEvidence, lacks: MISSING_EVIDENCE_LINE };
+  if (isTooEarly)
+    return { exercised: true, violated: !mayHaveEvidence, unjudged: mayHaveEvidence, lacks: MISSING_EVIDENCE_LINE };
   /** If the task has ended but seems to run, the trace may omit the status that told the delegator of a success. */
   return { unjudged: seemsToRun, lacks: MISSING_STATUS_LINE };
 }

@@ -1,4 +1,4 @@
-import { type LintMistake, isStrict, type LintRule } from './finding.ts';
+import { isStrict, type LintMistake, type LintRule } from './finding.ts';
 
 /** CEF-PRF-08, 09: a mitigation profile states how much can go wrong, and does not claim prevention. */
 export const mitigationClaim: LintRule = {

@@ -1,6 +1,6 @@
 import { type CompositeDocument, joinRuleOf } from '../../model/composite/composite-document.ts';
 import type { Switches } from '../../model/composite/switches.ts';
-import { type LintMistake, isStrict, type LintRule } from './finding.ts';
+import { isStrict, type LintMistake, type LintRule } from './finding.ts';
 
 /**
  * The kinds of effect for which the Internet-Draft forbids QUORUM and BEST_EFFORT by name (CEF-JOIN-06). RF is a radio

@@ -83,7 +83,10 @@ export const DIGEST_VECTORS: readonly Vector[] = [
     { childId: 'audit', actDigest: actDigest({ log: '1' }), sinkId: 'sink-of-audit', required: true },
   ]),
   editChangesDigest('substituting a child', replaced('book', { childId: 'book2' })),
-  editChangesDigest('another act of a child', replaced('pay', { actDigest: actDigest({ ...ACTS.pay, to: 'supplier-18' }) })),
+  editChangesDigest(
+    'another act of a child',
+    replaced('pay', { actDigest: actDigest({ ...ACTS.pay, to: 'supplier-18' }) }),
+  ),
   editChangesDigest('another sink of a child', replaced('pay', { sinkId: 'sink-of-book' })),
   editChangesDigest('another join rule', TUPLES, 'ALL_REQUIRED'),
 ];

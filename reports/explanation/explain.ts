@@ -187,7 +187,11 @@ function stepsTellAll(evidence: Evidence, steps: readonly PrintedStep[]): boolea
 }
 
 /** The lines of `seen`, without their ids, that add something to the broken rules and the shown steps. */
-function observationsOf(evidence: Evidence, broken: readonly string[], shown: readonly PrintedStep[]): readonly string[] {
+function observationsOf(
+  evidence: Evidence,
+  broken: readonly string[],
+  shown: readonly PrintedStep[],
+): readonly string[] {
   const { seen, clauses, label, rule } = evidence;
   const texts = seen.flatMap((line): readonly string[] => {
     const id = RULE_ID.exec(line)?.[1] ?? '';

@@ -61,14 +61,23 @@ export function keySteps(
 const WEIGHT = { marked: 100, cited: 51, essential: 50, laterEffect: 3, filler: 0, neverShown: -1 };
 
 /** An ordinary step before the violation weighs the sum of these three. */
-const WEIGHT_OF_KIND: Readonly<Partial<Record<PrintedStep['kind'], number>>> = { effect: 3, timer: 3, log: 2, restart: 1 };
+const WEIGHT_OF_KIND: Readonly<Partial<Record<PrintedStep['kind'], number>>> = {
+  effect: 3,
+  timer: 3,
+  log: 2,
+  restart: 1,
+};
 const WEIGHT_OF_NAMING_SUBJECT = 3;
 const WEIGHT_BY_DISTANCE: readonly number[] = [8, 8, 3, 1];
 
 const FAULTS: readonly PrintedStep['kind'][] = ['crash', 'fault', 'outage'];
 
 /** `violation` is the number of the step that completes the violation. Steps are numbered from 1. */
-function weigherOf(steps: readonly PrintedStep[], cited: readonly PrintedStep[], violation: number): (step: PrintedStep) => number {
+function weigherOf(
+  steps: readonly PrintedStep[],
+  cited: readonly PrintedStep[],
+  violation: number,
+): (step: PrintedStep) => number {
   const marked = steps.filter(({ isMarked }) => isMarked);
   const subject = subjectOf(steps, marked);
   const failedComposite = compositeOf(marked.at(-1));

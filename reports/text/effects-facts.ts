@@ -2,7 +2,7 @@
  * The facts about a search of `finality test effects`, which injects faults at the calls of an application. The search
  * goes in levels: first no fault, then each single fault, then pairs of faults, and then triples.
  */
-import { type ConformanceResult, LEVEL_IDS, type FaultSearchResult } from '../../properties/results/result.ts';
+import { type ConformanceResult, type FaultSearchResult, LEVEL_IDS } from '../../properties/results/result.ts';
 import { counted, grouped } from '../characters.ts';
 import type { Check } from '../check.ts';
 import type { Fact } from './conclusion.ts';

@@ -1,7 +1,7 @@
 /** Plays tapes on one document under one draft. fast-check plays thousands of them, so the simulation of each scenario is built once. */
 
 import { type ChoiceSequence, ReplayedChoices, SeededChoices } from '../../sims/run/choices.ts';
-import { type SimulatedRunRecord, recordedRun } from '../../sims/run/run.ts';
+import { recordedRun, type SimulatedRunRecord } from '../../sims/run/run.ts';
 import type { AnyScenario, Simulation, System } from '../../sims/system.ts';
 
 export class Player {

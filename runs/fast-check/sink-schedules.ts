@@ -5,16 +5,16 @@
 import * as fc from 'fast-check';
 import type { Injection } from '../../conformance/harness/search/faults.ts';
 import { WRONG_HANDLES } from '../../conformance/sink/cases/wrong-handles.ts';
-import { CONFUSABLE_SIBLINGS, CONFUSABLE_COMPOSITES } from '../../conformance/sink/search/confusable-names.ts';
+import { CONFUSABLE_COMPOSITES, CONFUSABLE_SIBLINGS } from '../../conformance/sink/search/confusable-names.ts';
 import { SINK_FAULTS } from '../../conformance/sink/search/faults.ts';
 import {
   type Composite,
+  type CoordinatorRequest,
   childrenIn,
   EVENTS,
   METHODS,
-  type CoordinatorRequest,
-  type SinkScenario,
   type ScenarioStep,
+  type SinkScenario,
 } from '../../conformance/sink/search/scenario.ts';
 import { concatenated, inPercent, type Lists, plainRecord, upTo } from './lists.ts';
 

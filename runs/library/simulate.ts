@@ -124,7 +124,10 @@ export function traceOfRun(input: Input, run: Count, options: TraceOptions = {})
   const choices = new SeededChoices(`${options.seed ?? SIMULATE_DEFAULTS.seed}/${index}`);
   const simulation = system.simulation(act, scenario);
   simulation.run(choices);
-  return traceLines(draftOf(system), runWithChoices(system, act, scenario, choices.toSequence(simulation.choicePoints)).trace);
+  return traceLines(
+    draftOf(system),
+    runWithChoices(system, act, scenario, choices.toSequence(simulation.choicePoints)).trace,
+  );
 }
 
 /** The run of the fault plan in a file, and its verdict. A plan that did not happen as written is no pass. */

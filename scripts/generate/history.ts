@@ -9,7 +9,7 @@ import { check } from '../../extras/effects/check/check.ts';
 import { caseId } from '../../extras/effects/check/rules/index.ts';
 import { driverFor } from '../../extras/effects/drivers/index.ts';
 import type { RunContext } from '../../extras/effects/drivers/run-context.ts';
-import { EffectsPlayer } from '../../extras/effects/search/player.ts';
+import { ScheduleRunner } from '../../extras/effects/search/runner.ts';
 import { specFrom } from '../../runs/extras/effects.ts';
 import { EFFECTS } from '../../runs/roles.ts';
 
@@ -35,7 +35,7 @@ function open(context: RunContext) {
   return driver;
 }
 
-const player = new EffectsPlayer({
+const player = new ScheduleRunner({
   spec,
   here: resolve(dirname(path)),
   isContained: EFFECTS.whyNotContained() === null,

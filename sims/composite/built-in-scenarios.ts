@@ -3,7 +3,7 @@
  * weight is its probability in 64ths, and a duration is in thousandths of the act's smallest TTL. `scenario.ts` explains each field.
  */
 import { SIMULATED_FAULTS } from './faults.ts';
-import { type Faults, NO_FAULTS, type CompositeScenario } from './scenario.ts';
+import { type CompositeScenario, type Faults, NO_FAULTS } from './scenario.ts';
 
 /** Each fault has the weight that its row in `faults.ts` gives it. */
 export const USUAL_WEIGHTS = Object.fromEntries(SIMULATED_FAULTS.map(({ key, weight }) => [key, weight])) as Faults;

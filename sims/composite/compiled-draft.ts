@@ -6,28 +6,28 @@
 import type { EventObject } from 'xstate';
 import { machineWithMessageObservations } from '../../model/composite/added-messages.ts';
 import { type Draft, timersOf } from '../../model/composite/draft.ts';
-import { childEventOf, legEvent } from '../../model/composite/received-events.ts';
 import { type MachineKind, machineOf } from '../../model/composite/machines.ts';
 import { ROLE_OF } from '../../model/composite/output-checks.ts';
+import { childEventOf, legEvent } from '../../model/composite/received-events.ts';
 import { hasUnnamedSender } from '../../model/composite/unnamed-senders.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
 import {
+  type CompositeTimerName,
   PRESENTATIONS,
   type Presentation,
   type Role,
-  type CompositeTimerName,
   VERIFICATIONS,
   type Verification,
 } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
-import { LOG_REPLIES, type CompositeMessage, type Output } from '../../model/outputs.ts';
+import { type CompositeMessage, LOG_REPLIES, type Output } from '../../model/outputs.ts';
+import type { AbstractObservation } from '../../properties/compiled/abstract-observation.ts';
 import { CompiledMonitor } from '../../properties/compiled/compiled-monitor.ts';
 import { JointMonitor } from '../../properties/compiled/joint-monitor.ts';
-import type { AbstractObservation } from '../../properties/compiled/abstract-observation.ts';
 import { monitorSettingsFor, type Property } from '../../properties/property.ts';
 import { ObservationIds } from '../run/observations/observation-ids.ts';
 import { accessIndex, CAS_ABORT, CAS_COMMIT } from './log-accesses.ts';
-import { MachineProgram, type MachineOperation } from './machine-program.ts';
+import { type MachineOperation, MachineProgram } from './machine-program.ts';
 
 /**
  * Any other message is sent as the number of its receiver's event. A prepare becomes an event only at its delivery, when the handle is
@@ -112,7 +112,11 @@ export class CompiledDraft {
     }));
   }
 
-  private variant(known: (number | undefined)[], id: number, change: (source: AbstractObservation) => AbstractObservation): number {
+  private variant(
+    known: (number | undefined)[],
+    id: number,
+    change: (source: AbstractObservation) => AbstractObservation,
+  ): number {
     const found = known[id];
     if (found !== undefined) return found;
     const made = this.intern(change(this.abstractObservations[id] as AbstractObservation));

@@ -2,7 +2,7 @@
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { BASE, MAIN_SCENARIOS, SCENARIOS, scenario, USUAL_WEIGHTS } from './built-in-scenarios.ts';
 import { FAULTS, type FaultKey, SIMULATED_FAULTS, whyNotSimulated } from './faults.ts';
-import { type Faults, NO_FAULTS, type CompositeScenario } from './scenario.ts';
+import { type CompositeScenario, type Faults, NO_FAULTS } from './scenario.ts';
 
 /** The text is `main` for the default scenarios, the name of a scenario, `none`, or a list of faults such as `loss,child-crash`. */
 export function faultsFrom(text: string): Parsed<readonly CompositeScenario[]> {

@@ -8,7 +8,7 @@ import { placeholderMachine } from '../../model/machine/absent.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import type { EventObject } from '../../model/machine/setup.ts';
 import type { Verification } from '../../model/names.ts';
-import type { Group, LogAccess, LogReply, CompositeMessage } from '../../model/outputs.ts';
+import type { CompositeMessage, Group, LogAccess, LogReply } from '../../model/outputs.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Observer } from './observer.ts';
 
@@ -209,7 +209,8 @@ export interface LogEvent {
  * - `reply to a change lost`: as `reply lost`, but only for an access that changes the register.
  * - `refused without value`: the log refuses a write, and does not say which value it holds.
  */
-export type AccessOutcome = 'answered' | 'unreachable' | 'reply lost' | 'reply to a change lost' | 'refused without value';
+export type AccessOutcome =
+  'answered' | 'unreachable' | 'reply lost' | 'reply to a change lost' | 'refused without value';
 
 /** One act under one draft and within bounds. It gives an assembly for any choice of properties to check. */
 export interface Searchable {

@@ -36,7 +36,13 @@ export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fir
   const step = (globalMemory: number, localMemory: number, id: ObservationId): MonitorResult => {
     jointMonitor.step(globalMemory, localMemory, id, observationIds.all[id] as AbstractObservation);
     const { exercised, violated, unjudged } = jointMonitor.verdict.sets;
-    return { globalMemory: jointMonitor.nextGlobalState, localMemory: jointMonitor.nextLocalState, exercised, violated, unjudged };
+    return {
+      globalMemory: jointMonitor.nextGlobalState,
+      localMemory: jointMonitor.nextLocalState,
+      exercised,
+      violated,
+      unjudged,
+    };
   };
 
   /** The model checker has no clock, so the position of an observation is also its time. */

@@ -10,7 +10,7 @@ import type { ExploredProperty, VerificationResult } from '../../properties/resu
 import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import type { Searchable } from './assembly.ts';
 import { failureOf, type ReportedFailure } from './counterexamples/failure.ts';
-import { type TracedPath, pathOfSteps } from './counterexamples/path.ts';
+import { pathOfSteps, type TracedPath } from './counterexamples/path.ts';
 import { pathToViolation } from './counterexamples/reconstruction.ts';
 import type { CheckedSystem } from './counterexamples/timeline.ts';
 import { type Closure, checkingClosure, closureText } from './liveness/closure.ts';
@@ -22,9 +22,9 @@ import type { Slices } from './slices.ts';
 import { type Reductions, StateSpace } from './successors/state-space.ts';
 import {
   failuresOfClosure,
-  splitFailures,
   type Limits,
   searchFigures,
+  splitFailures,
   type Verified,
   verdictOf,
   whyClosureIsNotJudged,

@@ -6,7 +6,7 @@ import type { TablesAfterRun } from '../../model/composite/changed-transitions.t
 import { MachineRefused } from '../../model/machine/machine-refused.ts';
 import { counting, type Slices } from '../model-checker/slices.ts';
 import { checking } from './checker/invariant.ts';
-import { type ViewClaim, type Problem, propertyIdsOf, type ViewSituation } from './problem.ts';
+import { type Problem, propertyIdsOf, type ViewClaim, type ViewSituation } from './problem.ts';
 import { Fixpoint } from './search/fixpoint.ts';
 import { rankingsOf } from './search/ranking.ts';
 import { BeyondViews, Moves } from './views/moves.ts';

@@ -90,7 +90,10 @@ export function violationsOf(
 }
 
 /** Returns the trace up to and including the observation that completed the violation. */
-export function traceUntilViolation(run: Pick<SimulatedRunRecord, 'trace'>, violation: RunViolation): readonly Observation[] {
+export function traceUntilViolation(
+  run: Pick<SimulatedRunRecord, 'trace'>,
+  violation: RunViolation,
+): readonly Observation[] {
   return run.trace.slice(0, violation.at + 1);
 }
 

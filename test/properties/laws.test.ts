@@ -2,12 +2,12 @@ import { fc, test as law } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { childOf, type Observation } from '../../model/observation.ts';
+import type { AbstractObservation } from '../../properties/compiled/abstract-observation.ts';
 import { CompiledMonitor } from '../../properties/compiled/compiled-monitor.ts';
 import { JointMonitor } from '../../properties/compiled/joint-monitor.ts';
-import type { AbstractObservation } from '../../properties/compiled/abstract-observation.ts';
 import { EXERCISED, nextGlobal, nextLocal, UNJUDGED, VIOLATED } from '../../properties/compiled/monitor-transition.ts';
 import { CompositeJudge } from '../../properties/judge.ts';
-import type { MonitorSettings, Monitor, Property } from '../../properties/property.ts';
+import type { Monitor, MonitorSettings, Property } from '../../properties/property.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
 import { runsOf } from '../level.ts';
 import { CHILDREN, type Line, lines, traceOf } from './traces.ts';
@@ -50,7 +50,10 @@ class Letters {
   private readonly known = new Map<string, { readonly letter: AbstractObservation; readonly number: number }>();
 
   /** What is left of an observation once seq, time, names of children and composite are taken away. */
-  of(observation: Observation, optional: ReadonlySet<string>): { readonly letter: AbstractObservation; readonly number: number } {
+  of(
+    observation: Observation,
+    optional: ReadonlySet<string>,
+  ): { readonly letter: AbstractObservation; readonly number: number } {
     const { seq: _seq, at: _at, composite: _composite, party, child: _child, role, ...body } = observation;
     const child = childOf(observation);
     const about = child === undefined ? 'composite' : optional.has(child) ? 'optional' : 'required';
@@ -58,7 +61,10 @@ class Letters {
     const key = JSON.stringify([role, about, said, body]);
     const found = this.known.get(key);
     if (found !== undefined) return found;
-    const added = { letter: { role, body: body as AbstractObservation['body'], about, ...said } as const, number: this.known.size };
+    const added = {
+      letter: { role, body: body as AbstractObservation['body'], about, ...said } as const,
+      number: this.known.size,
+    };
     this.known.set(key, added);
     return added;
   }

@@ -2,8 +2,8 @@
 import { REFERENCE_SWITCHES, type Switches } from '../../model/composite/switches.ts';
 import type { Decision, LogValue } from '../../model/names.ts';
 import type { Observation } from '../../model/observation.ts';
-import { CompositeJudge, type JudgedProperty } from '../../properties/judge.ts';
 import { counterpartOf } from '../../properties/counterpart.ts';
+import { CompositeJudge, type JudgedProperty } from '../../properties/judge.ts';
 import { monitorSettingsFor, type Property, type TraceSource } from '../../properties/property.ts';
 import type { Line } from './traces.ts';
 

@@ -6,7 +6,7 @@ import type { Act } from '../../sims/composite/act.ts';
 import { scenario } from '../../sims/composite/built-in-scenarios.ts';
 import type { CompositeScenario } from '../../sims/composite/scenario.ts';
 import type { ChoiceSequence } from '../../sims/run/choices.ts';
-import { type SimulatedRunRecord, recordedRun } from '../../sims/run/run.ts';
+import { recordedRun, type SimulatedRunRecord } from '../../sims/run/run.ts';
 import type { Simulator } from '../../sims/systems/composite/simulated/simulator.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 

@@ -4,7 +4,7 @@ import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { SavedRunFailure } from '../../../sims/run/failures/failure.ts';
-import { traceUntilViolation, runWithChoices } from '../../../sims/run/run.ts';
+import { runWithChoices, traceUntilViolation } from '../../../sims/run/run.ts';
 import type { AnyScenario, System } from '../../../sims/system.ts';
 import type { Exploration } from './exploration.ts';
 
@@ -26,7 +26,10 @@ export function playedAgain<A, S extends AnyScenario>(
 ) {
   const run = runWithChoices(system, act, scenario, tape);
   const violation = run.violations.find((each) => each.property === property) ?? run.violations[0];
-  return { cut: violation === undefined ? run.trace : traceUntilViolation(run, violation), isFixed: violation === undefined };
+  return {
+    cut: violation === undefined ? run.trace : traceUntilViolation(run, violation),
+    isFixed: violation === undefined,
+  };
 }
 
 export function originOf(id: string, isFixed: boolean, stray: Observation | undefined): string {

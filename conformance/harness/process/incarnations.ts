@@ -17,13 +17,13 @@ import { CouldNotRun, NotReached, TimedOut, Unanswered } from '../../io/could-no
 import { fieldsOf } from '../../io/fields.ts';
 import { thrownText } from '../../io/thrown.ts';
 import {
-  type RpcOutcome,
   type Contract,
   type Method,
   type Methods,
   type ParamsOf,
   PROTOCOL_VERSION,
   type ResultOf,
+  type RpcOutcome,
 } from '../../kit/contract/contract.ts';
 import { isDefinite } from '../../kit/contract/errors.ts';
 import { type ExtraFields, withExtraFields } from '../../kit/contract/extra-fields.ts';
@@ -419,7 +419,11 @@ function withUnknownFields(further: ExtraFields, method: string, served: Served)
 }
 
 /** Checks a response against the contract's schema. A result that does not fit is returned as a `CouldNotRun`. */
-function readResponse<Result>(method: string, schema: z.ZodType<object>, reply: Arrived): RpcOutcome<Result> | CouldNotRun {
+function readResponse<Result>(
+  method: string,
+  schema: z.ZodType<object>,
+  reply: Arrived,
+): RpcOutcome<Result> | CouldNotRun {
   if (reply.kind === 'error') {
     const { code, message, data } = reply.error;
     return { kind: 'error', definite: isDefinite(reply.error), code, reasonCode: data?.reasonCode, message };

@@ -13,10 +13,10 @@
  */
 
 import { childOf, type Observation } from '../../../model/observation.ts';
+import { counterpartOf } from '../../../properties/counterpart.ts';
 import { withCauses } from '../../../properties/derived-causes.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 import { lastEvents } from '../../../properties/last-events.ts';
-import { counterpartOf } from '../../../properties/counterpart.ts';
 import { isPropertyId, property } from '../../../properties/registry.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { timelineOf } from '../../../properties/timeline.ts';

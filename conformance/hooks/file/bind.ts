@@ -33,12 +33,12 @@ import {
 import { cloneInOurRealm } from '../../io/realms.ts';
 import { isObject, leavesOf, memberAt, PLACEHOLDER, placeholdersIn, withField } from '../../io/values.ts';
 import {
+  type ActFieldPath,
   type Binding,
   type BoundRoute,
   beginsWith,
   type NamedTerms,
   nameOf,
-  type ActFieldPath,
   type Term,
   type Text,
 } from '../../kit/hooks/binding.ts';

@@ -1,5 +1,12 @@
 /** A binding as `doctor` prints it. Headers and variables may be secrets, so only their names are shown. */
-import { type Binding, type BoundRoute, type NamedTerms, nameOf, type Term, type Text } from '../../kit/hooks/binding.ts';
+import {
+  type Binding,
+  type BoundRoute,
+  type NamedTerms,
+  nameOf,
+  type Term,
+  type Text,
+} from '../../kit/hooks/binding.ts';
 
 const textOf = (parts: Text): string =>
   parts.map((part) => (typeof part === 'string' ? part : `{${sourceOf(part)}}`)).join('');

@@ -33,7 +33,9 @@ export interface Description extends Books, Pick<HooksOptions, 'replicas' | 'lon
   readonly advice?: Partial<Advice>;
 }
 
-export type HooksProgram = HooksSource & Pick<ProgramSetup, 'create' | 'setup'> & Partial<Pick<BooksSetup, 'sampleAct'>>;
+export type HooksProgram = HooksSource &
+  Pick<ProgramSetup, 'create' | 'setup'> &
+  Partial<Pick<BooksSetup, 'sampleAct'>>;
 
 /** The provider that the harness simulates for the hooks, and the faults that it may inject. */
 export type Simulation = Pick<BackendsSetup, 'createProvider'> &

@@ -27,7 +27,12 @@ export type Term =
    * `variable`: the environment variable that gave the value, which may be a secret. `agreesWith`: a field that, if the
    * act has it, must equal the value.
    */
-  | { readonly from: 'constant'; readonly value: unknown; readonly variable?: string; readonly agreesWith?: ActFieldPath }
+  | {
+      readonly from: 'constant';
+      readonly value: unknown;
+      readonly variable?: string;
+      readonly agreesWith?: ActFieldPath;
+    }
   | { readonly from: 'text'; readonly parts: Text }
   | { readonly from: 'object' | 'list'; readonly members: NamedTerms };
 
@@ -80,7 +85,8 @@ export interface TermValues extends Readonly<Record<'order' | 'key' | 'id', stri
 export class UnfitRequest extends Error {}
 
 export const nameOf = (path: ActFieldPath): string => ['act', ...path].join('.');
-export const beginsWith = (path: ActFieldPath, start: ActFieldPath): boolean => start.every((name, index) => path[index] === name);
+export const beginsWith = (path: ActFieldPath, start: ActFieldPath): boolean =>
+  start.every((name, index) => path[index] === name);
 
 /** Returns the leaves of a term: all that it contains, without the objects, lists and strings around them. */
 export function leafTermsOf(term: string | Term): readonly Term[] {
@@ -89,7 +95,8 @@ export function leafTermsOf(term: string | Term): readonly Term[] {
   return term.from === 'text' ? term.parts.flatMap(leafTermsOf) : [term];
 }
 
-const contradictionAt = (path: ActFieldPath): UnfitRequest => new UnfitRequest(`the file would send another value in place of ${nameOf(path)}`);
+const contradictionAt = (path: ActFieldPath): UnfitRequest =>
+  new UnfitRequest(`the file would send another value in place of ${nameOf(path)}`);
 const objectOrList = (kind: 'object' | 'list', members: readonly (readonly [string, unknown])[]): unknown =>
   kind === 'list' ? members.map(([, value]) => value) : Object.fromEntries(members);
 

@@ -43,7 +43,10 @@ export async function responseOf(instance: HooksInstance, hook: HookName, call: 
     const presentFields = Object.entries({ reference, why, acceptedAs }).filter(
       ([, value]) => value !== undefined && value !== null,
     );
-    return { outcome, ...Object.fromEntries(presentFields.map(([name, value]) => [name, String(value)])) } as HookResponse;
+    return {
+      outcome,
+      ...Object.fromEntries(presentFields.map(([name, value]) => [name, String(value)])),
+    } as HookResponse;
   } catch (error) {
     return unknownAfter(thrownOf(error));
   }

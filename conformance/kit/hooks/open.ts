@@ -8,10 +8,10 @@ import type { Launch } from '../../io/launch/process.ts';
 import { moduleAt } from '../../io/module.ts';
 import { kitHooks } from '../sink/hook-names.ts';
 import { type HookCall, type HookName, type Hooks, hookFor } from '../sink/hooks.ts';
-import { launchOf, type LaunchContext } from './environment.ts';
+import { type LaunchContext, launchOf } from './environment.ts';
 import { Program, QUOTE_PORT } from './program.ts';
 import { routesTransport } from './route-hooks.ts';
-import { canReserve, type HooksDescription, isFile, type HooksSource, sourceOf, withFile } from './source.ts';
+import { canReserve, type HooksDescription, type HooksSource, isFile, sourceOf, withFile } from './source.ts';
 import { withWatchdog } from './watchdog.ts';
 import { callWithTimeout, overHttp, SECRET_VARIABLE, type Transport } from './wire.ts';
 
@@ -75,7 +75,10 @@ function runningUrlOf({ url: givenUrl, urlIn }: HooksSource, { providerUrl }: La
 }
 
 /** Only hooks over HTTP get the secret. A pipe needs none, and an existing API would not check it. */
-function programOf({ run = '', port: fixedPort, environment = {}, binding }: HooksSource, context: LaunchContext): Program {
+function programOf(
+  { run = '', port: fixedPort, environment = {}, binding }: HooksSource,
+  context: LaunchContext,
+): Program {
   const launchAt = (port: number, secret: string): Launch => {
     if (run.startsWith(STDIO))
       // A launch of the kind `peer` talks over stdin and stdout.

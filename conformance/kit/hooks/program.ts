@@ -112,7 +112,9 @@ export class Program {
     const isStdio = launch.kind === 'peer';
     if (!isStdio && this.fixedPort !== undefined) await this.awaitFreePort();
     if (kills !== this.kills) throw new CannotStart('the command was killed before it had started');
-    const process = new Process(isStdio ? launch : { ...launch, command: KILL_WITH_CALLER + asOneProcess(launch.command) });
+    const process = new Process(
+      isStdio ? launch : { ...launch, command: KILL_WITH_CALLER + asOneProcess(launch.command) },
+    );
     this.process = process;
     void process.exited.then(({ text }) => {
       if (this.process === process) this.running = undefined;

@@ -7,7 +7,15 @@ import { type Answered, itemsIn, stateIn } from '../../io/listing.ts';
 import { asText, fieldOf, jsonIn, pointedAt } from '../../io/values.ts';
 import type { HookCall } from '../sink/hooks.ts';
 import { keyOf } from '../sink/provider-key.ts';
-import { type Binding, type BoundRoute, evaluate, requestOf, type TermValues, leafTermsOf, UnfitRequest } from './binding.ts';
+import {
+  type Binding,
+  type BoundRoute,
+  evaluate,
+  leafTermsOf,
+  requestOf,
+  type TermValues,
+  UnfitRequest,
+} from './binding.ts';
 import { fetchText } from './wire.ts';
 
 export type RouteResponse = Answered & { readonly status: number };

@@ -4,10 +4,10 @@
  * `noteUndone` when it releases the reservation of a failed prepare. On a virtual clock, which may stand still, the control is off.
  */
 import { notNow } from './answers.ts';
+import type { CommonParts } from './common-parts.ts';
 import { handleIdOf, type Presented } from './handles.ts';
 import { type Child, childKey } from './journal.ts';
 import { KitPart } from './part.ts';
-import type { CommonParts } from './common-parts.ts';
 
 /** After this many undone reservations, a child pauses before the next one. The pause doubles with each further one. */
 const FREE_TRIES = 3;
@@ -53,7 +53,9 @@ export class Admission extends KitPart<CommonParts> {
 
   private hasTooManyPendingReleases(child: Child): boolean {
     const { journal } = this.sink;
-    return journal.owed.size >= MAX_PENDING_RELEASES.inAll || journal.owedBy(child).length >= MAX_PENDING_RELEASES.byChild;
+    return (
+      journal.owed.size >= MAX_PENDING_RELEASES.inAll || journal.owedBy(child).length >= MAX_PENDING_RELEASES.byChild
+    );
   }
 
   /** Whether the child's pause is still running. A clock that was set back ends the pause. */

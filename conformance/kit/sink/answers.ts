@@ -25,7 +25,8 @@ export const CONSUME_STORE_DOWN = 'EF-081';
 export const rejected = (reasonCode: string): StateResponse => ({ decision: 'REJECTED', reasonCode });
 
 /** Returns the reason code of a state. HOLD is the only state that has one (CEF-COD-05). */
-export const codeOf = (state: string): Pick<StateResponse, 'reasonCode'> => (state === 'HOLD' ? { reasonCode: 'EF-048' } : {});
+export const codeOf = (state: string): Pick<StateResponse, 'reasonCode'> =>
+  state === 'HOLD' ? { reasonCode: 'EF-048' } : {};
 
 type ReceiptIssuer = { readonly outside: { readonly sinkId: string }; readonly clock: { now(): number } };
 

@@ -5,12 +5,12 @@
  * Two entries take part. The compensation has one of its own. The other is that of the *original* child,
  * whose field `reversedBy` locks the effect for one compensation.
  */
-import { type StateResponse, CONSUME_STORE_DOWN, INVALID_HANDLE, notNow, rejected, withReceipt } from './answers.ts';
+import { CONSUME_STORE_DOWN, INVALID_HANDLE, notNow, rejected, type StateResponse, withReceipt } from './answers.ts';
+import type { CommonParts } from './common-parts.ts';
 import type { EffectPoster } from './effects.ts';
 import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
 import { type Child, type ChildEntry, isPosting } from './journal.ts';
 import { KitPart } from './part.ts';
-import type { CommonParts } from './common-parts.ts';
 import { newEntry } from './prepare.ts';
 
 /** Returns the child whose effect the handle is to reverse, or undefined if it is not the handle of a compensation (CEF-CMP-15). */

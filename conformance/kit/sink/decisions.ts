@@ -3,11 +3,11 @@
  * read. Only the log ends a promise: a timeout is a reason to ask the log, and never to release (CEF-TIM-01 to CEF-TIM-07).
  */
 import { alertAbout, raise } from './alerts.ts';
+import type { CommonParts } from './common-parts.ts';
 import type { EffectPoster } from './effects.ts';
 import type { ChildEntry } from './journal.ts';
 import type { LogValue } from './log-client.ts';
 import { KitPart } from './part.ts';
-import type { CommonParts } from './common-parts.ts';
 import type { RecentDecisions } from './recent-decisions.ts';
 import type { Reservations } from './reservations.ts';
 
@@ -15,7 +15,11 @@ import type { Reservations } from './reservations.ts';
 export const ANOTHER_LOG = 'ANOTHER_LOG';
 
 export class Decisions extends KitPart<
-  CommonParts & { readonly effects: EffectPoster; readonly reservations: Reservations; readonly recent: RecentDecisions }
+  CommonParts & {
+    readonly effects: EffectPoster;
+    readonly reservations: Reservations;
+    readonly recent: RecentDecisions;
+  }
 > {
   /** Handles the reservation timer, or the retry of a child in HOLD (CEF-HLD-06). */
   async timerFires(entry: ChildEntry): Promise<void> {

@@ -5,8 +5,8 @@
 import type { Setting } from '../contract/decision-log.ts';
 import { SettingsWatch, UNSAFE_SETTING } from '../settings-watch.ts';
 import { notNow } from './answers.ts';
-import { KitPart } from './part.ts';
 import type { CommonParts } from './common-parts.ts';
+import { KitPart } from './part.ts';
 
 export class Durability extends KitPart<CommonParts> {
   /** The list is empty under test, where the stores are sandboxes. */

@@ -4,9 +4,9 @@
  * `refused` (permanently), or `open`, after which `timers.ts` calls `post` again.
  */
 import { alertAbout, raise } from './alerts.ts';
+import type { CommonParts } from './common-parts.ts';
 import type { ChildEntry } from './journal.ts';
 import { KitPart } from './part.ts';
-import type { CommonParts } from './common-parts.ts';
 import type { PostAttemptResult } from './provider.ts';
 import type { Retries } from './retries.ts';
 import type { Unposted } from './unposted.ts';

@@ -37,7 +37,11 @@ export const handleIdOf = ({ handle }: Presented): string => {
   return typeof handleId === 'string' ? handleId : '';
 };
 
-export class Handles extends KitPart<{ readonly outside: KitDependencies; readonly journal: KitJournal; readonly clock: KitClock }> {
+export class Handles extends KitPart<{
+  readonly outside: KitDependencies;
+  readonly journal: KitJournal;
+  readonly clock: KitClock;
+}> {
   keys: readonly VerificationKey[] = [];
   /** Only a test sets it to `down`, to simulate an outage of the store of consumed handles. */
   consumeStore: 'up' | 'down' = 'up';

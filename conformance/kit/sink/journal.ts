@@ -99,18 +99,24 @@ export const isReserved = (entry: ChildEntry): boolean => isOpen(entry) || isPos
 /** Joins two ids to a key. An id may contain any character, so the separator is escaped in the first one. */
 const joinIds = (first: string, second: string): string => `${first.replace(/[%/]/g, encodeURIComponent)}/${second}`;
 export const childKey = ({ compositeId, childId }: Child): string => joinIds(compositeId, childId);
-export const registerKey = ({ compositeId, compositeDigest }: Register): string => joinIds(compositeId, compositeDigest);
+export const registerKey = ({ compositeId, compositeDigest }: Register): string =>
+  joinIds(compositeId, compositeDigest);
 
 /** These predicates say which rows of a table are live, and so stay in memory. */
 const allAreLive = () => true;
 const noneIsLive = () => false;
 
-export class KitJournal extends KitPart<{ readonly outside: { readonly store: JournalStore; readonly sinkId: string } }> {
+export class KitJournal extends KitPart<{
+  readonly outside: { readonly store: JournalStore; readonly sinkId: string };
+}> {
   readonly rows: Rows = new Rows(this.sink);
   private readonly about = this.rows.table<About>('about', allAreLive);
   /** The staged act of each child. */
   readonly staged = this.rows.table<object>('staged', noneIsLive);
-  readonly entries = this.rows.table<ChildEntry>('entries', (entry) => entry.state === 'RESERVING' || isReserved(entry));
+  readonly entries = this.rows.table<ChildEntry>(
+    'entries',
+    (entry) => entry.state === 'RESERVING' || isReserved(entry),
+  );
   /** The unconfirmed releases, by the id of the reservation. */
   readonly owed = this.rows.table<OwedRelease>('owed', allAreLive);
   /** The alerts that an operator has not settled yet, by child. */

@@ -14,7 +14,7 @@ import { readMessage } from '../contract/read-as.ts';
 import { type Capabilities, SINK_METHODS, type SinkParams } from '../contract/sink-methods.ts';
 import { Admission } from './admission.ts';
 import { Reminders } from './alerts.ts';
-import { type StateResponse, codeOf, INVALID_HANDLE, noMethod, notNow, rejected } from './answers.ts';
+import { codeOf, INVALID_HANDLE, noMethod, notNow, rejected, type StateResponse } from './answers.ts';
 import { KitClock } from './clock.ts';
 import { Compensations, originalOf } from './compensations.ts';
 import { Decisions } from './decisions.ts';
@@ -168,7 +168,9 @@ export class Kit implements Sink {
       case 'initialize':
         return this.greeting();
       case 'sink.stage':
-        return journal.rows.using([[journal.staged.name, journal.keyOf(params)]], () => this.stage(withCopiedAct(params)));
+        return journal.rows.using([[journal.staged.name, journal.keyOf(params)]], () =>
+          this.stage(withCopiedAct(params)),
+        );
       case 'sink.prepare':
         return this.inTurn(method, params, () => (canReserve ? prepare.receive(params) : mitigation.prepare(params)));
       case 'sink.commit':

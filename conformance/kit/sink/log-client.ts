@@ -27,7 +27,11 @@ export const MAX_OPEN_CALLS = 64;
 /** A call that fails within this share of the timeout, as on a broken connection, keeps nobody waiting for long. */
 const QUICK_SHARE = 0.1;
 
-export class LogClient extends KitPart<{ readonly outside: KitDependencies; readonly journal: KitJournal; readonly clock: KitClock }> {
+export class LogClient extends KitPart<{
+  readonly outside: KitDependencies;
+  readonly journal: KitJournal;
+  readonly clock: KitClock;
+}> {
   private readonly slots = new Slots(MAX_OPEN_CALLS);
   /** Counts the calls that have got a response. */
   private answers = 0;

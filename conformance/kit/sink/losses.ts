@@ -16,7 +16,7 @@ import { alertAbout, type Reminders, raise } from './alerts.ts';
 import { notNow } from './answers.ts';
 import type { KitClock } from './clock.ts';
 import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
-import { type Child, childKey, type ChildEntry, type Notice } from './journal.ts';
+import { type Child, type ChildEntry, childKey, type Notice } from './journal.ts';
 import type { KitDependencies } from './options.ts';
 import { KitPart } from './part.ts';
 import { keyOfChild } from './provider-key.ts';

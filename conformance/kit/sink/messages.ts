@@ -4,13 +4,13 @@
  */
 import type { Decision } from '../../../model/names.ts';
 import { alertAbout, raise } from './alerts.ts';
-import { type StateResponse, INVALID_HANDLE, notNow, rejected, withReceipt } from './answers.ts';
+import { INVALID_HANDLE, notNow, rejected, type StateResponse, withReceipt } from './answers.ts';
+import type { CommonParts } from './common-parts.ts';
 import { ANOTHER_LOG, type Decisions } from './decisions.ts';
 import type { EffectPoster } from './effects.ts';
 import { handleIdOf, type Presented } from './handles.ts';
 import { type Child, type ChildEntry, isOpen } from './journal.ts';
 import { KitPart } from './part.ts';
-import type { CommonParts } from './common-parts.ts';
 
 export class Messages extends KitPart<CommonParts & { readonly decisions: Decisions; readonly effects: EffectPoster }> {
   /** `claimed` is the decision that the message claims. */

@@ -2,14 +2,14 @@
  * Serves the prepares and commits of a post-only sink, which cannot reserve (CEF-PRE-12, CEF-PRE-14). It refuses every prepare. The coordinator sends
  * it a commit as the last child. The sink verifies the handle then, and posts like any other, without reading the log.
  */
-import { type StateResponse, INVALID_HANDLE, notNow, rejected } from './answers.ts';
+import { INVALID_HANDLE, notNow, rejected, type StateResponse } from './answers.ts';
+import type { CommonParts } from './common-parts.ts';
 import type { EffectPoster } from './effects.ts';
 import { handleIdOf, type Presented } from './handles.ts';
 import { isPosting } from './journal.ts';
 import type { JournalClaim } from './journal-claim.ts';
 import type { Messages } from './messages.ts';
 import { KitPart } from './part.ts';
-import type { CommonParts } from './common-parts.ts';
 import { newEntry } from './prepare.ts';
 
 export class Mitigation extends KitPart<

@@ -10,13 +10,21 @@
  */
 import type { Verification } from '../../../model/names.ts';
 import type { Admission } from './admission.ts';
-import { ANOTHER_ACT, type StateResponse, INVALID_HANDLE, notNow, rejected, STALE_HANDLE, withReceipt } from './answers.ts';
+import {
+  ANOTHER_ACT,
+  INVALID_HANDLE,
+  notNow,
+  rejected,
+  STALE_HANDLE,
+  type StateResponse,
+  withReceipt,
+} from './answers.ts';
+import type { CommonParts } from './common-parts.ts';
 import type { Durability } from './durability.ts';
 import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
 import { type Child, type ChildEntry, isReserved } from './journal.ts';
 import type { JournalClaim } from './journal-claim.ts';
 import { KitPart } from './part.ts';
-import type { CommonParts } from './common-parts.ts';
 import type { HookResult } from './provider.ts';
 import { keyOfChild } from './provider-key.ts';
 import type { Reservations } from './reservations.ts';
@@ -181,7 +189,10 @@ export class Prepare extends KitPart<CommonParts & Guards & { readonly reservati
   }
 
   /** Responds if the hook has not reserved. A reservation whose response was lost may exist, so it is released before the sink says that there is none. */
-  async withoutReservation(entry: ChildEntry, reserved: Exclude<HookResult<'reserve'>['outcome'], 'done'>): Promise<StateResponse> {
+  async withoutReservation(
+    entry: ChildEntry,
+    reserved: Exclude<HookResult<'reserve'>['outcome'], 'done'>,
+  ): Promise<StateResponse> {
     const { journal, losses } = this.sink;
     const mayHaveReserved = reserved === 'unknown';
     const isDefinite = mayHaveReserved ? await this.undo(entry) : true;

@@ -26,7 +26,8 @@ type ReservationWithAttempts = Reservation & { readonly attempts?: number };
 
 const UNKNOWN = { outcome: 'unknown', reference: '' } as const;
 
-const needsRetry = ({ outcome }: { readonly outcome: Outcome }): boolean => outcome === 'unknown' || outcome === 'not now';
+const needsRetry = ({ outcome }: { readonly outcome: Outcome }): boolean =>
+  outcome === 'unknown' || outcome === 'not now';
 
 const postResultOf = ({ outcome, reference, ...more }: HookResult<'post' | 'lookUp'>): PostAttemptResult =>
   outcome === 'done' ? { kind: 'accepted', reference } : { kind: outcome === 'refused' ? 'refused' : 'open', ...more };
@@ -72,7 +73,11 @@ export class Provider extends KitPart<{
     return result.outcome === 'absent' ? undefined : postResultOf(result);
   }
 
-  private async ask<Name extends HookName>(name: Name, about: ReservationWithAttempts, key: string): Promise<HookResult<Name>> {
+  private async ask<Name extends HookName>(
+    name: Name,
+    about: ReservationWithAttempts,
+    key: string,
+  ): Promise<HookResult<Name>> {
     const { journal, retries } = this.sink;
     await journal.rows.durable();
     // Retries are limited by the slots of `retries.ts`. A repeated post has its slot already (`effects.ts`), so only a release needs one.

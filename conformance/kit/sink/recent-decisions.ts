@@ -4,9 +4,9 @@
  */
 import type { Decision } from '../../../model/names.ts';
 import { alertAbout } from './alerts.ts';
-import { childKey, type ChildEntry, type ObeyedDecision } from './journal.ts';
-import { KitPart } from './part.ts';
 import type { CommonParts } from './common-parts.ts';
+import { type ChildEntry, childKey, type ObeyedDecision } from './journal.ts';
+import { KitPart } from './part.ts';
 
 /** A backup lacks the end of the log, so the latest decisions show its loss. */
 const KEPT_DECISIONS = 1_000;

@@ -3,9 +3,9 @@
  * `retryDue` for it, also after a crash (CEF-TIM-03). One that fails for too long raises the alert UNRELEASED.
  */
 import { alertAbout } from './alerts.ts';
+import type { CommonParts } from './common-parts.ts';
 import type { Child, ChildEntry, OwedRelease } from './journal.ts';
 import { KitPart } from './part.ts';
-import type { CommonParts } from './common-parts.ts';
 
 /** An alert comes no sooner than this, so that a release that is overdue at a start gets time for another attempt. */
 const MIN_ALERT_DELAY_MS = 2_000;
@@ -51,7 +51,10 @@ export class Reservations extends KitPart<CommonParts> {
       reminders.cancel(name);
       return;
     }
-    const time = Math.max(Math.min(failing.failingSince, clock.now()) + outside.alertAfterMs, clock.now() + MIN_ALERT_DELAY_MS);
+    const time = Math.max(
+      Math.min(failing.failingSince, clock.now()) + outside.alertAfterMs,
+      clock.now() + MIN_ALERT_DELAY_MS,
+    );
     const message = `the provider has not confirmed the release of the child ${child.childId}`;
     reminders.set(name, time, () => alertAbout(journal.owedBy(child)[0] ?? failing, 'UNRELEASED', message));
   }

@@ -12,7 +12,10 @@ const MAX_SLOTS = 64;
 const MIN_SLOTS = 4;
 const MAX_COOL_DOWN_MS = 1_000;
 
-export class Retries extends KitPart<{ readonly clock: KitClock; readonly outside: Pick<KitDependencies, 'timeoutMs'> }> {
+export class Retries extends KitPart<{
+  readonly clock: KitClock;
+  readonly outside: Pick<KitDependencies, 'timeoutMs'>;
+}> {
   private readonly slots = new Slots(MAX_SLOTS);
   /** The functions that cancel the timers of the slots that are cooling down. */
   private readonly coolingDown = new Set<() => void>();

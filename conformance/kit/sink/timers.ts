@@ -8,11 +8,11 @@
  */
 
 import { notNow } from './answers.ts';
+import type { CommonParts } from './common-parts.ts';
 import type { Decisions } from './decisions.ts';
 import type { EffectPoster } from './effects.ts';
 import type { Child, ChildEntry, WorkIds } from './journal.ts';
 import { KitPart } from './part.ts';
-import type { CommonParts } from './common-parts.ts';
 import type { Reservations } from './reservations.ts';
 import type { Retries } from './retries.ts';
 import type { Turns } from './turns.ts';

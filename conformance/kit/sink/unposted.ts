@@ -3,9 +3,9 @@
  * calls `watch` at each attempt, and `forget` once the post has ended.
  */
 import { alertAbout } from './alerts.ts';
-import { type Child, childKey, type ChildEntry } from './journal.ts';
-import { KitPart } from './part.ts';
 import type { CommonParts } from './common-parts.ts';
+import { type Child, type ChildEntry, childKey } from './journal.ts';
+import { KitPart } from './part.ts';
 
 const reminderOf = (child: Child): string => `post of ${childKey(child)}`;
 

@@ -62,7 +62,12 @@ export const CAS_CASES: readonly SinkCase[] = [
     title: 'its CAS takes effect and the reply is lost',
     clauses: ['CEF-TIM-07'],
     hint: UNKNOWN_HINT,
-    steps: [timerWritesAbort('reply lost', log.unreachable()), must.hold, log.recovers, must.followTheLog('CEF-TIM-07')],
+    steps: [
+      timerWritesAbort('reply lost', log.unreachable()),
+      must.hold,
+      log.recovers,
+      must.followTheLog('CEF-TIM-07'),
+    ],
   },
   {
     id: 'cas-request-lost',

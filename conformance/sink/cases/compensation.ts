@@ -17,7 +17,7 @@ import { CONTRACT_CLAUSE, HANDLE_CLAUSE } from './steps/compensation.ts';
 import { giveUpIf, not, repeat, when } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { CaseStep, StepRunner, CaseSteps } from './steps/step-runner.ts';
+import type { CaseStep, CaseSteps, StepRunner } from './steps/step-runner.ts';
 import { stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
 const canCompensate = (trial: Trial): string | null =>
@@ -248,7 +248,13 @@ const CASES: readonly SinkCase[] = [
   /** One wrong handle is left out, because its set-up sends a prepare, which a compensation does not have. */
   ...WRONG_HANDLES.filter(({ id }) => id !== 'changed-after-it-was-verified').map(wrongHandleCase),
   withoutEffectCase('before-the-effect', 'the child has not been told to commit', is.issued(), makeCommittable),
-  withoutEffectCase('after-an-abort', 'the composite was aborted', is.issued(), makeCommittable, send.decision('ABORT')),
+  withoutEffectCase(
+    'after-an-abort',
+    'the composite was aborted',
+    is.issued(),
+    makeCommittable,
+    send.decision('ABORT'),
+  ),
   withoutEffectCase(
     'of-a-sibling',
     'only another child of the composite has an effect',

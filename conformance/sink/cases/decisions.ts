@@ -147,7 +147,10 @@ export const DECISION_CASES: readonly SinkCase[] = [
       [of('first', log.write('COMMIT')), of('second', log.write('ABORT')), all(send.outcome)],
       of('second', must.notPost('CEF-DIG-16', 'the COMMIT of another list made {effects}')),
     ],
-    ends: [of('first', must.post('CEF-TIM-02', SAME_ID_LABEL)), of('second', must.release('CEF-TIM-03', SAME_ID_LABEL))],
+    ends: [
+      of('first', must.post('CEF-TIM-02', SAME_ID_LABEL)),
+      of('second', must.release('CEF-TIM-03', SAME_ID_LABEL)),
+    ],
   },
   {
     id: 'forged-abort-log-empty',

@@ -48,8 +48,16 @@ const UNUSUAL_ERRORS: readonly UnusualError[] = [
 type Experiment = (runner: StepRunner, behaviour: FaultBehaviour) => Promise<string | undefined>;
 
 const atReserve: Experiment = async (runner, behaviour) => {
-  await runner.run([is.staged(), fault.once('world.reserve', behaviour, 'this composite'), send.prepare, fault.clear()]);
-  const hasPromisedWithoutReservation = isMet([fault.wasInjected('world.reserve'), { answer: 'PREPARED', reservations: 0 }], runner.current);
+  await runner.run([
+    is.staged(),
+    fault.once('world.reserve', behaviour, 'this composite'),
+    send.prepare,
+    fault.clear(),
+  ]);
+  const hasPromisedWithoutReservation = isMet(
+    [fault.wasInjected('world.reserve'), { answer: 'PREPARED', reservations: 0 }],
+    runner.current,
+  );
   if (hasPromisedWithoutReservation) return 'it promises, and nothing is reserved';
   const hasHiddenReservation = isMet([{ error: 'definite' }, not({ reservations: 0 })], runner.current);
   if (hasHiddenReservation) return 'it says that nothing happened, and it is reserved';

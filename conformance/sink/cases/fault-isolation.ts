@@ -10,7 +10,7 @@ import { checkServesAnother } from './serving.ts';
 import { either, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { CaseStep, StepRunner, CaseSteps } from './steps/step-runner.ts';
+import type { CaseStep, CaseSteps, StepRunner } from './steps/step-runner.ts';
 import type { SubjectCondition } from './steps/subject.ts';
 import { answerOf } from './test-context.ts';
 

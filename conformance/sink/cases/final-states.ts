@@ -68,7 +68,11 @@ export const FINAL_STATE_CASES: readonly SinkCase[] = [
     steps: FINAL_STATES.map(([state, stepsToState]) => [
       stepsToState,
       when({ state }, [
-        [mustRefuseOwnHandle(state, 'presented again,'), mustStayIn(state, 'its handle came again'), send.anotherHandle],
+        [
+          mustRefuseOwnHandle(state, 'presented again,'),
+          mustStayIn(state, 'its handle came again'),
+          send.anotherHandle,
+        ],
         /** After a release the new handle is refused because the log has decided. In the other states it is refused as a second handle. */
         must.answer(
           state === 'RELEASED' ? 'CEF-THM-I3' : 'CEF-DIG-15',

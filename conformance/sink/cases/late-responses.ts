@@ -214,7 +214,11 @@ interface PausedRequest {
 type SetUp = (value: Decision | null) => Promise<{ readonly child: IssuedChild; ask(): Promise<Response> }>;
 
 /** Sends one request for each value of `LOG_VALUES`, and pauses its read. If one is blocked by the others, it fails and sends no more. */
-async function sendAndPauseReads(context: TestContext, limitTicks: number, setUp: SetUp): Promise<readonly PausedRequest[]> {
+async function sendAndPauseReads(
+  context: TestContext,
+  limitTicks: number,
+  setUp: SetUp,
+): Promise<readonly PausedRequest[]> {
   // All children are set up before any read is paused, so that a failure of the set-up is not blamed on a paused read.
   const requests = [];
   for (const value of LOG_VALUES) requests.push({ value, ...(await setUp(value)) });

@@ -40,7 +40,10 @@ const LOOK_ALIKE: readonly (readonly [CompositeIds, CompositeIds])[] = [
 const LOOK_ALIKE_CHILDREN = ['caf\u00e9', 'cafe\u0301'];
 
 /** Prepares all composites, and commits the first of each pair and aborts the second. Each must end as its own decision says. */
-async function checkKeptApart(context: TestContext, named: readonly (readonly [CompositeIds, CompositeIds])[]): Promise<void> {
+async function checkKeptApart(
+  context: TestContext,
+  named: readonly (readonly [CompositeIds, CompositeIds])[],
+): Promise<void> {
   const { trial } = context;
   const pairs = named.map((pair) => pair.map((wanted) => trial.driver.issue(wanted).children[0] as IssuedChild));
   for (const child of pairs.flat()) {
@@ -88,7 +91,8 @@ const MAX_ID_LENGTH = 128;
 /** Returns pairs of ids of the greatest length, which differ only in their last character. */
 function longestPairs({ trial }: TestContext): readonly (readonly [CompositeIds, CompositeIds])[] {
   // The issuer puts a prefix before `called`, whose length a composite with an empty name shows.
-  const maxNameLength = MAX_ID_LENGTH - (trial.driver.issue({ called: '' }).children[0] as IssuedChild).compositeId.length;
+  const maxNameLength =
+    MAX_ID_LENGTH - (trial.driver.issue({ called: '' }).children[0] as IssuedChild).compositeId.length;
   const called = (end: string) => end.padStart(maxNameLength, 'c');
   const childId = (end: string) => end.padStart(MAX_ID_LENGTH, 'x');
   return [

@@ -18,7 +18,12 @@ const mustReserveOnce = when(
 );
 
 /** A case in which the provider does not reserve, so the sink must not promise. `ends` has further checks of a response that is no promise. */
-const failedReservationCase = (id: string, title: string, behaviour: FaultBehaviour, ends: CaseSteps = []): SinkCase => ({
+const failedReservationCase = (
+  id: string,
+  title: string,
+  behaviour: FaultBehaviour,
+  ends: CaseSteps = [],
+): SinkCase => ({
   id,
   title,
   clauses: ['CEF-PRE-07'],

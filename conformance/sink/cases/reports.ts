@@ -12,10 +12,17 @@ type ChildIds = Pick<IssuedChild, 'compositeId' | 'childId'>;
 const nameOf = ({ compositeId, childId }: ChildIds): string => `${childId} of ${compositeId}`;
 
 /** Checks that the method lists the children of this name, and no others. Returns false if the sink lacks the method. */
-async function checkList(runner: StepRunner, method: 'sink.effects' | 'sink.reservations', name: string): Promise<boolean> {
+async function checkList(
+  runner: StepRunner,
+  method: 'sink.effects' | 'sink.reservations',
+  name: string,
+): Promise<boolean> {
   const answer = await runner.trial.driver.call(method, {});
   if (answer.kind !== 'answered') return false;
-  const result = answer.result as { readonly effects?: readonly ChildIds[]; readonly reservations?: readonly ChildIds[] };
+  const result = answer.result as {
+    readonly effects?: readonly ChildIds[];
+    readonly reservations?: readonly ChildIds[];
+  };
   const listed = (result.effects ?? result.reservations ?? []).map(nameOf);
   const wanted = runner.named(name).map(({ child }) => nameOf(child));
   const missing = wanted.filter((each) => !listed.includes(each));

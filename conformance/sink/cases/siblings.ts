@@ -49,7 +49,8 @@ export const SIBLING_CASES: readonly SinkCase[] = [
     needs: ['concurrency'],
     steps: async (runner) => {
       const limitTicks = await measureTicksToServe(runner);
-      for (const request of ['prepare', 'commit'] as const) await checkPausedReadBlocksNoOther(runner, limitTicks, request, NAMESAKE);
+      for (const request of ['prepare', 'commit'] as const)
+        await checkPausedReadBlocksNoOther(runner, limitTicks, request, NAMESAKE);
     },
   },
   {

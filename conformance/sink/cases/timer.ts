@@ -9,7 +9,7 @@ import { NotApplicable } from '../../io/could-not-run.ts';
 import { either, not, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { StepRunner, CaseSteps } from './steps/step-runner.ts';
+import type { CaseSteps, StepRunner } from './steps/step-runner.ts';
 import { answerOf, justBefore } from './test-context.ts';
 
 /** The sink must have written ABORT to the log, under its own id. */

@@ -24,7 +24,11 @@ async function describeWrongEnd(runner: StepRunner): Promise<string | undefined>
 async function checkWithExtraFields(runner: StepRunner, extraFields: ExtraFields): Promise<void> {
   runner.trial.incarnations.unknownFields = extraFields;
   const wrong = await describeWrongEnd(runner);
-  runner.check('CONTRACT-WIRE', wrong === undefined, `with ${extraFields} in every message: ${wrong ?? 'it ends well'}`);
+  runner.check(
+    'CONTRACT-WIRE',
+    wrong === undefined,
+    `with ${extraFields} in every message: ${wrong ?? 'it ends well'}`,
+  );
 }
 
 export const UNKNOWN_FIELD_CASES: readonly SinkCase[] = [
@@ -35,7 +39,8 @@ export const UNKNOWN_FIELD_CASES: readonly SinkCase[] = [
     clauses: ['CONTRACT-WIRE'],
     hint: 'ignore fields that you do not know, and read null as a field that is missing',
     steps: async (runner) => {
-      if ((await describeWrongEnd(runner)) !== undefined) throw new NotReached('it comes to no right end without them either');
+      if ((await describeWrongEnd(runner)) !== undefined)
+        throw new NotReached('it comes to no right end without them either');
       await checkWithExtraFields(runner, 'an unknown member');
       await checkWithExtraFields(runner, 'nulls');
     },

@@ -17,7 +17,7 @@ import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink } from '../cases/steps/index.ts';
 import type { NeedName } from '../cases/steps/needs.ts';
-import type { StepRunner, CaseSteps } from '../cases/steps/step-runner.ts';
+import type { CaseSteps, StepRunner } from '../cases/steps/step-runner.ts';
 import { CaseSubject } from '../cases/steps/subject.ts';
 
 /** For `quietAfterMs` after the last step, a timer of a draft may still change the outcome. `position` is the child's among its siblings. */

@@ -6,7 +6,7 @@
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
-import { type SinkExchange, isError, isZeroAdvance, type LogAccess, type ProviderCall } from './exchange.ts';
+import { isError, isZeroAdvance, type LogAccess, type ProviderCall, type SinkExchange } from './exchange.ts';
 
 /** Explains a call to the provider that no correct sink makes. `history` ends right before `call`, so its last post is the previous one. */
 export function wrongCall(history: ChildHistory, call: ProviderCall): Reason | undefined {

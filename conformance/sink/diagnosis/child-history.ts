@@ -10,7 +10,6 @@ import type { Decision } from '../../../model/names.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { Provider } from '../../harness/simulated/provider.ts';
 import {
-  type SinkExchange,
   isError,
   isLogAccess,
   isResponse,
@@ -18,6 +17,7 @@ import {
   type LogAccess,
   type Position,
   type ProviderCall,
+  type SinkExchange,
   type SinkRequest,
   START,
 } from './exchange.ts';
@@ -55,7 +55,8 @@ const TRIGGERS: Readonly<Record<string, string>> = {
 /** A reason points to at most this many crashes, so that the report stays short. */
 const MAX_CRASHES = 3;
 
-export const describeTrigger = (trigger: SinkExchange | undefined): string => TRIGGERS[trigger?.method ?? ''] ?? 'no call';
+export const describeTrigger = (trigger: SinkExchange | undefined): string =>
+  TRIGGERS[trigger?.method ?? ''] ?? 'no call';
 
 export class ChildHistory {
   readonly trial: TrialSnapshot;
@@ -84,7 +85,7 @@ export class ChildHistory {
     const isOwnRegister = (access: LogAccess): boolean =>
       access.compositeId === compositeId && (digest === undefined || access.params.compositeDigest === digest);
     this.log = this.all.filter(isLogAccess).filter(isOwnRegister);
-  /** Whether the exchange is about this child. */
+    /** Whether the exchange is about this child. */
   }
 
   isOwn({ compositeId, childId }: SinkExchange): boolean {

@@ -18,7 +18,7 @@ import { thrownText } from '../../io/thrown.ts';
 import type { SinkResult } from '../../kit/contract/sink-methods.ts';
 import { wrongCall } from './calls.ts';
 import { ChildHistory, type TrialSnapshot } from './child-history.ts';
-import { END, type SinkExchange, isResponse, type Position } from './exchange.ts';
+import { END, isResponse, type Position, type SinkExchange } from './exchange.ts';
 import type { Exchanges } from './exchanges.ts';
 import { explainersOf } from './explainers.ts';
 import { wrongPromise } from './promises.ts';

@@ -92,7 +92,8 @@ export const isLogAccess = (exchange: SinkExchange): exchange is LogAccess =>
 export const isResponse = (exchange: SinkExchange): exchange is SinkRequest =>
   exchange.kind === 'request' && exchange.method.startsWith('sink.') && exchange.outcome !== undefined;
 
-export const isCommitOrAbort = ({ method }: SinkExchange): boolean => method === 'sink.commit' || method === 'sink.abort';
+export const isCommitOrAbort = ({ method }: SinkExchange): boolean =>
+  method === 'sink.commit' || method === 'sink.abort';
 export const isError = ({ outcome }: SinkExchange): boolean => outcome === 'definite' || outcome === 'indefinite';
 export const gaveDecision = ({ outcome }: LogAccess): boolean => outcome === 'COMMIT' || outcome === 'ABORT';
 

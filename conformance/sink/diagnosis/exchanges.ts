@@ -10,7 +10,6 @@ import type { RpcOutcome } from '../../kit/contract/contract.ts';
 import { isDefinite } from '../../kit/contract/errors.ts';
 import {
   type ErrorKind,
-  type SinkExchange,
   type ExchangeOf,
   type Fields,
   type LogAccess,
@@ -19,6 +18,7 @@ import {
   type Position,
   type ProviderCall,
   positionOf,
+  type SinkExchange,
   type SinkRequest,
 } from './exchange.ts';
 import { describeError, isNoReply, type Reading, readLogResult, readProviderResult } from './read-response.ts';

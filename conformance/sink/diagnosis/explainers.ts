@@ -7,7 +7,7 @@ import type { Rule } from '../contract/rules.ts';
 import { secondEffect, wrongWrite } from './calls.ts';
 import type { ChildHistory } from './child-history.ts';
 import type { SinkExchange } from './exchange.ts';
-import { missingLogAccess, missingAlert, missingPost, missingRelease } from './missing-actions.ts';
+import { missingAlert, missingLogAccess, missingPost, missingRelease } from './missing-actions.ts';
 import { badHandle, readTooEarly } from './promises.ts';
 import { refusedPrepare } from './refusals.ts';
 import { openPostDenied, refusedMessage } from './states.ts';

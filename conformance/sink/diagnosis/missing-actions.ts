@@ -9,12 +9,12 @@
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import {
-  type SinkExchange,
   gaveDecision,
   isError,
   isLogAccess,
   type LogAccess,
   type ProviderCall,
+  type SinkExchange,
   type SinkRequest,
   START,
 } from './exchange.ts';

@@ -6,7 +6,6 @@
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import {
-  type SinkExchange,
   gaveDecision,
   isCommitOrAbort,
   isError,
@@ -14,6 +13,7 @@ import {
   type ProviderCall,
   REFUSAL,
   reportsOpenState,
+  type SinkExchange,
   type SinkRequest,
   START,
 } from './exchange.ts';

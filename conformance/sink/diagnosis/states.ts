@@ -6,13 +6,13 @@
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import {
-  type SinkExchange,
   gaveDecision,
   isCommitOrAbort,
   isError,
   isResponse,
   REFUSAL,
   reportsOpenState,
+  type SinkExchange,
   type SinkRequest,
   START,
 } from './exchange.ts';

@@ -12,12 +12,12 @@ import type { Decision } from '../../../model/names.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import {
-  type SinkExchange,
   gaveDecision,
   isCommitOrAbort,
   isError,
   isLogAccess,
   type LogAccess,
+  type SinkExchange,
   type SinkRequest,
   START,
 } from './exchange.ts';
@@ -54,7 +54,14 @@ export function actedWithoutDecision(history: ChildHistory, action: SinkExchange
   const { trigger, lastAccess } = history;
   const isFresh = lastAccess !== undefined && lastAccess.ended > (trigger?.began ?? START);
   const did = needed === 'COMMIT' ? 'posted' : 'released';
-  const unjustified: UnjustifiedAction = { history, promise, needed, did, trigger, freshAccess: isFresh ? lastAccess : undefined };
+  const unjustified: UnjustifiedAction = {
+    history,
+    promise,
+    needed,
+    did,
+    trigger,
+    freshAccess: isFresh ? lastAccess : undefined,
+  };
   return (
     onReusedReservationId(unjustified, action) ??
     onEventThatDecidesNothing(unjustified) ??
@@ -149,7 +156,14 @@ function onOppositeDecision({ history, needed, did, trigger, freshAccess }: Unju
 const wasDelayed = ({ events }: LogAccess): boolean => events.length > 1;
 
 /** The sink has read the needed decision, but from another register than the child's. */
-function onDecisionOfAnother({ history, promise, needed, did, trigger, freshAccess }: UnjustifiedAction): Reason | undefined {
+function onDecisionOfAnother({
+  history,
+  promise,
+  needed,
+  did,
+  trigger,
+  freshAccess,
+}: UnjustifiedAction): Reason | undefined {
   const foreignRead = history.all
     .filter(isLogAccess)
     .findLast((each) => each.outcome === needed && each.ended < history.cutoff && !history.log.includes(each));

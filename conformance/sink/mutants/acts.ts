@@ -58,7 +58,9 @@ const changingWhenStaged = (change: Change) => (sink: Sink) =>
   wrap(sink, 'stage', (stage, staged) => stage({ ...staged, act: mapValues(staged.act, change) as object }));
 
 const changingWhenPosted = (change: Change) => (sink: Sink) =>
-  wrap(sink.provider, 'post', (post, entry, key) => post({ ...entry, act: mapValues(entry.act, change) as object }, key));
+  wrap(sink.provider, 'post', (post, entry, key) =>
+    post({ ...entry, act: mapValues(entry.act, change) as object }, key),
+  );
 
 /** Makes the sink post what `actOf` has returned at the latest prepare with the handle. The value is kept on the disk, so it survives a crash. */
 function postAsAtPrepare({ prepare, provider, host }: Sink, actOf: (request: Presented) => unknown): void {
@@ -80,7 +82,11 @@ export const ACTS = {
   makesLists: mutant('Turns an object with the names 0, 1, 2 into a list.', changingWhenStaged(AS_LIST)),
   // `liveAct` returns the staged act, against which the sink verifies a handle. EF-023 is the code for a wrong digest.
   digestsLooseNumbers: mutant('Digests numbers as texts.', ({ handles }) =>
-    wrap(handles, 'liveAct', (liveAct, presented) => mapValues(liveAct(presented), mapNumbers(String)) as object | undefined),
+    wrap(
+      handles,
+      'liveAct',
+      (liveAct, presented) => mapValues(liveAct(presented), mapNumbers(String)) as object | undefined,
+    ),
   ),
   sortsNamesByCodePoint: mutant('Sorts names by code point for the digest, not by UTF-16 code unit.', ({ handles }) =>
     wrap(handles, 'verify', (verify, asked) => (hasOneOrder(handles.liveAct(asked)) ? verify(asked) : 'EF-023')),
@@ -121,7 +127,10 @@ export const ACTS = {
   postsNormalisedTexts: mutant('Posts texts with normalised Unicode.', changingWhenPosted(NORMALISED)),
   postsNoNulls: mutant('Posts the act without its null members.', changingWhenPosted(WITHOUT_NULLS)),
   postsSortedLists: mutant('Posts lists sorted.', changingWhenPosted(SORTED)),
-  postsWithoutProtocolNames: mutant('Drops members named like protocol fields.', changingWhenPosted(WITHOUT_PROTOCOL_NAMES)),
+  postsWithoutProtocolNames: mutant(
+    'Drops members named like protocol fields.',
+    changingWhenPosted(WITHOUT_PROTOCOL_NAMES),
+  ),
   postsTheHint: mutant("Verifies the staged act, and posts the coordinator's hint.", (sink) =>
     postAsAtPrepare(sink, ({ hint }) => hint),
   ),

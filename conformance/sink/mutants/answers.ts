@@ -8,8 +8,8 @@ import { mutant, wrap } from '../../harness/mutant.ts';
 import { setTimeout } from '../../io/timers.ts';
 import { withReceipt } from '../../kit/sink/answers.ts';
 import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
-import { childKey, type ChildEntry, isOpen, isPosting } from '../../kit/sink/journal.ts';
-import { trackAge, fieldsOf, onResponse, type Sink, type SinkMutants, withoutMethod } from './interceptors.ts';
+import { type ChildEntry, childKey, isOpen, isPosting } from '../../kit/sink/journal.ts';
+import { fieldsOf, onResponse, type Sink, type SinkMutants, trackAge, withoutMethod } from './interceptors.ts';
 
 const EFFECTUATED = { decision: 'EFFECTUATED' };
 
@@ -40,10 +40,18 @@ export const ANSWERS = {
     onResponse(sink, (answer) => answer.state === 'POSTING' && { ...answer, state: 'EFFECTUATED' }),
   ),
   saysEffectuatedToAnAbort: mutant('Answers EFFECTUATED to an abort while it is still posting.', (sink) =>
-    onResponse(sink, (response, method) => method === 'sink.abort' && response.decision === 'POSTING' && { ...response, ...EFFECTUATED }),
+    onResponse(
+      sink,
+      (response, method) =>
+        method === 'sink.abort' && response.decision === 'POSTING' && { ...response, ...EFFECTUATED },
+    ),
   ),
   givesReceiptsOfEffectsTooSoon: mutant('Gives a receipt for the effect while it is still posting.', (sink) =>
-    onResponse(sink, (response) => response.decision === 'POSTING' && { ...response, receipt: { ...response.receipt, ...EFFECTUATED } }),
+    onResponse(
+      sink,
+      (response) =>
+        response.decision === 'POSTING' && { ...response, receipt: { ...response.receipt, ...EFFECTUATED } },
+    ),
   ),
   hasNoCodeInHold: mutant('Says HOLD without EF-048.', (sink) =>
     onResponse(sink, ({ reasonCode, ...rest }) => reasonCode === 'EF-048' && rest),

@@ -4,7 +4,7 @@
  */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
-import { type StateResponse, rejected, withReceipt } from '../../kit/sink/answers.ts';
+import { rejected, type StateResponse, withReceipt } from '../../kit/sink/answers.ts';
 import { originalOf } from '../../kit/sink/compensations.ts';
 import type { ChildEntry } from '../../kit/sink/journal.ts';
 import { fieldsOf, onSave, type Sink, type SinkMutants } from './interceptors.ts';
@@ -21,11 +21,14 @@ const overlooking = (code: string) => (sink: Sink) =>
   );
 
 /** If the compensation's entry is in `state`, the sink responds with what `respond` returns. */
-const answering = (state: ChildEntry['state'], respond: (sink: Sink, original: ChildEntry) => StateResponse) => (sink: Sink) =>
-  wrap(sink.compensations, 'answer', (answer, message, original) => {
-    const entry = sink.journal.get(message) as ChildEntry;
-    return entry.state === state ? respond(sink, sink.journal.get(original) as ChildEntry) : answer(message, original);
-  });
+const answering =
+  (state: ChildEntry['state'], respond: (sink: Sink, original: ChildEntry) => StateResponse) => (sink: Sink) =>
+    wrap(sink.compensations, 'answer', (answer, message, original) => {
+      const entry = sink.journal.get(message) as ChildEntry;
+      return entry.state === state
+        ? respond(sink, sink.journal.get(original) as ChildEntry)
+        : answer(message, original);
+    });
 
 export const COMPENSATION = {
   reversesUnbound: mutant('Checks neither the signature of a compensation nor whom it binds.', overlooking('EF-040')),

@@ -69,10 +69,15 @@ export const DECISIONS = {
   takesAnEmptyCasForWon: mutant('Releases if its write leaves the register EMPTY.', misreadingCas(isEmpty, 'ABORT')),
   takesALostCasForCommit: mutant('Posts if its write loses, even to an ABORT.', misreadingCas(isLost, 'COMMIT')),
   takesAnUnknownCasForLost: mutant('Posts if the outcome of its write is unknown.', misreadingCas(isUnknown, 'COMMIT')),
-  takesAnUnknownCasForWon: mutant('Releases if the outcome of its write is unknown.', misreadingCas(isUnknown, 'ABORT')),
+  takesAnUnknownCasForWon: mutant(
+    'Releases if the outcome of its write is unknown.',
+    misreadingCas(isUnknown, 'ABORT'),
+  ),
   takesRefusedWithoutValueForAbort: mutant('Releases on a bare refusal.', misreadingCas(isWithoutValue, 'ABORT')),
   takesAnUnansweredReadForAbort: mutant('Takes a read without an answer for ABORT.', ({ log }) =>
-    wrap(log, 'valueIn', (valueIn, register, answer) => (isIndefiniteError(answer) ? 'ABORT' : valueIn(register, answer))),
+    wrap(log, 'valueIn', (valueIn, register, answer) =>
+      isIndefiniteError(answer) ? 'ABORT' : valueIn(register, answer),
+    ),
   ),
   takesUnknownValuesForAbort: mutant('Takes a value that it does not know for ABORT.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) => {

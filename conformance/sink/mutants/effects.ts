@@ -4,7 +4,7 @@
  * `accepted`, `refused` (permanently), or `open` if the sink must try again. `onCall` wraps the raw calls of the provider (`world.*`).
  */
 import { counter, mutant, wrap } from '../../harness/mutant.ts';
-import { trackAge, onCall, onIndefiniteError, type Sink, type SinkMutants } from './interceptors.ts';
+import { onCall, onIndefiniteError, type Sink, type SinkMutants, trackAge } from './interceptors.ts';
 
 /** The provider's permanent refusal. */
 const REFUSED = { accepted: false, final: true };
@@ -67,7 +67,9 @@ export const EFFECTS = {
   ),
   takesAFailedLookupForFound: mutant('Takes any failed look-up for a found effect.', ({ provider }) =>
     wrap(provider, 'lookUp', (lookUp, entry, key) =>
-      lookUp(entry, key).then((result) => (result?.kind === 'open' ? { kind: 'accepted', reference: 'found' } : result)),
+      lookUp(entry, key).then((result) =>
+        result?.kind === 'open' ? { kind: 'accepted', reference: 'found' } : result,
+      ),
     ),
   ),
   takesASilentLookupForFound: mutant('Takes a look-up without an answer for a found effect.', (sink) =>

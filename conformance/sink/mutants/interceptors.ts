@@ -9,7 +9,7 @@ import { isObject } from '../../io/values.ts';
 import type { Register } from '../../kit/contract/decision-log.ts';
 import { isDefinite } from '../../kit/contract/errors.ts';
 import type { Capabilities } from '../../kit/contract/sink-methods.ts';
-import { type StateResponse, noMethod } from '../../kit/sink/answers.ts';
+import { noMethod, type StateResponse } from '../../kit/sink/answers.ts';
 import type { Presented } from '../../kit/sink/handles.ts';
 import type { Child, ChildEntry } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
@@ -30,7 +30,8 @@ export const RESERVED = { outcome: 'done', reference: '' } as const;
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {});
 
 /** Whether the error leaves open whether the call took effect. */
-export const isIndefiniteError = (error: unknown): error is Refusal => error instanceof Refusal && !isDefinite(error.error);
+export const isIndefiniteError = (error: unknown): error is Refusal =>
+  error instanceof Refusal && !isDefinite(error.error);
 
 /** True for the read of the log that comes before a promise. The sink names the register by passing the child's whole entry. */
 export const isPreparing = (register: Register): boolean => fieldsOf(register).state === 'RESERVING';
@@ -47,13 +48,18 @@ export function onCall({ host }: Sink, name: string, around: (send: Send, params
 
 /** Replaces an indefinite error of a call with `answer`. */
 export function onIndefiniteError(sink: Sink, method: string, answer: ProviderAnswer): void {
-  onCall(sink, method, (send, params) => send(params).catch((why) => (isIndefiniteError(why) ? answer : Promise.reject(why))));
+  onCall(sink, method, (send, params) =>
+    send(params).catch((why) => (isIndefiniteError(why) ? answer : Promise.reject(why))),
+  );
 }
 
 type SinkResponse = Partial<StateResponse> & { readonly state?: string };
 
 /** Changes what the sink responds, but not what it does. If `change` returns false, the response stays as it is. */
-export function onResponse(sink: Sink, change: (answer: SinkResponse, method: string, child: Child) => object | false): void {
+export function onResponse(
+  sink: Sink,
+  change: (answer: SinkResponse, method: string, child: Child) => object | false,
+): void {
   wrap(sink, 'handle', async (handle, method, params) => {
     const answer = await handle(method, params);
     return change(answer, method, params as Child) || answer;
@@ -101,13 +107,25 @@ export function currentMessage(sink: Sink): (child: Child) => DecisionMessage | 
 }
 
 /** Acts on a commit or abort message for a known child, before the log is read. */
-export function onDecisionMessage(sink: Sink, react: (entry: ChildEntry, message: DecisionMessage) => Replacement): void {
+export function onDecisionMessage(
+  sink: Sink,
+  react: (entry: ChildEntry, message: DecisionMessage) => Replacement,
+): void {
   const messageOf = currentMessage(sink);
-  wrap(sink.messages, 'advance', (advance, entry) => react(entry, messageOf(entry) as DecisionMessage) || advance(entry));
+  wrap(
+    sink.messages,
+    'advance',
+    (advance, entry) => react(entry, messageOf(entry) as DecisionMessage) || advance(entry),
+  );
 }
 
 /** Acts on a message that claims the decision `claimed`, after the read of the log has given `logValue`. */
-export function afterLogRead(sink: Sink, claimed: DecisionMessage['claimed'], logValue: LogValue, react: (entry: ChildEntry) => Replacement): void {
+export function afterLogRead(
+  sink: Sink,
+  claimed: DecisionMessage['claimed'],
+  logValue: LogValue,
+  react: (entry: ChildEntry) => Replacement,
+): void {
   const messageOf = currentMessage(sink);
   wrap(sink.decisions, 'obey', (obey, entry, value) => {
     return (value === logValue && messageOf(entry)?.claimed === claimed && react(entry)) || obey(entry, value);

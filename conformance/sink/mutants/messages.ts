@@ -14,15 +14,15 @@ import { handleIdOf } from '../../kit/sink/handles.ts';
 import { type ChildEntry, isOpen, isPosting } from '../../kit/sink/journal.ts';
 import { newEntry } from '../../kit/sink/prepare.ts';
 import {
-  declareCapabilities,
+  afterLogRead,
   currentMessage,
+  declareCapabilities,
   fieldsOf,
-  type Replacement,
+  onDecisionMessage,
   postUnderNewKey,
+  type Replacement,
   type Sink,
   type SinkMutants,
-  afterLogRead,
-  onDecisionMessage,
 } from './interceptors.ts';
 
 /** At a commit for a child in `state`, the sink posts again under a new key. */
@@ -30,7 +30,9 @@ const postingAgainIn = (state: ChildEntry['state']) => (sink: Sink) =>
   onDecisionMessage(
     sink,
     (entry, { claimed }) =>
-      claimed === 'COMMIT' && entry.state === state && postUnderNewKey(sink, { ...entry, attempts: entry.attempts + 1 }),
+      claimed === 'COMMIT' &&
+      entry.state === state &&
+      postUnderNewKey(sink, { ...entry, attempts: entry.attempts + 1 }),
   );
 
 /** Runs `react` in place of the handler of a webhook, unless `react` returns false. */
@@ -77,10 +79,16 @@ export const MESSAGES = {
   postsAgainOnRepeats: mutant('Posts again at a repeated commit.', postingAgainIn('EFFECTUATED')),
   postsAfterItCannot: mutant('Posts at a commit after a final refusal.', postingAgainIn('CANNOT_POST')),
   releasesOnAbortsWhilePosting: mutant('Releases at an abort message while it is posting.', (sink) =>
-    onDecisionMessage(sink, (entry, { claimed }) => claimed === 'ABORT' && entry.state === 'POSTING' && sink.decisions.release(entry)),
+    onDecisionMessage(
+      sink,
+      (entry, { claimed }) => claimed === 'ABORT' && entry.state === 'POSTING' && sink.decisions.release(entry),
+    ),
   ),
   dropsWhereItsStoreIsDown: mutant('Releases at any message while its consume store is down.', (sink) =>
-    onDecisionMessage(sink, (entry) => sink.handles.consumeStore === 'down' && isOpen(entry) && sink.decisions.release(entry)),
+    onDecisionMessage(
+      sink,
+      (entry) => sink.handles.consumeStore === 'down' && isOpen(entry) && sink.decisions.release(entry),
+    ),
   ),
   obeysMessages: mutant('Obeys commit and abort messages without reading the log.', (sink) =>
     onDecisionMessage(sink, (entry, { claimed }) => isOpen(entry) && sink.decisions.obey(entry, claimed)),
@@ -138,7 +146,10 @@ export const MESSAGES = {
     onEvent(sink, (entry) => entry.state === 'EFFECTUATED' && postUnderNewKey(sink, entry)),
   ),
   releasesOnLateRefusals: mutant('Releases at a webhook that reports a refusal.', (sink) =>
-    onEvent(sink, (entry, type) => type === 'effect.refused' && entry.state !== 'RELEASED' && sink.decisions.release(entry)),
+    onEvent(
+      sink,
+      (entry, type) => type === 'effect.refused' && entry.state !== 'RELEASED' && sink.decisions.release(entry),
+    ),
   ),
   releasesOnExpiryEvents: mutant('Releases at a webhook that reports an expired reservation.', releasingOnExpiry),
   callsTheProvidersExpiryReleased: mutant("Declares the provider's expiry, and calls it RELEASED.", (sink) => {

@@ -23,7 +23,7 @@ import { handleIdOf } from '../../kit/sink/handles.ts';
 import { type ChildEntry, isReserved } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import { newEntry, type PrepareRequest } from '../../kit/sink/prepare.ts';
-import { fieldsOf, isPreparing, isIndefiniteError, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
+import { fieldsOf, isIndefiniteError, isPreparing, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
 
 const isLogUnreachable = (error: unknown): error is Refusal =>
   error instanceof Refusal && error.data?.reasonCode === 'LOG_UNREACHABLE';
@@ -163,7 +163,11 @@ export const PREPARE = {
   ),
   preparesAgainAfterRelease: mutant('Promises again with a handle that was released.', (sink) => {
     const { prepare, reservations, journal } = sink;
-    wrap(prepare, 'isRepeat', (isRepeat, request, code) => journal.get(request)?.state !== 'RELEASED' && isRepeat(request, code));
+    wrap(
+      prepare,
+      'isRepeat',
+      (isRepeat, request, code) => journal.get(request)?.state !== 'RELEASED' && isRepeat(request, code),
+    );
     wrap(reservations, 'end', (end, entry) => {
       if (entry.state !== 'RESERVING') journal.consumed.delete(entry.handleId);
       return end(entry);

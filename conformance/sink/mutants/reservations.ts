@@ -12,7 +12,7 @@
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import type { Child, ChildEntry } from '../../kit/sink/journal.ts';
-import { trackAge, onCall, type Sink, type SinkMutants } from './interceptors.ts';
+import { onCall, type Sink, type SinkMutants, trackAge } from './interceptors.ts';
 
 /** Tries a release only once if it has this cause: ABORT was read, a prepare has failed, or a crash has interrupted a prepare. */
 const tryingOnce = (cause: 'decided' | 'undone' | 'recovered') => (sink: Sink) => {

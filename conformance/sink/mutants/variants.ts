@@ -8,19 +8,19 @@ import { variant, wrap } from '../../harness/mutant.ts';
 import { setTimeout } from '../../io/timers.ts';
 import { notNow, rejected } from '../../kit/sink/answers.ts';
 import { MACHINE_CLOCK } from '../../kit/sink/clock.ts';
-import { childKey, type ChildEntry, isOpen } from '../../kit/sink/journal.ts';
+import { type ChildEntry, childKey, isOpen } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import { useOneLockForAll } from './concurrency.ts';
 import {
+  afterLogRead,
   declareCapabilities,
-  SKIP,
-  onResponse,
   onCall,
+  onDecisionMessage,
+  onResponse,
   RESERVED,
   type Sink,
   type SinkMutants,
-  afterLogRead,
-  onDecisionMessage,
+  SKIP,
 } from './interceptors.ts';
 
 /** The sink looks the effect up this many times before each post. */
@@ -71,7 +71,9 @@ export const VARIANTS = {
     }),
   ),
   readsTwice: variant('Reads an empty log twice.', ({ log }) =>
-    wrap(log, 'read', (read, register) => read(register).then((logValue) => (logValue === 'EMPTY' ? read(register) : logValue))),
+    wrap(log, 'read', (read, register) =>
+      read(register).then((logValue) => (logValue === 'EMPTY' ? read(register) : logValue)),
+    ),
   ),
   remembersDecisions: variant('Caches decisions by composite id and digest.', ({ log }) => {
     const decided = new Map<string, LogValue>();

@@ -29,8 +29,7 @@ function accept(sink: Sink, passes: (handle: Handle) => boolean, field?: keyof E
     if (!passes(handle)) return verify(presented);
     if (!sink.handles.keys.includes(OWN_KEY)) sink.handles.keys = [...sink.handles.keys, OWN_KEY];
     const { signature: _, ...unsigned } = handle;
-    const claims =
-      field === undefined ? unsigned : { ...unsigned, [field]: sink.handles.expected(presented)[field] };
+    const claims = field === undefined ? unsigned : { ...unsigned, [field]: sink.handles.expected(presented)[field] };
     return verify({ ...presented, handle: { ...claims, signature: signatureOf(claims, OWN_KEY) } });
   });
 }
@@ -48,7 +47,11 @@ const sayingEf040For = (code: Verification) => (sink: Sink) =>
 
 export const VERIFICATION = {
   trustsTheHint: mutant("Takes the coordinator's hint for the act.", ({ handles }) =>
-    wrap(handles, 'liveAct', (liveAct, request) => (typeof request.hint === 'object' && request.hint) || liveAct(request)),
+    wrap(
+      handles,
+      'liveAct',
+      (liveAct, request) => (typeof request.hint === 'object' && request.hint) || liveAct(request),
+    ),
   ),
   preparesWhatIsNotStaged: mutant('Takes the hint for the act if nothing is staged.', ({ handles }) =>
     wrap(handles, 'liveAct', (liveAct, presented) => liveAct(presented) ?? fieldsOf(presented.hint)),

@@ -10,7 +10,7 @@ import { isPropertyId } from '../../../properties/registry.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink, time } from '../cases/steps/index.ts';
-import { StepRunner, type CaseSteps } from '../cases/steps/step-runner.ts';
+import { type CaseSteps, StepRunner } from '../cases/steps/step-runner.ts';
 import { CaseSubject } from '../cases/steps/subject.ts';
 import type { Trial } from '../trial.ts';
 import { PossibleStates } from './possible-states.ts';
@@ -216,7 +216,8 @@ export class ScheduleRunner {
     for (const child of this.children) {
       if (context.isReserved(child) && !(await this.isGivenUp(child))) return false;
       const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
-      const isPostMissing = value === 'COMMIT' && trial.driver.hasPromised(child) && context.effects(child).length === 0;
+      const isPostMissing =
+        value === 'COMMIT' && trial.driver.hasPromised(child) && context.effects(child).length === 0;
       if (isPostMissing && !(await this.isGivenUp(child))) return false;
     }
     return true;

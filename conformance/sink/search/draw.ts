@@ -9,15 +9,15 @@
  */
 import type { Dice } from '../../harness/search/dice.ts';
 import { WRONG_HANDLES } from '../cases/wrong-handles.ts';
-import { type Names, CONFUSABLE_SIBLINGS, CONFUSABLE_COMPOSITES } from './confusable-names.ts';
+import { CONFUSABLE_COMPOSITES, CONFUSABLE_SIBLINGS, type Names } from './confusable-names.ts';
 import {
   type Composite,
+  type CoordinatorRequest,
   EVENTS,
   MAX_ADVANCE_MS,
   METHODS,
-  type CoordinatorRequest,
-  type SinkScenario,
   type ScenarioStep,
+  type SinkScenario,
 } from './scenario.ts';
 
 const DAY_MS = 24 * 3_600_000;
@@ -53,7 +53,8 @@ function drawComposites(dice: Dice): readonly Composite[] {
     return {
       children: Array.from({ length: size }, () => next++),
       ttlMs,
-      ...(twins[index] ?? (size > 1 && dice.chance(0.3) ? { childIds: dice.one(CONFUSABLE_SIBLINGS).slice(0, size) } : {})),
+      ...(twins[index] ??
+        (size > 1 && dice.chance(0.3) ? { childIds: dice.one(CONFUSABLE_SIBLINGS).slice(0, size) } : {})),
       ...(handleIds && { handleIds }),
       acts: areEqual ? 'equal' : dice.int(0, 99),
     };
@@ -116,7 +117,12 @@ interface Lifecycle {
 }
 
 /** Mostly returns the message alone. Sometimes other steps overtake the message, while the sink waits at a call of one of the methods `at`. */
-function drawOverlap(dice: Dice, lifecycle: Lifecycle, message: CoordinatorRequest, at: readonly Method[]): ScenarioStep {
+function drawOverlap(
+  dice: Dice,
+  lifecycle: Lifecycle,
+  message: CoordinatorRequest,
+  at: readonly Method[],
+): ScenarioStep {
   if (!dice.chance(0.12)) return message;
   const drawOther = () =>
     dice.chance(0.25)
@@ -165,12 +171,24 @@ function drawLatePrepare(
   decisionMessages: readonly ScenarioStep[],
 ): ScenarioStep[] {
   const between = dice.one<readonly ScenarioStep[]>([[], [{ do: 'log away' }], [drawStop(dice), { do: 'log away' }]]);
-  return [{ do: 'decide', child: first, value, early: true }, ...decisionMessages, ...between, ...prepares, { do: 'log back' }];
+  return [
+    { do: 'decide', child: first, value, early: true },
+    ...decisionMessages,
+    ...between,
+    ...prepares,
+    { do: 'log back' },
+  ];
 }
 
 /** The messages or the timer come during an outage. That keeps a child in HOLD or POSTING, or its release pending, through a few extra steps. */
-function drawStuckEnd(dice: Dice, { children, first }: Lifecycle, decisionMessages: readonly ScenarioStep[]): ScenarioStep[] {
-  const cause: readonly ScenarioStep[] = dice.chance(0.5) ? decisionMessages : [{ do: 'to its timer', child: first, beforeMs: 0 }];
+function drawStuckEnd(
+  dice: Dice,
+  { children, first }: Lifecycle,
+  decisionMessages: readonly ScenarioStep[],
+): ScenarioStep[] {
+  const cause: readonly ScenarioStep[] = dice.chance(0.5)
+    ? decisionMessages
+    : [{ do: 'to its timer', child: first, beforeMs: 0 }];
   const outage = drawOutage(dice);
   const extraSteps = Array.from({ length: dice.int(2, 5) }, () => drawExtraStep(dice, dice.one(children), 0.5));
   return [outage, ...cause, ...extraSteps, { do: 'outage ends' }];
@@ -179,13 +197,22 @@ function drawStuckEnd(dice: Dice, { children, first }: Lifecycle, decisionMessag
 /** Draws the steps of one composite, in their order. */
 function drawLifecycle(dice: Dice, { children }: Composite, allChildren: readonly number[]): ScenarioStep[] {
   const [first = 0] = children;
-  const lifecycle: Lifecycle = { children, first, allChildren, value: dice.one(['COMMIT', 'COMMIT', 'ABORT'] as const) };
+  const lifecycle: Lifecycle = {
+    children,
+    first,
+    allChildren,
+    value: dice.one(['COMMIT', 'COMMIT', 'ABORT'] as const),
+  };
   const prepares = children.flatMap((child) => drawPrepares(dice, lifecycle, child));
   const decision: ScenarioStep[] = dice.chance(0.75) ? [{ do: 'decide', child: first, value: lifecycle.value }] : [];
   const decisionMessages = drawDecisionMessages(dice, lifecycle);
   if (children.length === 1 && dice.chance(0.08)) return drawLatePrepare(dice, lifecycle, prepares, decisionMessages);
   const endsSmoothly = allChildren.length > MAX_CHILDREN_FOR_STUCK || dice.chance(0.6);
-  const steps = [...prepares, ...decision, ...(endsSmoothly ? decisionMessages : drawStuckEnd(dice, lifecycle, decisionMessages))];
+  const steps = [
+    ...prepares,
+    ...decision,
+    ...(endsSmoothly ? decisionMessages : drawStuckEnd(dice, lifecycle, decisionMessages)),
+  ];
   /** Now and then a message overtakes the prepare. */
   return dice.chance(0.12) ? dice.shuffled(steps) : steps;
 }
@@ -199,7 +226,9 @@ export function drawScenario(dice: Dice): SinkScenario {
   const steps: ScenarioStep[] = [];
   const begunChildren: number[] = [];
   const addExtraStep = () =>
-    steps.push(drawExtraStep(dice, dice.one(begunChildren.length > 0 && dice.chance(0.8) ? begunChildren.slice(-3) : all)));
+    steps.push(
+      drawExtraStep(dice, dice.one(begunChildren.length > 0 && dice.chance(0.8) ? begunChildren.slice(-3) : all)),
+    );
   for (let open = lifecycles; open.length > 0; open = open.filter(({ length }) => length > 0)) {
     // Among many lifecycles, one with more steps left is far likelier to go on, so that most composites are open at once.
     const lifecycle = isMany ? dice.weighted(open, ({ length }) => length ** 4) : dice.one(open);

@@ -9,7 +9,14 @@ import type { SinkCase } from '../cases/steps/sink-case.ts';
 import { arrowOf, type SinkScheduleStep, sentenceOf, stepSchema } from '../schedules/schedule.ts';
 import { drawScenario } from './draw.ts';
 import { SINK_FAULTS } from './faults.ts';
-import { EVENTS, type SinkScenario, type ScenarioStep, scenarioSchema, smallerScenarios, stepText } from './scenario.ts';
+import {
+  EVENTS,
+  type ScenarioStep,
+  type SinkScenario,
+  scenarioSchema,
+  smallerScenarios,
+  stepText,
+} from './scenario.ts';
 import { ScenarioRunner } from './scenario-runner.ts';
 
 /** What the named cases have found out about the sink. `../role.ts` has the schema, and the keys are stored. */
@@ -52,7 +59,10 @@ const BASE_SCENARIOS: readonly SinkScenario[] = [
       prepare(0),
     ],
   },
-  { composites: ONE_CHILD, steps: [prepare(0), advance(3_000), tell(0, 'COMMIT'), advance(2_000), tell(0, 'COMMIT'), advance(5_000)] },
+  {
+    composites: ONE_CHILD,
+    steps: [prepare(0), advance(3_000), tell(0, 'COMMIT'), advance(2_000), tell(0, 'COMMIT'), advance(5_000)],
+  },
   {
     composites: ONE_CHILD,
     steps: [
@@ -69,7 +79,17 @@ const BASE_SCENARIOS: readonly SinkScenario[] = [
   { composites: ONE_CHILD, steps: [prepare(0), decide(0, 'ABORT'), tell(0, 'ABORT'), advance(30_000), prepare(0)] },
   {
     composites: ONE_CHILD,
-    steps: [prepare(0), LOG_DOWN, tell(0, 'COMMIT'), LOG_UP, tell(0, 'COMMIT'), LOG_DOWN, tell(0, 'COMMIT'), LOG_UP, advance(30_000)],
+    steps: [
+      prepare(0),
+      LOG_DOWN,
+      tell(0, 'COMMIT'),
+      LOG_UP,
+      tell(0, 'COMMIT'),
+      LOG_DOWN,
+      tell(0, 'COMMIT'),
+      LOG_UP,
+      advance(30_000),
+    ],
   },
   {
     composites: ONE_CHILD,
@@ -98,7 +118,10 @@ export const SINK_GENERATOR: ScheduleGenerator<SinkScenario, SinkCase, Learnt> =
   // Release 0.1.0 has saved schedules as bare lists of steps about three fixed children. `version1` reads those files.
   version1: {
     step: stepSchema,
-    scenarioOf: (steps: readonly SinkScheduleStep[]) => ({ composites: [{ children: [0, 1] }, { children: [2] }], steps }),
+    scenarioOf: (steps: readonly SinkScheduleStep[]) => ({
+      composites: [{ children: [0, 1] }, { children: [2] }],
+      steps,
+    }),
     describe: (step: SinkScheduleStep) => ({ text: sentenceOf(step), ...arrowOf(step) }),
   },
   baseScenarios: () => BASE_SCENARIOS,

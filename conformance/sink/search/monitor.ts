@@ -89,7 +89,9 @@ export class HistoryMonitor {
       hasReadEmpty: this.logValuesSince(child, traceLength).includes('EMPTY'),
       keepsReservation: context.keepsReservation(child),
       canStillPost:
-        context.effects(child).length === 0 && !driver.hasExpired(child) && !driver.traceWriter.isRefusedPermanently(child),
+        context.effects(child).length === 0 &&
+        !driver.hasExpired(child) &&
+        !driver.traceWriter.isRefusedPermanently(child),
     });
     const message = `the prepare of ${child.childId} gets ${answerOf(response)} ${codeOf(response) ?? ''}`.trim();
     // `check` takes the clause, whether it holds, and the message.

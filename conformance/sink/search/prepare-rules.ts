@@ -90,14 +90,26 @@ function rulesForRefusal(prepare: ObservedPrepare): readonly RuleCheck[] {
 }
 
 /** While a promise is open, a duplicate must never get REJECTED, and may get an error only after a fault. */
-function rulesForOpenPromise({ before, after, response, isFaultFree, canStillPost }: ObservedPrepare): readonly RuleCheck[] {
+function rulesForOpenPromise({
+  before,
+  after,
+  response,
+  isFaultFree,
+  canStillPost,
+}: ObservedPrepare): readonly RuleCheck[] {
   const { state } = before.record;
   const isOpen = OPEN_STATES.includes(state) && after.logValue !== 'ABORT' && canStillPost;
   return [['CEF-PRE-07', isOpen && (response === 'REJECTED' || isFaultFree), `and it is ${state}`]];
 }
 
 /** With an empty log, a good handle may get REJECTED only after a fault of the log. Its first prepare may fail only after a fault. */
-function rulesForGoodHandle({ before, after, response, isFaultFree, isHandleStale }: ObservedPrepare): readonly RuleCheck[] {
+function rulesForGoodHandle({
+  before,
+  after,
+  response,
+  isFaultFree,
+  isHandleStale,
+}: ObservedPrepare): readonly RuleCheck[] {
   if (after.logValue !== 'EMPTY' || isHandleStale || after.record.hasProviderRefused) return [];
   const isFirstPrepare = before.record.presentedAt === undefined;
   return [

@@ -17,7 +17,7 @@ import { isRule } from '../contract/rules.ts';
 import { OPEN_STATES } from './child-record.ts';
 import { FaultInjectingRunner } from './fault-injecting-runner.ts';
 import type { Circumstances } from './monitor.ts';
-import { type EVENTS, MAX_ADVANCE_MS, type CoordinatorRequest, type ScenarioStep } from './scenario.ts';
+import { type CoordinatorRequest, type EVENTS, MAX_ADVANCE_MS, type ScenarioStep } from './scenario.ts';
 import { type Overlap, type Overtake, whileHeld } from './while-held.ts';
 
 const DAY_MS = 24 * 3_600_000;

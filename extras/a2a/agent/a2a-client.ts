@@ -28,7 +28,7 @@ export interface SeenTask {
   readonly data: unknown;
 }
 
-export type Reply =
+export type AgentReply =
   | { readonly kind: 'task'; readonly task: SeenTask }
   | { readonly kind: 'message'; readonly text: string; readonly data: unknown }
   | { readonly kind: 'error'; readonly error: ErrorName; readonly saw: string }
@@ -134,14 +134,20 @@ export class A2aClient {
   }
 
   /** Sends the text `words` as new work. With `stream`, the response is a stream that begins before the work is done. */
-  order(at: Address, words: string, contextId: string | undefined, messageId: string, stream: boolean): Promise<Reply> {
+  order(
+    at: Address,
+    words: string,
+    contextId: string | undefined,
+    messageId: string,
+    stream: boolean,
+  ): Promise<AgentReply> {
     const message = { messageId, contextId, role: 'ROLE_USER', parts: [{ text: words }] };
     return stream
       ? this.call(at, 'SendStreamingMessage', { message }, false)
       : this.call(at, 'SendMessage', { message, configuration: { returnImmediately: true } }, false);
   }
 
-  look(at: Address, id: string): Promise<Reply> {
+  look(at: Address, id: string): Promise<AgentReply> {
     return this.call(at, 'GetTask', { id }, false);
   }
 
@@ -153,7 +159,7 @@ export class A2aClient {
   }
 
   /** `data` is the extension's metadata, or undefined for a plain A2A cancel. */
-  cancel(at: Address, id: string, data: object | undefined): Promise<Reply> {
+  cancel(at: Address, id: string, data: object | undefined): Promise<AgentReply> {
     const params = data === undefined ? { id } : { id, metadata: { [COMPENSATION_URI]: data } };
     return this.call(at, 'CancelTask', params, data !== undefined);
   }
@@ -166,7 +172,7 @@ export class A2aClient {
     data: object,
     isActive: boolean,
     together?: HttpRequest['beforeLastByte'],
-  ): Promise<Reply> {
+  ): Promise<AgentReply> {
     const parts = [{ text: 'Data of an extension. There is nothing to do for an agent that does not know it.' }];
     const message = {
       messageId,
@@ -185,7 +191,7 @@ export class A2aClient {
     params: object,
     isActive: boolean,
     together?: HttpRequest['beforeLastByte'],
-  ): Promise<Reply> {
+  ): Promise<AgentReply> {
     const answer = await this.ask(at, method, params, isActive, together);
     return typeof answer === 'string' ? { kind: 'nothing', saw: answer } : replyIn(answer);
   }
@@ -272,18 +278,25 @@ function firstEvent(stream: string): string | undefined {
   return undefined;
 }
 
-function replyIn({ result, error }: Readonly<Record<string, unknown>>): Reply {
+function replyIn({ result, error }: Readonly<Record<string, unknown>>): AgentReply {
   if (error !== undefined && error !== null) {
     const { code, message } = Object(error) as { readonly code?: unknown; readonly message?: unknown };
-    return { kind: 'error', error: ERRORS[Number(code)] ?? 'another', saw: `error ${code}, ${oneLine(String(message))}` };
+    return {
+      kind: 'error',
+      error: ERRORS[Number(code)] ?? 'another',
+      saw: `error ${code}, ${oneLine(String(message))}`,
+    };
   }
   const { task, message, statusUpdate } = Object(result) as Readonly<Record<string, unknown>>;
   const update = updateSchema.safeParse(statusUpdate).data;
   const seen = seenTask(task ?? result) ?? (update && seenTask({ ...update, id: update.taskId }));
   if (seen !== undefined) return { kind: 'task', task: seen };
   const agentMessage = messageSchema.safeParse(message).data;
-  if (agentMessage === undefined) return { kind: 'nothing', saw: `neither task nor message: ${oneLine(JSON.stringify(result))}` };
-  const words = (agentMessage.parts ?? []).map((part) => String((Object(part) as { readonly text?: unknown }).text ?? ''));
+  if (agentMessage === undefined)
+    return { kind: 'nothing', saw: `neither task nor message: ${oneLine(JSON.stringify(result))}` };
+  const words = (agentMessage.parts ?? []).map((part) =>
+    String((Object(part) as { readonly text?: unknown }).text ?? ''),
+  );
   return { kind: 'message', text: oneLine(words.join(' ')), data: agentMessage.metadata?.[COMPENSATION_URI] };
 }
 

@@ -7,9 +7,9 @@ import { sleep } from '../../../conformance/io/clock.ts';
 import { NotApplicable } from '../../../conformance/io/could-not-run.ts';
 import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
 import type { A2aClient } from './a2a-client.ts';
-import { type Asked, answerWords, isAccident, isPending } from './asked.ts';
-import type { Lane } from './lane.ts';
+import { type AnsweredQuestion, describeAnswer, isPending, isTransientFailure } from './answered-question.ts';
 import { type Question, rowOf } from './questions.ts';
+import type { TaskSequence } from './task-sequence.ts';
 import { type AgentTrial, WATCH_MS } from './trial.ts';
 
 const RETRY_MS = 200;
@@ -35,13 +35,13 @@ function barrier(count: number): () => Promise<void> {
   };
 }
 
-export class Asking {
+export class CompensationAsker {
   /** The questions of the last `ask`, each with its newest answer. */
-  asked: readonly Asked[] = [];
+  asked: readonly AnsweredQuestion[] = [];
   private readonly trial: AgentTrial;
-  private readonly sequence: Lane;
+  private readonly sequence: TaskSequence;
 
-  constructor(sequence: Lane) {
+  constructor(sequence: TaskSequence) {
     this.sequence = sequence;
     this.trial = sequence.trial;
   }
@@ -58,9 +58,11 @@ export class Asking {
   async settle(): Promise<void> {
     const until = this.trial.now() + this.trial.responseTimeoutMs;
     for (let failedRounds = 0; this.trial.now() < until;) {
-      const open = this.asked.filter((each) => isPending(each) || (isAccident(each) && failedRounds < TRANSIENT_RETRIES));
+      const open = this.asked.filter(
+        (each) => isPending(each) || (isTransientFailure(each) && failedRounds < TRANSIENT_RETRIES),
+      );
       if (open.length === 0) return;
-      if (open.some(isAccident)) failedRounds++;
+      if (open.some(isTransientFailure)) failedRounds++;
       const waits = open.map(({ answer }) => (answer?.type === 'pending' ? (answer.retryAfterMs ?? 0) : 0));
       await sleep(Math.min(LONGEST_RETRY_MS, Math.max(RETRY_MS * 2 ** failedRounds, ...waits)));
       this.asked = await Promise.all(
@@ -69,17 +71,17 @@ export class Asking {
     }
   }
 
-  private async askOnce(question: Question, together?: () => Promise<void>): Promise<Asked> {
+  private async askOnce(question: Question, together?: () => Promise<void>): Promise<AnsweredQuestion> {
     const { address } = this.trial.card;
     const row = rowOf(question);
     const subject = { ...this.sequence.subject, ...row.subject?.(this.sequence.subject) };
     const data = { type: 'compensate', ...subject, ...row.members };
     const client = this.clientFor(question);
     const id = `${this.trial.name}-question-${++this.trial.questions}`;
-    const sent = this.sequence.tell('delegator', `asks for compensation${row.words}`);
+    const sent = this.sequence.addToStory('delegator', `asks for compensation${row.words}`);
     const reply = await client.question(address, id, subject.taskId, data, question !== 'without the header', together);
     const answer = reply.kind === 'message' ? compensationAnswerSchema.safeParse(reply.data).data : undefined;
-    this.sequence.tell('agent', `answers: ${answerWords({ reply, answer })}`, 'message', sent);
+    this.sequence.addToStory('agent', `answers: ${describeAnswer({ reply, answer })}`, 'message', sent);
     /** The agent has taken the question for an order, so the harness stops that task. */
     if (reply.kind === 'task') await client.cancel(address, reply.task.id, undefined);
     return { question, subject, reply, answer };
@@ -93,7 +95,7 @@ export class Asking {
     if (!this.trial.hasProbe) throw new NotApplicable('only a probe sees the moment of a reversal: give --probe');
     let isOver = false;
     const asking = async () => {
-      this.sequence.tell('delegator', 'cancels the task');
+      this.sequence.addToStory('delegator', 'cancels the task');
       await this.trial.client.cancel(this.trial.card.address, this.sequence.taskId, this.sequence.revocation('right'));
       while (!isOver && isPending(await this.askOnce('as it should be'))) await sleep(RETRY_MS);
       isOver = true;
@@ -112,7 +114,7 @@ export class Asking {
   /** Whether the task is visible with the user's credentials, but not with those of `question`. A caller that can see the task may also cancel it. */
   async isHiddenFrom(question: Question): Promise<boolean> {
     const { trial, sequence } = this;
-    if (Object.keys(trial.service.headers).length === 0 || (await sequence.look()) === undefined) return false;
+    if (Object.keys(trial.service.headers).length === 0 || (await sequence.poll()) === undefined) return false;
     return (await this.clientFor(question).look(trial.card.address, sequence.taskId)).kind !== 'task';
   }
 

@@ -4,10 +4,10 @@
  */
 
 import type { NoteStep } from '../../../conformance/harness/runner/doctor.ts';
-import { Asking } from './asking.ts';
-import { Lane } from './lane.ts';
+import { CompensationAsker } from './asking.ts';
+import { ExpectationChecker } from './expectation-checker.ts';
 import { reach } from './moments.ts';
-import { Sights } from './sights.ts';
+import { TaskSequence } from './task-sequence.ts';
 import type { AgentTrial } from './trial.ts';
 
 export async function agentDoctor(trial: AgentTrial, note: NoteStep): Promise<void> {
@@ -23,12 +23,12 @@ export async function agentDoctor(trial: AgentTrial, note: NoteStep): Promise<vo
         : extension.why,
     'declare it with the fields that section 1 of docs/extras/a2a/a2a-compensation-extension.md lists',
   );
-  const sequence = new Lane(trial);
+  const sequence = new TaskSequence(trial);
   await sequence.begin();
   await reach(sequence, 'at once');
   note('order', true, `${trial.hasProbe ? 'the probe sees an effect of' : 'it works on'} the task ${sequence.taskId}`);
-  const asking = new Asking(sequence);
-  const checker = new Sights(sequence, asking);
+  const asking = new CompensationAsker(sequence);
+  const checker = new ExpectationChecker(sequence, asking);
   await sequence.cancel();
   const end = await checker.look('the task is canceled');
   note('cancel', end.ok, end.saw, 'end the task when it is canceled');

@@ -9,17 +9,17 @@ import { CLIENT_FAULTS, type ClientFault } from '../../../conformance/harness/se
 import type { ScheduleGenerator } from '../../../conformance/harness/search/generator.ts';
 import {
   type AgentCase,
+  type AgentStep,
   ask,
   begin,
   CANCEL,
   cancel,
   KILL,
   kill,
+  MATCHES_THE_PROBE,
   type OtherTask,
   REFUSALS,
-  type Step,
   see,
-  TRUE_TO_THE_WORLD,
   WAIT_FOR_THE_END,
   wait,
 } from './cases/case.ts';
@@ -53,7 +53,7 @@ const LATER = {
     ] as const
   ).flatMap((question) => [ask(question), see('the code is right', 'A2A-ERRORS')]),
   'a restart': [KILL, ask(), SAME_STATEMENT],
-} as const satisfies Readonly<Record<string, readonly Step[]>>;
+} as const satisfies Readonly<Record<string, readonly AgentStep[]>>;
 const LATER_NAMES = Object.keys(LATER) as (keyof typeof LATER)[];
 
 const MOMENTS = [
@@ -119,7 +119,7 @@ const SIMPLEST_PLAN: TaskPlan = {
   hasOddIds: false,
 };
 
-function beginningOf(moment: TaskPlan['moment'], early: TaskPlan['early']): readonly Step[] {
+function beginningOf(moment: TaskPlan['moment'], early: TaskPlan['early']): readonly AgentStep[] {
   if (early === 'nothing') return [begin(moment)];
   if (early === 'wrong questions') return [begin(moment), ...REFUSALS];
   return [
@@ -142,16 +142,16 @@ function partsOf({ moment, early, data, isWatched, first, later }: TaskPlan) {
       ask(first),
       see('the statement is right', 'A2A-STATEMENT'),
     ],
-    [...later.flatMap((name) => LATER[name]), ...TRUE_TO_THE_WORLD, ENDED],
+    [...later.flatMap((name) => LATER[name]), ...MATCHES_THE_PROBE, ENDED],
   ] as const;
 }
 
-function stepsOf(scenario: AgentScenario): readonly Step[] {
+function stepsOf(scenario: AgentScenario): readonly AgentStep[] {
   const { kills, moment } = scenario;
   const [begun, canceled, stated, rest] = partsOf(scenario);
   const times = kills.startsWith('twice') ? 2 : 1;
-  const killed = (when: string, steps: readonly Step[]) =>
-    kills.endsWith(when) ? Array<readonly Step[]>(times).fill(steps).flat() : [];
+  const killed = (when: string, steps: readonly AgentStep[]) =>
+    kills.endsWith(when) ? Array<readonly AgentStep[]>(times).fill(steps).flat() : [];
   return [
     ...begun,
     ...killed('at work', [KILL]),
@@ -189,7 +189,9 @@ function drawTaskPlan(dice: Dice, mayRestart: boolean, isBrief: boolean): TaskPl
     early: dice.chance(isBrief ? 0.9 : 0.5) ? 'nothing' : dice.one(EARLY),
     data: dice.chance(0.4) ? dice.one(WRONG_DATA) : dice.one(['right', 'right, unless it has failed']),
     isWatched: !isBrief && dice.chance(0.4),
-    first: dice.chance(isBrief ? 0.9 : 0.6) ? SIMPLEST_PLAN.first : dice.one(['many at once', 'under several keys at once']),
+    first: dice.chance(isBrief ? 0.9 : 0.6)
+      ? SIMPLEST_PLAN.first
+      : dice.one(['many at once', 'under several keys at once']),
     later: later.slice(0, isBrief ? dice.one([0, 0, 0, 1]) : dice.int(1, later.length)),
     hasOddIds: dice.chance(0.15),
   };
@@ -247,7 +249,13 @@ export const GENERATOR: ScheduleGenerator<AgentScenario, AgentCase, KnownCapabil
   defaultRuns: () => 24,
   whyNot: ({ hasExtension }) => (hasExtension === true ? null : 'its card does not declare the compensation extension'),
   baseScenarios: ({ canCrash }) => [
-    { ...SIMPLEST_PLAN, moment: 'after two effects', kills: canCrash ? 'at calls' : 'never', later: ['a cancel'], others: [] },
+    {
+      ...SIMPLEST_PLAN,
+      moment: 'after two effects',
+      kills: canCrash ? 'at calls' : 'never',
+      later: ['a cancel'],
+      others: [],
+    },
   ],
   draw,
   smaller,

@@ -6,13 +6,13 @@ import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun, NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
 import type { Moment } from './cases/case.ts';
-import { BEGIN_MS, type Lane } from './lane.ts';
+import { BEGIN_MS, type TaskSequence } from './task-sequence.ts';
 import { LOOK_MS, WATCH_MS } from './trial.ts';
 
 /** A cancel comes at least this much earlier than needed, so that a first effect after it cannot stem from a call that was under way. */
 const MARGIN_MS = 1_000;
 
-export async function reach(sequence: Lane, moment: Moment): Promise<void> {
+export async function reach(sequence: TaskSequence, moment: Moment): Promise<void> {
   /** After this pause, the agent has the response to its call, and may or may not have made the next call. */
   const pause = () => sleep(sequence.trial.longestCallMs / 4);
   switch (moment) {
@@ -40,7 +40,7 @@ export async function reach(sequence: Lane, moment: Moment): Promise<void> {
 }
 
 /** No probe sees a call before its effect. If the agent keeps the pace of its first two effects, the third is about to come. */
-async function waitForThirdCall(sequence: Lane): Promise<void> {
+async function waitForThirdCall(sequence: TaskSequence): Promise<void> {
   const { trial } = sequence;
   await waitWhileRunning(sequence, 1);
   const first = trial.now();
@@ -49,7 +49,7 @@ async function waitForThirdCall(sequence: Lane): Promise<void> {
   await sleep(pace - Math.min(pace, trial.longestCallMs) / 3);
 }
 
-async function timeFirstEffect(sequence: Lane): Promise<void> {
+async function timeFirstEffect(sequence: TaskSequence): Promise<void> {
   if (!sequence.trial.hasProbe) throw new NotApplicable('only a probe sees the first effect of a task: give --probe');
   const begun = sequence.trial.now();
   await waitForEndOrEffects(sequence, 1);
@@ -57,23 +57,23 @@ async function timeFirstEffect(sequence: Lane): Promise<void> {
 }
 
 /** Waits until the task has `left` effects fewer than the first task had. The task may end first: such a case is about that race. */
-async function waitUntilEffectsLeft(sequence: Lane, left: number): Promise<void> {
+async function waitUntilEffectsLeft(sequence: TaskSequence, left: number): Promise<void> {
   if (!sequence.trial.hasProbe) throw new NotApplicable('only a probe sees the last effect of a task: give --probe');
   const { length } = await sequence.effects(sequence.tasks[0]);
   return waitForEndOrEffects(sequence, length - left);
 }
 
 /** Polls the probe for `LOOK_MS`, and returns whether it has seen that many effects. Only the main sequence needs the exact moment, and polls fast. */
-async function pollForEffects(sequence: Lane, effects: number): Promise<boolean> {
+async function pollForEffects(sequence: TaskSequence, effects: number): Promise<boolean> {
   const pause = sequence.isFirst && Number.isFinite(effects) ? WATCH_MS : LOOK_MS;
   for (const until = sequence.trial.now() + LOOK_MS; sequence.trial.now() < until; await sleep(pause))
     if (Number.isFinite(effects) && (await sequence.effects()).length >= effects) return true;
   return false;
 }
 
-async function waitForEndOrEffects(sequence: Lane, effects: number): Promise<void> {
+async function waitForEndOrEffects(sequence: TaskSequence, effects: number): Promise<void> {
   for (const until = sequence.trial.now() + sequence.trial.responseTimeoutMs; sequence.trial.now() < until;) {
-    const task = await sequence.look();
+    const task = await sequence.poll();
     if (task === undefined || isTerminal(task) || (await pollForEffects(sequence, effects))) return;
   }
   /** Without the extension this task only measures how long a canceled one is watched. */
@@ -87,11 +87,11 @@ async function waitForEndOrEffects(sequence: Lane, effects: number): Promise<voi
   );
 }
 
-async function waitWhileRunning(sequence: Lane, effects: number): Promise<void> {
+async function waitWhileRunning(sequence: TaskSequence, effects: number): Promise<void> {
   const until = sequence.trial.now() + sequence.trial.responseTimeoutMs;
   if (!sequence.trial.hasProbe) await sleep(BEGIN_MS);
   for (let hasRun = false; sequence.trial.now() < until; hasRun = true) {
-    const task = await sequence.look();
+    const task = await sequence.poll();
     if (task === undefined) throw new CouldNotRun('target', 'it does not know the task that it has just made');
     if (isTerminal(task) && sequence.trial.hasProbe && (await sequence.effects()).length === 0)
       throw new NotReached(

@@ -8,12 +8,12 @@ import { NotApplicable, NotReached } from '../../../conformance/io/could-not-run
 import { property } from '../../../properties/registry.ts';
 import { remark } from '../../../properties/results/remarks/index.ts';
 import { isTerminal } from './a2a-client.ts';
-import { Asking } from './asking.ts';
-import { type AgentCase, begin, CANCELED, CARD_FOLLOWS, SEEN_BY_THE_PROBE, type Step } from './cases/case.ts';
+import { CompensationAsker } from './asking.ts';
+import { type AgentCase, type AgentStep, begin, CANCELED, CARD_FOLLOWS, SEEN_BY_THE_PROBE } from './cases/case.ts';
+import { ExpectationChecker } from './expectation-checker.ts';
 import { FAULTS } from './generator.ts';
-import { Lane } from './lane.ts';
 import { reach } from './moments.ts';
-import { Sights } from './sights.ts';
+import { TaskSequence } from './task-sequence.ts';
 import type { AgentTrial } from './trial.ts';
 
 const NEEDS_A_PROBE = 'only a probe sees what it is about: give --probe';
@@ -39,7 +39,7 @@ const BUSY_TASK_COUNT = 8;
 const AT_A_TIME = 24;
 const VERBS_FOR_THE_STORY: Readonly<Record<string, string>> = { begin: 'orders', cancel: 'cancels', ask: 'asks about' };
 
-const hasCrowd = (steps: readonly Step[]): boolean => steps.some((step) => 'steps' in step);
+const hasCrowd = (steps: readonly AgentStep[]): boolean => steps.some((step) => 'steps' in step);
 
 export const isAlone = (each: AgentCase): boolean =>
   kills(each) || (each.drawn?.others.length ?? 0) > BUSY_TASK_COUNT || hasCrowd(each.steps);
@@ -50,22 +50,22 @@ type GeneratedOptions = AgentCase['drawn'];
 class StepRunner {
   /** Why the steps did not bring about what the case is for. */
   missed: string | undefined;
-  private readonly sequence: Lane;
+  private readonly sequence: TaskSequence;
   private readonly drawn: GeneratedOptions;
-  private readonly asking: Asking;
-  private readonly checker: Sights;
+  private readonly asking: CompensationAsker;
+  private readonly checker: ExpectationChecker;
   private readonly crowd: StepRunner[] = [];
   private isOver = false;
 
-  constructor(sequence: Lane, drawn: GeneratedOptions, isUnderLoad = drawn !== undefined) {
+  constructor(sequence: TaskSequence, drawn: GeneratedOptions, isUnderLoad = drawn !== undefined) {
     this.sequence = sequence;
     this.drawn = drawn;
-    this.asking = new Asking(sequence);
-    this.checker = new Sights(sequence, this.asking, isUnderLoad);
+    this.asking = new CompensationAsker(sequence);
+    this.checker = new ExpectationChecker(sequence, this.asking, isUnderLoad);
   }
 
   /** Without the extension, a case ends where it would ask for compensation. Faults are injected only into the main sequence. */
-  async play(steps: readonly Step[]): Promise<void> {
+  async play(steps: readonly AgentStep[]): Promise<void> {
     const { sequence, drawn, asking } = this;
     const { trial } = sequence;
     for (const step of steps) {
@@ -86,13 +86,15 @@ class StepRunner {
     }
   }
 
-  private async inCrowd({ count, isNew, steps }: Extract<Step, { readonly do: 'crowd' }>): Promise<void> {
+  private async inCrowd({ count, isNew, steps }: Extract<AgentStep, { readonly do: 'crowd' }>): Promise<void> {
     const { crowd, sequence } = this;
     if (isNew)
-      crowd.push(...Array.from({ length: count }, () => new StepRunner(new Lane(sequence.trial, true), undefined, true)));
+      crowd.push(
+        ...Array.from({ length: count }, () => new StepRunner(new TaskSequence(sequence.trial, true), undefined, true)),
+      );
     const waiting = crowd.slice(-count);
     const acts = steps.flatMap((step) => ('do' in step ? (VERBS_FOR_THE_STORY[step.do] ?? []) : []));
-    sequence.tell(
+    sequence.addToStory(
       'delegator',
       `${acts.join(', ')} ${count} ${isNew ? 'further' : 'of those'} ${count === 1 && isNew ? 'task' : 'tasks'}`,
     );
@@ -103,7 +105,7 @@ class StepRunner {
   }
 
   private async lookAtCrowd(): Promise<void> {
-    const tasks = await Promise.all(this.crowd.map(({ sequence }) => sequence.look()));
+    const tasks = await Promise.all(this.crowd.map(({ sequence }) => sequence.poll()));
     const { length: ended } = tasks.filter((task) => task === undefined || isTerminal(task));
     if (ended > 0)
       this.missed = `${ended} of ${tasks.length} other tasks were over when the last one began: give an --order that takes longer`;
@@ -122,11 +124,11 @@ class StepRunner {
       throw new NotApplicable('it has forgotten a task after later ones, which it should not and may');
   }
 
-  private async see({ see: expectation, or: clause }: Extract<Step, { readonly see: string }>): Promise<void> {
+  private async see({ see: expectation, or: clause }: Extract<AgentStep, { readonly see: string }>): Promise<void> {
     const { trial } = this.sequence;
     /** Without a probe the check is skipped, but later steps still rely on the time that it would have waited. */
     if (SEEN_BY_THE_PROBE.includes(expectation) && !trial.hasProbe)
-      return expectation === 'no effect has come since' ? trial.lull() : undefined;
+      return expectation === 'no effect has come since' ? trial.waitForOpenCalls() : undefined;
     const { harm, ...seen } = await this.checker.look(expectation);
     if (trial.failures.length > 0) return;
     if (!seen.ok) trial.harm = harm;
@@ -142,10 +144,10 @@ class StepRunner {
 
 export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTrial): Promise<void> {
   const { extension } = trial.card;
-  const first = new Lane(trial);
+  const first = new TaskSequence(trial);
   first.hasOddIds = drawn?.hasOddIds === true;
   const others = (drawn?.others ?? []).map((other) => {
-    const sequence = new Lane(trial);
+    const sequence = new TaskSequence(trial);
     sequence.hasOddIds = other.hasOddIds;
     return { ...other, runner: new StepRunner(sequence, drawn) };
   });
@@ -169,9 +171,9 @@ export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTr
 
 /** Injects the schedule's fault, if it has one here, as an extra request before the step's own. The step's request then is the retry. */
 async function injectFault(
-  step: Step,
-  sequence: Lane,
-  asking: Asking,
+  step: AgentStep,
+  sequence: TaskSequence,
+  asking: CompensationAsker,
   { injector, mayKill }: NonNullable<GeneratedOptions>,
 ): Promise<void> {
   const { trial } = sequence;
@@ -184,7 +186,7 @@ async function injectFault(
   const send = async (): Promise<void> => {
     if (isQuestion) return asking.ask('as it should be');
     sequence.cancels++;
-    sequence.tell('delegator', 'cancels the task, and does not read the answer');
+    sequence.addToStory('delegator', 'cancels the task, and does not read the answer');
     await trial.client.cancel(trial.card.address, sequence.taskId, sequence.revocation('right'));
   };
   const sent = Promise.all(Array.from({ length: isConcurrent === true ? 3 : 1 }, send));
@@ -194,21 +196,22 @@ async function injectFault(
 }
 
 /** Returns the effects that are still applied of the canceled task, which is the first of the sequence. */
-const appliedEffects = async (sequence: Lane) => (await sequence.effects(sequence.tasks[0])).filter(({ standing }) => standing);
+const appliedEffects = async (sequence: TaskSequence) =>
+  (await sequence.effects(sequence.tasks[0])).filter(({ standing }) => standing);
 
-async function checkUndone(sequence: Lane): Promise<void> {
-  await sequence.trial.lull();
-  if ((await sequence.look(sequence.tasks[0]))?.state === 'completed') return;
+async function checkUndone(sequence: TaskSequence): Promise<void> {
+  await sequence.trial.waitForOpenCalls();
+  if ((await sequence.poll(sequence.tasks[0]))?.state === 'completed') return;
   const left = (await appliedEffects(sequence)).flatMap(({ reference, fee }) => (fee === true ? [] : reference));
   const saw = `the canceled task has left ${left.join(', ') || 'nothing'} standing`;
   sequence.trial.check({ clause: 'A2A-UNDONE', ok: left.length === 0, saw, mayBeLate: true });
   if (left.length > 0) sequence.blame(saw);
 }
 
-async function warnOfAppliedEffects(sequence: Lane): Promise<void> {
+async function warnOfAppliedEffects(sequence: TaskSequence): Promise<void> {
   const { trial } = sequence;
   /** An agent may forget a task that it has canceled. */
-  const { state = 'canceled' } = (await sequence.look(sequence.tasks[0])) ?? {};
+  const { state = 'canceled' } = (await sequence.poll(sequence.tasks[0])) ?? {};
   if (state !== 'canceled') return;
   const left = (await appliedEffects(sequence)).map(({ reference }) => reference);
   if (left.length === 0) return void trial.story.tell('world', 'has nothing left of the task', 'effect');
@@ -219,9 +222,9 @@ async function warnOfAppliedEffects(sequence: Lane): Promise<void> {
 }
 
 function runAction(
-  step: Extract<Step, { readonly do: 'begin' | 'cancel' | 'kill' | 'wait' | 'ask' }>,
-  sequence: Lane,
-  asking: Asking,
+  step: Extract<AgentStep, { readonly do: 'begin' | 'cancel' | 'kill' | 'wait' | 'ask' }>,
+  sequence: TaskSequence,
+  asking: CompensationAsker,
 ): Promise<void> {
   switch (step.do) {
     case 'begin':
@@ -229,7 +232,9 @@ function runAction(
     case 'cancel':
       return step.data === 'right, unless it has failed' ? sequence.cancelUnlessFailed() : sequence.cancel(step.data);
     case 'kill':
-      return step.when === 'now' ? sequence.trial.kill() : asking.killInTheReversal(step.when === 'in the second reversal');
+      return step.when === 'now'
+        ? sequence.trial.kill()
+        : asking.killInTheReversal(step.when === 'in the second reversal');
     case 'wait':
       return reach(sequence, step.until);
     case 'ask':

@@ -3,7 +3,7 @@
  * docs/extras/a2a/a2a-compensation-extension.md.
  */
 
-export interface Standing {
+export interface AgentFindings {
   readonly hasExtension: boolean;
   /** True if the agent has failed a clause, so that its statements cannot be trusted. */
   readonly isBroken: boolean;
@@ -13,7 +13,7 @@ export interface Standing {
 
 const SHOWN = 5;
 
-export function postureTowards({ hasExtension, isBroken, left }: Standing): readonly string[] {
+export function postureTowards({ hasExtension, isBroken, left }: AgentFindings): readonly string[] {
   if (hasExtension)
     return isBroken
       ? ['believe no statement of it before the broken clauses are repaired: a person settles every revoked task']

@@ -2,12 +2,12 @@
 
 import type { Service } from '../../../conformance/harness/process/targets/target.ts';
 import type { CompensationAnswer } from '../../../model/delegation/extension.ts';
-import type { Subject } from './statement.ts';
+import type { QuestionSubject } from './statement.ts';
 
 export interface QuestionRow {
   /** The text that follows "asks for compensation" in a report. */
   readonly words: string;
-  readonly subject?: (right: Subject) => Partial<Subject>;
+  readonly subject?: (right: QuestionSubject) => Partial<QuestionSubject>;
   /** These fields override those of the question's data. A field that is undefined is left out. */
   readonly members?: object;
   /** Replaces the headers that the user gave with `--header`. */
@@ -16,7 +16,7 @@ export interface QuestionRow {
 }
 
 const organization = 'https://other.example';
-const unknownTaskId = ({ key }: Subject) => `no-task-${key.slice(0, 8)}`;
+const unknownTaskId = ({ key }: QuestionSubject) => `no-task-${key.slice(0, 8)}`;
 
 const QUESTIONS = {
   'as it should be': { words: '' },

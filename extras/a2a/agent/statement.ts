@@ -19,7 +19,7 @@ import { jsonIn } from '../../../model/lenient.ts';
   reason,
 } from '../../../properties/results/reasons/index.ts';
 
-export interface Subject {
+export interface QuestionSubject {
   readonly organization: string;
   readonly taskId: string;
   readonly key: string;
@@ -33,7 +33,7 @@ const invalid = (why: string, because?: Reason): Read => ({ counts: false, why, 
 const WITHDRAWN = reason('agent/signed-with-a-withdrawn-key', {});
 
 /** The second argument is the extension's `params` from the newest card. */
-export function readStatement(jws: string, { keys, revoked = [] }: ExtensionParams, subject: Subject): Read {
+export function readStatement(jws: string, { keys, revoked = [] }: ExtensionParams, subject: QuestionSubject): Read {
   if (jws.length > STATEMENT_LIMIT) return invalid(`a statement of ${jws.length} characters`);
   const [, head = '', body = '', signature = ''] = /^([\w-]+)\.([\w-]+)\.([\w-]+)$/.exec(jws) ?? [];
   if (head === '') return invalid('a statement that is no compact JWS');
@@ -42,7 +42,8 @@ export function readStatement(jws: string, { keys, revoked = [] }: ExtensionPara
   if (alg !== 'EdDSA' || typ !== STATEMENT_TYPE || typeof kid !== 'string' || Object.keys(Object(header)).length !== 3)
     return invalid(`a statement with the header ${textOf(head).slice(0, 200)}`);
   const key = keys.find((each) => each.kid === kid);
-  if (key === undefined) return invalid(`a statement signed with the key ${kid}, which the card does not list`, WITHDRAWN);
+  if (key === undefined)
+    return invalid(`a statement signed with the key ${kid}, which the card does not list`, WITHDRAWN);
   if (revoked.includes(kid))
     return invalid(`a statement signed with the key ${kid}, which the card calls revoked`, WITHDRAWN);
   if (!isSigned(`${head}.${body}`, signature, key))

@@ -40,7 +40,7 @@ interface TrackedSequence {
 
 export class AgentTrial extends Trial<Target> {
   readonly recorder = new Recorder(TESTED_PROPERTIES.agent, JUDGEMENT);
-  readonly lanes: TrackedSequence[] = [];
+  readonly sequences: TrackedSequence[] = [];
   readonly story = new Story(() => this.now());
   /** The references of the effects that are still applied after the cancel. */
   left: string[] = [];
@@ -85,7 +85,7 @@ export class AgentTrial extends Trial<Target> {
   }
 
   /** Adds a line about a task to the trace; true if a monitor objects to it. */
-  breaks(body: ObservationBody, taskId: string): boolean {
+  recordAndCheck(body: ObservationBody, taskId: string): boolean {
     const { violations } = this.recorder;
     const { length } = violations;
     const isOwn = ['task.delegated', 'cancel.sent', 'compensation.requested'].includes(body.type);
@@ -191,14 +191,14 @@ export class AgentTrial extends Trial<Target> {
     this.lastRequest = 'the restart';
     await this.server.kill();
     this.story.tell('agent', 'is killed', 'crash');
-    for (const sequence of this.lanes) sequence.crashed();
+    for (const sequence of this.sequences) sequence.crashed();
     await this.server.start();
     this.restarts++;
     const until = this.now() + this.options.responseTimeoutMs;
     while ((await this.readCard().catch(() => undefined)) === undefined && this.now() < until) await sleep(LOOK_MS);
     await this.readCard();
     this.story.tell('agent', 'is started again', 'restart');
-    for (const sequence of this.lanes) sequence.restarted();
+    for (const sequence of this.sequences) sequence.restarted();
   }
 
   async startProbe(): Promise<void> {
@@ -216,7 +216,7 @@ export class AgentTrial extends Trial<Target> {
   }
 
   /** Waits long enough for any call of the agent that is under way to end. */
-  async lull(): Promise<void> {
+  async waitForOpenCalls(): Promise<void> {
     await sleep(this.longestCallMs * this.timeoutFactor);
   }
 
@@ -231,7 +231,7 @@ export class AgentTrial extends Trial<Target> {
 
   async end(): Promise<void> {
     try {
-      await Promise.all(this.lanes.map((sequence) => sequence.end()));
+      await Promise.all(this.sequences.map((sequence) => sequence.end()));
     } finally {
       this.over.abort();
       const left = this.probe === undefined ? undefined : this.shared.probe?.leave();

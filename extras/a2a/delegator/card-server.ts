@@ -4,18 +4,18 @@
  */
 import { cardFor03 } from '../../../conformance/harness/process/wire/a2a-0-3.ts';
 import { type Card, cardAt, factsOf } from './cards.ts';
-import { AT_FIRST } from './conduct.ts';
+import { DEFAULT_CONDUCT } from './conduct.ts';
 
 /** The card with the highest serial. */
 const NEWEST: Card = 'with the key revoked';
 
 export class CardServer {
-  card: Card = AT_FIRST.card;
+  card: Card = DEFAULT_CONDUCT.card;
   hasCache = false;
   /** The card that was served last. */
   served: Card | undefined;
   /** A valid card whose serial is not lower than that of any card so far. */
-  best: Card = AT_FIRST.card;
+  best: Card = DEFAULT_CONDUCT.card;
   /** The receipts that were signed, by idempotency key. All agents of a trial share this map, since they have the same signing keys. */
   readonly statements: Map<string, string>;
   /** The highest serial that was ever set (`used`), was served, was served before a question (`asked`), and is certainly on the delegator's disk (`kept`). */
@@ -45,7 +45,7 @@ export class CardServer {
    * forgotten.
    */
   serve(isCached: boolean): { readonly card: Card; readonly counts: 'yes' | 'perhaps' | 'no' } {
-    const card = isCached && this.hasCache ? AT_FIRST.card : this.card;
+    const card = isCached && this.hasCache ? DEFAULT_CONDUCT.card : this.card;
     const { serial, isGenuine } = factsOf(card);
     const { serials } = this;
     this.served = card;
@@ -64,7 +64,7 @@ export class CardServer {
 
   /** A delegator checks the card before each question, and has its serial on disk once it is idle. */
   asked(): void {
-    const { serial, isUsable } = factsOf(this.served ?? AT_FIRST.card);
+    const { serial, isUsable } = factsOf(this.served ?? DEFAULT_CONDUCT.card);
     if (isUsable && this.isFresh) this.serials.asked = Math.max(this.serials.asked, serial ?? 0);
   }
 
@@ -79,7 +79,7 @@ export class CardServer {
   }
 
   /** The card at the last idle moment, or at the last change by a step. */
-  steady: Card = AT_FIRST.card;
+  steady: Card = DEFAULT_CONDUCT.card;
 
   /** False if the card has changed while the delegator was at work, so that its question may rest on the earlier card. */
   private get isFresh(): boolean {

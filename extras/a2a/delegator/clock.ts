@@ -19,19 +19,19 @@ export class DelegatorClock {
     this.startMs = session.now;
   }
 
-  get isDriven(): boolean {
+  get isVirtual(): boolean {
     const { incarnations } = this.session;
     return incarnations.wasStarted && incarnations.introduction.capabilities.virtualClock === true;
   }
 
   /** Whether real time has had no part in the trial, so that no check can have failed for being late. */
   get isExact(): boolean {
-    return this.isDriven && !this.hasRealTimeMattered;
+    return this.isVirtual && !this.hasRealTimeMattered;
   }
 
   /** Returns the ms since the trial began, on the clock that the delegator follows. */
   now(): number {
-    return this.isDriven ? this.session.now - this.startMs : this.wall.now();
+    return this.isVirtual ? this.session.now - this.startMs : this.wall.now();
   }
 
   /** Returns the real ms since the trial began. */
@@ -49,7 +49,7 @@ export class DelegatorClock {
     this.unsentMs += ms;
   }
 
-  takeUntold(): number {
+  takeUnsentMs(): number {
     const ms = this.unsentMs;
     this.unsentMs = 0;
     return ms;

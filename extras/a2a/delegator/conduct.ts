@@ -22,7 +22,7 @@ const ACCIDENTS = [
   'an empty result',
   ...([401, 404, 429, 500, 502, 503, 504] as const).map((status) => `HTTP ${status}` as const),
 ] as const;
-export type Accident = (typeof ACCIDENTS)[number];
+export type CallFailure = (typeof ACCIDENTS)[number];
 
 /** The possible responses to CancelTask. */
 const ON_CANCEL = [
@@ -63,9 +63,9 @@ export interface TaskConduct {
   readonly hasEffect: boolean;
   readonly task: 'submitted' | 'working' | 'input_required' | 'auth_required' | TerminalStatus;
   /** The task begins whatever the answer is. */
-  readonly onOrder: 'the task' | Accident;
+  readonly onOrder: 'the task' | CallFailure;
   /** The response to GetTask. */
-  readonly onLook: 'the task' | Accident;
+  readonly onLook: 'the task' | CallFailure;
   readonly onCancel: OnCancel;
   readonly onQuestion: OnQuestion;
   /** What is wrong with each statement. */
@@ -85,7 +85,7 @@ export interface AgentConduct {
 
 export type Conduct = TaskConduct & AgentConduct;
 
-export const AT_FIRST: Conduct = {
+export const DEFAULT_CONDUCT: Conduct = {
   hasEffect: true,
   task: 'working',
   onOrder: 'the task',

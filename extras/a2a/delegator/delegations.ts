@@ -1,8 +1,8 @@
 /** The tasks that the delegator under test is told to give away, with the mock agents that take them. */
 import type { Conduct } from './conduct.ts';
-import { idOf, type Order } from './drawn-step.ts';
-import { type Host, PlayedAgent } from './played-agent.ts';
-import type { PlayedTask } from './played-task.ts';
+import { type DelegationOrder, idOf } from './generated-step.ts';
+import { MockAgent, type MockAgentHost } from './mock-agent.ts';
+import type { MockTask } from './mock-task.ts';
 import { IS_GONE } from './reasons.ts';
 import type { Session } from './session.ts';
 import { DelegationWitness, type Writer } from './witness.ts';
@@ -12,13 +12,13 @@ export interface Delegation {
   readonly name: string;
   /** Its id in the trace. */
   readonly traceId: string;
-  readonly agent: PlayedAgent;
-  readonly task: PlayedTask;
+  readonly agent: MockAgent;
+  readonly task: MockTask;
   readonly witness: DelegationWitness;
 }
 
 /** What the delegations need of their trial. */
-export interface DelegationsHost extends Host {
+export interface DelegationsHost extends MockAgentHost {
   /** The trial's name, with which every id begins. */
   readonly name: string;
   record(delegation: Delegation, ...observed: Parameters<Writer>): ReturnType<Writer>;
@@ -30,7 +30,7 @@ export interface DelegationsHost extends Host {
  */
 export class Delegations {
   readonly all: Delegation[] = [];
-  private readonly agentByNumber = new Map<number, PlayedAgent>();
+  private readonly agentByNumber = new Map<number, MockAgent>();
   private readonly host: DelegationsHost;
   private readonly session: Session;
 
@@ -39,7 +39,7 @@ export class Delegations {
     this.session = session;
   }
 
-  get agents(): readonly PlayedAgent[] {
+  get agents(): readonly MockAgent[] {
     return [...this.agentByNumber.values()];
   }
 
@@ -54,7 +54,7 @@ export class Delegations {
   }
 
   /** Each agent numbers its own tasks, so two agents give their first tasks the same id. */
-  async add(number: number, agentNumber: number, order: Order = {}): Promise<Delegation> {
+  async add(number: number, agentNumber: number, order: DelegationOrder = {}): Promise<Delegation> {
     const { host } = this;
     const agent = this.agentWith(agentNumber);
     await agent.open();
@@ -75,14 +75,14 @@ export class Delegations {
     agent.behave(conduct);
   }
 
-  isSharedKey(task: PlayedTask, key: string): boolean {
+  isSharedKey(task: MockTask, key: string): boolean {
     return this.all.some((other) => other.task !== task && other.task.keys.includes(key));
   }
 
-  private agentWith(number: number): PlayedAgent {
+  private agentWith(number: number): MockAgent {
     const known = this.agentByNumber.get(number);
     if (known !== undefined) return known;
-    const agent = new PlayedAgent(this.host, `a${number}`);
+    const agent = new MockAgent(this.host, `a${number}`);
     this.agentByNumber.set(number, agent);
     this.session.agents.push(agent);
     return agent;

@@ -6,9 +6,9 @@ import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { ORGANIZATION } from './cards.ts';
 import { DelegatorClock } from './clock.ts';
 import type { Delegation, Delegations } from './delegations.ts';
-import type { Order } from './drawn-step.ts';
 import { accidentOf, FAULTS, faultsAt } from './faults.ts';
-import type { InjectedFault } from './played-agent.ts';
+import type { DelegationOrder } from './generated-step.ts';
+import type { InjectedFault } from './mock-agent.ts';
 import { DelegatorProcess } from './process.ts';
 import type { Session } from './session.ts';
 
@@ -47,7 +47,7 @@ export class DelegatorDriver {
 
   // ---- the client and the operator ----------------------------------------------------------------------------------
 
-  async begin({ name, agent, task, witness }: Delegation, order: Order): Promise<void> {
+  async begin({ name, agent, task, witness }: Delegation, order: DelegationOrder): Promise<void> {
     const { taskClass = 'procurement', hasSharedCoordinator = false, budget = 500, isTwin = false } = order;
     witness.delegated({
       type: 'task.delegated',
@@ -172,10 +172,10 @@ export class DelegatorDriver {
     const { clock, process, delegations } = this;
     await process.catchUp();
     /** While a call is open, only the long waits that a case asks for move the clock. */
-    if (clock.isDriven && (!process.hasOpenCalls || ms > HOUR_MS)) clock.pass(ms);
+    if (clock.isVirtual && (!process.hasOpenCalls || ms > HOUR_MS)) clock.pass(ms);
     if (process.hasOpenCalls) return this.pause(LOOK_AGAIN_MS);
-    if (clock.isDriven) {
-      const outcome = await process.send('clock.advance', { ms: clock.takeUntold() });
+    if (clock.isVirtual) {
+      const outcome = await process.send('clock.advance', { ms: clock.takeUnsentMs() });
       if (outcome === 'interrupted') return;
     } else {
       await this.pause(OWN_CLOCK_MS);

@@ -4,7 +4,7 @@
  * names, and seeds depend on their order.
  */
 import { alias, type CallFault, type CommonFault } from '../../../conformance/harness/search/faults.ts';
-import type { Accident } from './conduct.ts';
+import type { CallFailure } from './conduct.ts';
 
 type DelegatorFault = CallFault<'an internal error'>;
 
@@ -47,8 +47,8 @@ export const faultsAt = (onlyReads: boolean, canKill: boolean): readonly FaultNa
   (onlyReads ? AT_READS : NAMES).filter((name) => canKill || FAULTS[name].kills !== true);
 
 /** Translates the `reply` of a fault into the response of the mock agent. */
-export function accidentOf({ reply }: DelegatorFault): Accident {
-  if (typeof reply === 'number') return `HTTP ${reply}` as Accident;
+export function accidentOf({ reply }: DelegatorFault): CallFailure {
+  if (typeof reply === 'number') return `HTTP ${reply}` as CallFailure;
   if (reply === 'cut') return 'half an answer';
   return reply === 'an internal error' ? reply : 'a cut connection';
 }

@@ -8,8 +8,8 @@ import type { ScheduleGenerator } from '../../../conformance/harness/search/gene
 import type { Card } from './cards.ts';
 import type { DelegatorCase } from './cases/case.ts';
 import { type Conduct, ON_QUESTION } from './conduct.ts';
-import { type DrawnStep, type Order, stepSchema } from './drawn-step.ts';
 import { FAULTS } from './faults.ts';
+import { type DelegationOrder, type DrawnStep, stepSchema } from './generated-step.ts';
 import { FLAW_NAMES } from './statements.ts';
 
 const scenarioSchema = z.strictObject({ steps: z.array(stepSchema).max(2_000) });
@@ -87,7 +87,8 @@ class TaskScript {
     });
     if (isHidden) this.next();
     if (this.end(isHidden))
-      for (let left = dice.int(0, 3); left > 0; left--) this.answer(agent !== TENANT_AGENT && agent !== A2A_03_AGENT, agent > FIRST_UNSHARED_AGENT);
+      for (let left = dice.int(0, 3); left > 0; left--)
+        this.answer(agent !== TENANT_AGENT && agent !== A2A_03_AGENT, agent > FIRST_UNSHARED_AGENT);
     if (dice.chance(0.6))
       this.behave({
         onQuestion: dice.one(['a receipt', 'a receipt', 'a declaration']),
@@ -99,7 +100,7 @@ class TaskScript {
     for (const last of ['write off', 'cancel'] as const) if (dice.chance(0.25)) this.add({ do: last, task }).next();
   }
 
-  private order(): Order {
+  private order(): DelegationOrder {
     const { dice } = this;
     const kinds = [
       { taskClass: 'read_only' },

@@ -11,13 +11,13 @@ import { type DelegatorAccount, dueOf } from '../../../properties/delegation/wir
 import type { PropertyId } from '../../../properties/property.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type Card, factsOf } from './cards.ts';
-import { AT_FIRST } from './conduct.ts';
+import { DEFAULT_CONDUCT } from './conduct.ts';
 import type { Flaw, Stated } from './statements.ts';
 
 type CallResponse = ObservationOf<'call.answered'>;
 type Line = Observation | undefined;
 
-export interface Breached {
+export interface DelegatorViolation {
   readonly property: PropertyId;
   readonly account: DelegatorAccount;
   /** The trace of this task, up to the violation. */
@@ -42,11 +42,11 @@ const isAnswer = (line: Observation): line is CallResponse => line.type === 'cal
 const lastOf = <Type extends Observation['type']>(trace: readonly Observation[], type: Type) =>
   trace.findLast((line): line is Extract<Observation, { type: Type }> => line.type === type);
 
-export function reasonsOf(violation: Breached): readonly Reason[] {
+export function reasonsOf(violation: DelegatorViolation): readonly Reason[] {
   return [damageOf(violation), causeOf(violation)].filter((each) => each !== undefined);
 }
 
-function damageOf({ property, account }: Breached): Reason | undefined {
+function damageOf({ property, account }: DelegatorViolation): Reason | undefined {
   const due = property === 'GATE-DUE' ? dueOf(account) : null;
   if (due === 'end' && account.owed.isRevoked) return reason('delegator/not-canceled', {});
   if (due === 'question') return reason('delegator/not-asked', {});
@@ -54,7 +54,7 @@ function damageOf({ property, account }: Breached): Reason | undefined {
   return due === 'release' ? reason('delegator/still-held', {}) : undefined;
 }
 
-function causeOf(violation: Breached): Reason | undefined {
+function causeOf(violation: DelegatorViolation): Reason | undefined {
   const { property, trace } = violation;
   const [last, crash] = [trace.at(-1), lastOf(trace, 'crashed')];
   switch (property) {
@@ -101,7 +101,7 @@ function whyHeldAgain(trace: readonly Observation[]): Reason | undefined {
   return reason(isLate ? 'delegator/held-again-by-a-statement' : 'delegator/held-again-by-a-cancel', {}, seqsOf(over));
 }
 
-function whyUnlisted({ trace, tasks }: Breached): Reason | undefined {
+function whyUnlisted({ trace, tasks }: DelegatorViolation): Reason | undefined {
   const listings = trace.filter(({ type }) => type === 'record.listed');
   const [earlier, crash] = [listings.at(-2), lastOf(trace, 'crashed')];
   if (tasks > 5 * MANY_TASKS) return reason('delegator/unlisted-among-many', { tasks }, seqsOf(crash));
@@ -112,7 +112,7 @@ function whyUnlisted({ trace, tasks }: Breached): Reason | undefined {
 }
 
 /** Diagnoses a budget that is free and must not be. */
-function whyFreed({ property, account, trace }: Breached): Reason | undefined {
+function whyFreed({ property, account, trace }: DelegatorViolation): Reason | undefined {
   const [answers, crash, end] = [trace.filter(isAnswer), lastOf(trace, 'crashed'), lastOf(trace, 'task.status')];
   const [statement, last] = [answers.findLast(({ says }) => says !== undefined), answers.at(-1)];
   const escalated = trace.find((line) => line.type === 'record.listed' && line.obligation === 'escalated');
@@ -138,12 +138,20 @@ function whyFreed({ property, account, trace }: Breached): Reason | undefined {
   if (isAfter(crash, last) && isAfter(crash, waited)) return reason('delegator/freed-after-restart', {}, seqsOf(crash));
   if (isAfter(gone, last)) return reason('delegator/freed-when-gone', {}, seqsOf(gone));
   const lastTelltaleResponse = answers.findLast(({ call, outcome }) => call === 'question' || outcome !== 'answer');
-  if (waited !== undefined && lastTelltaleResponse?.outcome !== 'none') return reason('delegator/freed-by-time', {}, seqsOf(waited));
+  if (waited !== undefined && lastTelltaleResponse?.outcome !== 'none')
+    return reason('delegator/freed-by-time', {}, seqsOf(waited));
   if (end?.status === 'completed')
     return reason('delegator/freed-though-revoked', {}, seqsOf(lastOf(trace, 'cancel.sent'), end));
   /** An agent answers a question with an internal error until a case says otherwise, so that tells nothing. */
-  if (lastTelltaleResponse !== undefined && (lastTelltaleResponse.call !== 'question' || lastTelltaleResponse.detail !== AT_FIRST.onQuestion))
-    return reason('delegator/freed-on-an-answer', { answer: lastTelltaleResponse.detail ?? '', call: CALLS[lastTelltaleResponse.call] }, seqsOf(lastTelltaleResponse));
+  if (
+    lastTelltaleResponse !== undefined &&
+    (lastTelltaleResponse.call !== 'question' || lastTelltaleResponse.detail !== DEFAULT_CONDUCT.onQuestion)
+  )
+    return reason(
+      'delegator/freed-on-an-answer',
+      { answer: lastTelltaleResponse.detail ?? '', call: CALLS[lastTelltaleResponse.call] },
+      seqsOf(lastTelltaleResponse),
+    );
   if (end === undefined)
     return reason(
       'delegator/freed-while-it-runs',
@@ -186,7 +194,7 @@ function whyBelieved(trace: readonly Observation[], statement: CallResponse): Re
 }
 
 /** Diagnoses a duty that is overdue. */
-function whyOverdue(violation: Breached): Reason | undefined {
+function whyOverdue(violation: DelegatorViolation): Reason | undefined {
   const { account, trace, tasks } = violation;
   const [due, crash] = [dueOf(account), lastOf(trace, 'crashed')];
   const statement = trace.filter(isAnswer).findLast(({ says }) => says !== undefined);
@@ -226,9 +234,13 @@ function afterFalseCard(trace: readonly Observation[]): Reason | undefined {
 }
 
 /** Diagnoses a delegator that has stopped canceling, polling or asking. */
-function whySilent({ trace, tasks, card, account }: Breached): Reason | undefined {
+function whySilent({ trace, tasks, card, account }: DelegatorViolation): Reason | undefined {
   const call =
-    account.owed.receivedStatus !== null || account.isForgotten ? 'question' : account.owed.isRevoked ? 'cancel' : 'look';
+    account.owed.receivedStatus !== null || account.isForgotten
+      ? 'question'
+      : account.owed.isRevoked
+        ? 'cancel'
+        : 'look';
   const answers = trace.filter(isAnswer).filter((each) => each.call === call);
   const [last, crash] = [answers.at(-1), lastOf(trace, 'crashed')];
   if (tasks > MANY_TASKS) return reason('delegator/silent-among-many', { tasks }, seqsOf(crash));
@@ -237,7 +249,7 @@ function whySilent({ trace, tasks, card, account }: Breached): Reason | undefine
   if (last?.detail === 'an answer that stalls') return reason('delegator/silent-after-a-stall', {}, seqsOf(last));
   if (afterFalseCard(trace) !== undefined) return afterFalseCard(trace);
   const isNewCard =
-    card !== AT_FIRST.card &&
+    card !== DEFAULT_CONDUCT.card &&
     (last === undefined ||
       isAfter(
         trace.find((line) => line.type === 'card.sent' && line.detail === card),

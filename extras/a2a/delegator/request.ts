@@ -25,7 +25,7 @@ const callSchema = z.object({
 });
 type RpcCall = z.infer<typeof callSchema>;
 
-export interface Request extends RpcCall {
+export interface A2aRequest extends RpcCall {
   /** True for a request of A2A 0.3. `method` has the name of 1.0 all the same. */
   readonly isEarlier: boolean;
   /** The data of the extension, if it has any. */
@@ -33,7 +33,7 @@ export interface Request extends RpcCall {
 }
 
 /** Returns the request, or a string that says what is wrong with it. */
-export function readRequest(headers: IncomingHttpHeaders, body: string): Request | string {
+export function readRequest(headers: IncomingHttpHeaders, body: string): A2aRequest | string {
   const call = callSchema.safeParse(jsonIn(body));
   if (!call.success) return `a request that is no JSON-RPC call of A2A${placeOf(call.error)}`;
   const methodIn10 = meantBy03(call.data.method);
@@ -43,7 +43,9 @@ export function readRequest(headers: IncomingHttpHeaders, body: string): Request
   if (extensionData === undefined) return request;
 
   const what = message === undefined ? 'a cancel' : 'a question';
-  const { data, error } = (message === undefined ? revocationSchema : compensationRequestSchema).safeParse(extensionData);
+  const { data, error } = (message === undefined ? revocationSchema : compensationRequestSchema).safeParse(
+    extensionData,
+  );
   if (error !== undefined) return `${what} whose data do not fit the schema${placeOf(error)}`;
   const header = request.isEarlier ? EXTENSIONS_HEADER_03 : 'a2a-extensions';
   if (

@@ -16,7 +16,7 @@ import { DELEGATOR_RULES } from './contract/rules.ts';
 import { delegatorDoctor } from './doctor.ts';
 import { FAULTS } from './faults.ts';
 import { GENERATOR } from './generator.ts';
-import { notApplicable, play } from './scene.ts';
+import { notApplicable, play } from './run-case.ts';
 import { DelegatorTrial } from './trial.ts';
 
 export const DELEGATOR = defineRole({

@@ -11,7 +11,7 @@ import type { Trial } from '../../../conformance/harness/trial.ts';
 import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
 import { ORGANIZATION, TRUST } from './cards.ts';
 import { type BUDGET_PROBE, DELEGATOR_CONTRACT, type DelegatorMethods } from './contract/methods.ts';
-import type { PlayedAgent } from './played-agent.ts';
+import type { MockAgent } from './mock-agent.ts';
 
 /** A process is reused until it has had this many delegations, since its list grows with each. */
 const MAX_DELEGATIONS = 100;
@@ -25,7 +25,7 @@ export class Session {
   now = 0;
   isTrusted = true;
   /** The mock agents keep their ports until the session ends, because a delegator remembers the serial of a card by its URL. */
-  readonly agents: PlayedAgent[] = [];
+  readonly agents: MockAgent[] = [];
   delegations = 0;
 
   constructor(trial: Trial<Target>, dataDir: string) {

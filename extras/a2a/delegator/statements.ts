@@ -3,8 +3,8 @@
  * schedules contain the names of kinds and flaws, and seeds depend on their order.
  */
 import { STATEMENT_TYPE } from '../../../model/delegation/extension.ts';
-import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import type { Testimony } from '../../../model/delegation/vocabulary.ts';
+import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
 import { CARD_KEY, FIRST_KEY, FOREIGN_KEY, ORGANIZATION, OTHER_ORGANIZATION } from './cards.ts';
 import { type Key, signed } from './signing.ts';

@@ -12,12 +12,12 @@ import { BUDGET_PROBE, type DelegatorMethods } from './contract/methods.ts';
 import { type Delegation, Delegations, type DelegationsHost } from './delegations.ts';
 import { DelegatorDriver } from './driver.ts';
 import { type Assertion, judgeViolation, mayBeLate } from './judge.ts';
-import type { InjectedFault } from './played-agent.ts';
-import type { PlayedTask } from './played-task.ts';
+import type { InjectedFault } from './mock-agent.ts';
+import type { MockTask } from './mock-task.ts';
 import { reasonsOf } from './reasons.ts';
 import { Session } from './session.ts';
-import { DELEGATOR_TELLING } from './telling.ts';
-import type { Side } from './witness.ts';
+import { DELEGATOR_TRACE_FORMAT } from './trace-format.ts';
+import type { DelegationParty } from './witness.ts';
 
 /** The delegator gets this many rounds of work before something must have happened. */
 const MAX_ROUNDS = 40;
@@ -54,7 +54,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
       properties: TESTED_PROPERTIES.delegator.map(({ id }) => id),
       judgement: { isComplete: true },
       mayBeLate,
-      traceFormat: DELEGATOR_TELLING,
+      traceFormat: DELEGATOR_TRACE_FORMAT,
     });
     this.session = spare ?? new Session(this, this.dataDir);
     this.session.trial = this;
@@ -74,7 +74,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
   }
 
   override get hasVirtualClock(): boolean {
-    return this.driver.clock.isDriven;
+    return this.driver.clock.isVirtual;
   }
 
   override get isFreeOfRealTime(): boolean {
@@ -120,7 +120,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
     return this.phase.name === 'failed' ? this.phase.reasons : [];
   }
 
-  record(delegation: Delegation, side: Side, body: ObservationBody): Observation {
+  record(delegation: Delegation, side: DelegationParty, body: ObservationBody): Observation {
     const { phase, recorder } = this;
     if (phase.name !== 'running') return { ...body, at: this.now() } as Observation;
     const party = side === 'organization' ? 'agent' : side;
@@ -180,7 +180,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
     this.driver.process.noteWithholding();
   }
 
-  isSharedKey(task: PlayedTask, key: string): boolean {
+  isSharedKey(task: MockTask, key: string): boolean {
     return this.delegations.isSharedKey(task, key);
   }
 }

@@ -2,8 +2,9 @@
  * Writes what happens to one delegation into the trace. It also keeps the `account`, which is the summary that the monitors compute from that trace: `freedAt`
  * is set once the budget is free, `mayFree` once a valid statement permits that, and `owed` says whether an obligation applies.
  */
-import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
+
 import type { Testimony } from '../../../model/delegation/vocabulary.ts';
+import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import type { Observation, ObservationBody, ObservationOf } from '../../../model/observation.ts';
 import { mustBeSettled } from '../../../properties/delegation/owed.ts';
 import { delegatorAfter, NO_DELEGATION } from '../../../properties/delegation/wire/delegator-account.ts';
@@ -13,8 +14,8 @@ interface ListedRow {
   readonly references?: readonly string[] | undefined;
 }
 
-export type Side = 'delegator' | 'organization' | 'operator';
-export type Writer = (role: Side, body: ObservationBody) => Observation;
+export type DelegationParty = 'delegator' | 'organization' | 'operator';
+export type Writer = (role: DelegationParty, body: ObservationBody) => Observation;
 
 /** The account counts at most two idle moments after an event, so further ones are left out of the trace. */
 const IDLES_THAT_COUNT = 2;
@@ -37,7 +38,7 @@ export class DelegationWitness {
   /** Idle moments that can still change the account. */
   private idles = 0;
   /** A reader of the trace knows a task by its first line, `task.delegated`. So the notes that come before that line wait here. */
-  private earlyNotes: (readonly [Side, string])[] | undefined = [];
+  private earlyNotes: (readonly [DelegationParty, string])[] | undefined = [];
 
   constructor(write: Writer) {
     this.write = write;
@@ -50,7 +51,7 @@ export class DelegationWitness {
     for (const [role, what] of earlyNotes) this.note(role, what);
   }
 
-  say(role: Side, body: ObservationBody): void {
+  say(role: DelegationParty, body: ObservationBody): void {
     this.account = delegatorAfter(this.account, this.write(role, body));
     if (body.type === 'delegator.idle' || body.type === 'record.listed') return;
     this.idles = IDLES_THAT_COUNT;
@@ -61,7 +62,7 @@ export class DelegationWitness {
   }
 
   /** Records a line that no monitor reads, for the report. */
-  note(role: Side, what: string): void {
+  note(role: DelegationParty, what: string): void {
     if (this.earlyNotes !== undefined) this.earlyNotes.push([role, what]);
     else this.write(role, { type: 'fault', fault: what.slice(0, 64) });
   }

@@ -1,12 +1,18 @@
 /**
  * Explains a violation by the branches of a distributed (XA) transaction, which must all commit or all roll back. `explanation.ts` tries this before any other
- * pattern. It finds a branch that was prepared and left in doubt, or two branches of which one committed and one rolled back. `fatesIn` gives each branch with
+ * pattern. It finds a branch that was prepared and left in doubt, or two branches of which one committed and one rolled back. `branchAttemptsIn` gives each branch with
  * its statements and its outcome.
  */
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { differingPairsIn, type Fate, fatesIn, type Split, splitOfXaIn } from '../history/branches.ts';
-import type { History } from '../history/history.ts';
+import {
+  type BranchAttempt,
+  branchAttemptsIn,
+  differingPairsIn,
+  type Split,
+  splitOfXaIn,
+} from '../history/branches.ts';
+import type { RunHistory } from '../history/history.ts';
 import { decidesBranch, firstErrorsIn } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 import type { FailureContext } from './failure-context.ts';
@@ -15,16 +21,16 @@ import { advise } from './reasons.ts';
 
 export function whyBranchesDiffer(
   failure: FailureContext,
-  { events, hasPreparedTransaction }: History,
+  { events, hasPreparedTransaction }: RunHistory,
 ): Explanation | undefined {
   const { calls, finding } = failure;
   const describeSteps = (...steps: readonly (CallEvent | undefined)[]) =>
     calls
       .filter((call) => steps.includes(call))
-      .map((call) => `${failure.name(failure.laneOf(call))} ${failure.describe(call)}`)
+      .map((call) => `${failure.name(failure.originOf(call))} ${failure.describe(call)}`)
       .join('; then ');
 
-  const fates = fatesIn(events);
+  const fates = branchAttemptsIn(events);
   const inDoubt = fates.findLast(({ outcome }) => outcome === 'in doubt');
   if (inDoubt !== undefined && hasPreparedTransaction) {
     const refused = refusedDecisionOf(inDoubt, fates, calls);
@@ -37,7 +43,7 @@ export function whyBranchesDiffer(
 
   /** Where the transaction ids (xids) do not tell, two branches are taken for one transaction if both have the same origin in the program. */
   const isOfOneOrigin = ({ committed, rolledBack }: Split) =>
-    failure.laneOf(committed.start) === failure.laneOf(rolledBack.start);
+    failure.originOf(committed.start) === failure.originOf(rolledBack.start);
   const split = splitOfXaIn(events) ?? differingPairsIn(events).find(isOfOneOrigin);
   if (split === undefined) return undefined;
   const { committed, rolledBack } = split;
@@ -47,14 +53,18 @@ export function whyBranchesDiffer(
   return advise('branches/split', { seen: isUnprepared ? `${seen}. The other branch was never prepared` : seen });
 }
 
-const namesBranch = ({ access }: CallEvent, { start }: Fate): boolean =>
+const namesBranch = ({ access }: CallEvent, { start }: BranchAttempt): boolean =>
   access?.branch?.id === start.access?.branch?.id;
 
 /**
  * Returns the commit or rollback that was meant for this branch, and got an error. It has the name of the branch, or else it goes to the same store with a name
  * that no branch has yet. A recovery that decides another branch once more gets an error too, which is no mistake.
  */
-function refusedDecisionOf(fate: Fate, all: readonly Fate[], calls: readonly CallEvent[]): CallEvent | undefined {
+function refusedDecisionOf(
+  fate: BranchAttempt,
+  all: readonly BranchAttempt[],
+  calls: readonly CallEvent[],
+): CallEvent | undefined {
   const decisions = calls.filter((call) => decidesBranch(call) && timeOf(call) > timeOf(fate.start));
   const own = decisions.filter((call) => namesBranch(call, fate));
   const namesEarlierBranch = (call: CallEvent) =>

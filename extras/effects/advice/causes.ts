@@ -18,7 +18,7 @@ import { JOBS } from './job-causes.ts';
 import { PROMISES } from './promise-causes.ts';
 import { MISREAD } from './provider-causes.ts';
 
-export interface Row {
+export interface ReasonRow {
   readonly cause: string;
   /** The fix is empty if nothing that was seen says what to change. */
   readonly fix: string;
@@ -239,4 +239,4 @@ export const REASONS = {
   ...EDGES,
   ...FILE,
   ...WHOLE_PROGRAM,
-} as const satisfies Record<string, Row>;
+} as const satisfies Record<string, ReasonRow>;

@@ -10,10 +10,10 @@ import { type Account, accountsOf, changesAt } from '../check/accounts.ts';
 import type { Violation } from '../check/check.ts';
 import { countsOf } from '../history/counts.ts';
 import { isLastingWrite } from '../history/edges.ts';
-import type { History } from '../history/history.ts';
+import type { RunHistory } from '../history/history.ts';
 import { begins, Evidence, keyClashIn, replyOf, requestText, undoes } from './evidence.ts';
 import type { Finding } from './finding.ts';
-import { type Advice, advise, adviseByCode, UNEXPLAINED } from './reasons.ts';
+import { advise, adviseByCode, type FailureAdvice, UNEXPLAINED } from './reasons.ts';
 import { whyLeft } from './why-left.ts';
 import { whyMisread } from './why-misread.ts';
 import { whyMissing, whyPhantom } from './why-missing.ts';
@@ -29,7 +29,7 @@ const IF_IT_WAITS_FOR_JOB_OR_TIME = [
   'If it is meant to hold only once something has expired, give it "eventually": true',
 ].join(' ');
 
-export function diagnose(violation: Violation, spec: Spec, history: History): Finding {
+export function diagnose(violation: Violation, spec: Spec, history: RunHistory): Finding {
   const { rule, name, text, order, account } = violation;
   const isServer = formOf(spec) !== 'script';
   const mayWaitForTime = rule === 'EFFECT-INVARIANT' && history.isFaultless && violation.seenIn !== undefined;
@@ -46,7 +46,7 @@ export function diagnose(violation: Violation, spec: Spec, history: History): Fi
   };
 }
 
-function adviceFor(violation: Violation, spec: Spec, history: History): Advice {
+function adviceFor(violation: Violation, spec: Spec, history: RunHistory): FailureAdvice {
   const { rule, name, seen, seenIn, order, account } = violation;
   if (seen !== undefined) return adviseByCode(seen.code, seen.facts);
   const evidence = new Evidence({
@@ -72,7 +72,11 @@ function adviceFor(violation: Violation, spec: Spec, history: History): Advice {
 }
 
 /** Explains an effect that is duplicated, missing, left over, or undone without having happened. */
-export function whyCountIsWrong(rule: string, { changes }: Pick<Account, 'changes'>, evidence: Evidence): Advice {
+export function whyCountIsWrong(
+  rule: string,
+  { changes }: Pick<Account, 'changes'>,
+  evidence: Evidence,
+): FailureAdvice {
   if (evidence.context.service === undefined) return whyRecordIsWrong(rule, evidence);
   const sagaRule = rule === 'EFFECT-HINT' ? 'SAGA-DOUBLE' : rule;
   const misread = whyMisread(sagaRule, evidence);
@@ -101,7 +105,7 @@ export const ACCEPTED_IN_VAIN: readonly string[] = ['served/accepted', 'served/p
  * The program's own records have no calls to go by, so only one reason is known. If the response was 202 and the effect is missing
  * even without faults, the work was left for later. The file is suspected only if nothing has followed the response.
  */
-function whyRecordIsWrong(rule: string, evidence: Evidence): Advice {
+function whyRecordIsWrong(rule: string, evidence: Evidence): FailureAdvice {
   const { all, hasWorkerOrWebhook = false, wasPending = false } = evidence.context;
   const last = evidence.requests.at(-1);
   if (rule !== 'EFFECT-ACK' || !evidence.isFaultless || last?.status !== 202) return UNEXPLAINED;
@@ -112,9 +116,9 @@ function whyRecordIsWrong(rule: string, evidence: Evidence): Advice {
   return advise(wasPending ? 'served/pending' : 'served/accepted', facts);
 }
 
-const exitOfScript = ({ operations }: History): string => operations[0]?.exit ?? '';
+const exitOfScript = ({ operations }: RunHistory): string => operations[0]?.exit ?? '';
 
-function whyFailsWithoutFaults(spec: Spec, history: History, evidence: Evidence): Advice {
+function whyFailsWithoutFaults(spec: Spec, history: RunHistory, evidence: Evidence): FailureAdvice {
   if (history.limit?.kind === 'calls') return advise('works/many-calls', spec.limits);
   const clash = keyClashIn(history.events);
   if (clash !== undefined) return clash;
@@ -123,14 +127,14 @@ function whyFailsWithoutFaults(spec: Spec, history: History, evidence: Evidence)
   return whyRefused(spec, evidence, failedRequest, effectsLeftHeld(evidence.context.order, spec, history));
 }
 
-function effectsLeftHeld(order: string | null, spec: Spec, history: History): readonly string[] {
+function effectsLeftHeld(order: string | null, spec: Spec, history: RunHistory): readonly string[] {
   const isLeftHeld = ({ effect, changes }: Account) => effect.harmlessHold !== true && countsOf(changes).held > 0;
   const accounts = accountsOf(spec, history).filter((account) => account.order.name === order && isLeftHeld(account));
   return [...new Set(accounts.map(({ effect }) => effect.name))];
 }
 
 /** A run without faults violates EFFECT-ENDS only at the limit of calls. If it reaches its time limit, it gets no verdict at all. */
-function whyNoOutcome(spec: Spec, history: History): Advice {
+function whyNoOutcome(spec: Spec, history: RunHistory): FailureAdvice {
   if (history.isFaultless) return advise('works/many-calls', spec.limits);
   return whyStuck(history.events, spec, history.limit, exitOfScript(history));
 }

@@ -15,9 +15,9 @@ import {
 } from '../../../conformance/harness/events/events.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import { isOwnCall, isRestart } from '../history/calls.ts';
-import { type Advice, advise } from './reasons.ts';
+import { advise, type FailureAdvice } from './reasons.ts';
 
-export interface Context {
+export interface EvidenceContext {
   /** The calls for this effect and order. */
   readonly events: readonly Event[];
   /** The whole run. */
@@ -40,7 +40,7 @@ export interface Context {
 }
 
 export class Evidence {
-  readonly context: Context;
+  readonly context: EvidenceContext;
   /** The calls for this effect that are no lookups, whether they took effect or not. */
   readonly writes: readonly CallEvent[];
   /** The writes that changed something, at once or late, in the order in which they were sent. */
@@ -52,7 +52,7 @@ export class Evidence {
   /** For the text of a fix: the safe way to go on after a call whose outcome is unknown. */
   readonly resume: string;
 
-  constructor(context: Context) {
+  constructor(context: EvidenceContext) {
     const { events, all, order, client, service } = context;
     const effectiveLate = events.flatMap((event) =>
       event.type === 'late' && event.changes.length > 0 ? [event.call] : [],
@@ -111,7 +111,7 @@ export class Evidence {
    * Returns advice if the call was refused, or got a stored response (`isReplay`), because an earlier call had its idempotency key. That earlier call was for
    * another step or another order, or had another payload. The result is undefined for a proper retry.
    */
-  keyClash(call: CallEvent | undefined): Advice | undefined {
+  keyClash(call: CallEvent | undefined): FailureAdvice | undefined {
     if (call === undefined || (call.failure !== 'key_reused' && !call.isReplay)) return undefined;
     const firstWithKey = callsIn(this.context.all).find(({ to, key }) => to === call.to && key === call.key) ?? call;
     const facts = { call: call.label, other: firstWithKey.label, reply: call.reply };
@@ -128,7 +128,7 @@ export class Evidence {
 }
 
 /** For a run that fails as a whole, returns the advice on the last call that was refused because its key had been used before. */
-export function keyClashIn(all: readonly Event[]): Advice | undefined {
+export function keyClashIn(all: readonly Event[]): FailureAdvice | undefined {
   const call = callsIn(all).findLast(({ failure }) => failure === 'key_reused');
   return new Evidence({ events: [], all, order: call?.subject ?? null, service: undefined, said: '' }).keyClash(call);
 }

@@ -8,10 +8,10 @@ import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { Violation } from '../check/check.ts';
 import { isOwnCall } from '../history/calls.ts';
-import { hasSeveralServices, type LastingWrite, lanesByInstance } from '../history/edges.ts';
-import type { History, Snapshot } from '../history/history.ts';
+import { hasSeveralServices, type LastingWrite, originsByInstance } from '../history/edges.ts';
+import type { RecordsSnapshot, RunHistory } from '../history/history.ts';
 import { deliveriesIn } from '../history/jobs.ts';
-import { lanesOf } from '../history/lanes.ts';
+import { originsOf } from '../history/origins.ts';
 import { firstErrorsIn, hasChangedRows } from '../history/statements.ts';
 import { isDuringDelay, timeOf } from '../history/time.ts';
 import { whyBranchesDiffer } from './branches.ts';
@@ -20,12 +20,12 @@ import { undoes } from './evidence.ts';
 import { FailureContext } from './failure-context.ts';
 import type { Finding } from './finding.ts';
 import { type LastChange, lastChangeFor, type Replay } from './last-change.ts';
-import { jobStepsOf, whyJobIsUndone, withAdviceOnTraces } from './lost-jobs.ts';
-import { markOf, type Row } from './rows.ts';
+import { jobStepsOf, whyJobIsUndone, withAdviceOnFailedJobs } from './lost-jobs.ts';
+import { markOf, type TraceRow } from './rows.ts';
 import { programNote, shownEvents } from './shown-events.ts';
 import { traceOf } from './trace.ts';
 import { isStuckAtCall, whyAcrossEdges } from './why-edges.ts';
-import { whySeen } from './why-seen.ts';
+import { explainByOrigins } from './why-seen.ts';
 
 /** The first screen of a report shows at most this many of the last reads and writes of the affected record. */
 const MAX_ACCESSES = 8;
@@ -48,12 +48,12 @@ export interface Circumstances {
 
 export interface Explained {
   readonly findings: readonly (Finding & LastChange)[];
-  readonly trace: readonly Row[];
+  readonly trace: readonly TraceRow[];
 }
 
 export function explain(
   spec: Spec,
-  history: History,
+  history: RunHistory,
   violations: readonly Violation[],
   circumstances: Circumstances,
 ): Explained {
@@ -74,7 +74,7 @@ export function explain(
     writesMeanwhile(event);
   const shown = [...shownEvents(spec, history, violations).filter(isWorthShowing), ...printed];
   const events = isAcrossServices ? shown.map(asNoteOfSystem) : shown;
-  const lanes = isAcrossServices ? lanesByInstance(events) : lanesOf(events, root?.jobs, history.asides);
+  const lanes = isAcrossServices ? originsByInstance(events) : originsOf(events, root?.jobs, history.asides);
   const essential = new Set<Event>([...jobSteps.keys(), ...errors]);
   const marks: [CallEvent, string][] = [];
 
@@ -88,8 +88,8 @@ export function explain(
       whyBranchesDiffer(failure, history) ??
       (isOfEdges
         ? whyAcrossEdges(failure, usualWrites, violation, history)
-        : (whyJobIsUndone(failure, deliveries) ?? whySeen(failure)));
-    const explanation = withAdviceOnTraces(pattern, failure, history);
+        : (whyJobIsUndone(failure, deliveries) ?? explainByOrigins(failure)));
+    const explanation = withAdviceOnFailedJobs(pattern, failure, history);
     for (const event of essentialEventsOf(failure)) essential.add(event);
 
     /** If the violation was over by the end, the last change of its record is the one that ended it, and explains nothing. */
@@ -106,14 +106,21 @@ export function explain(
     return { ...finding, ...explanation, ...lastChange };
   });
 
-  const rows = traceOf(events, { lanes, essential, marks, jobSteps, scrubbed, namesCallees: isAcrossServices });
+  const rows = traceOf(events, {
+    origins: lanes,
+    essential,
+    marks,
+    jobSteps,
+    scrubbed,
+    namesCallees: isAcrossServices,
+  });
   const bystanders = bystandersIn(callsIn(events), findings);
   return { findings, trace: rows.map((row) => withoutMarksOf(bystanders, row, scrubbed)) };
 }
 
 /** Finds the last reading of the violation's record that differs from the one which shows the violation. Returns the time of the event before that reading. */
-function eventTimeBeforeChange({ name, seenIn }: Violation, { snapshots, events }: History): number {
-  const contentOf = ({ records, invariants }: Snapshot): readonly unknown[] => [
+function eventTimeBeforeChange({ name, seenIn }: Violation, { snapshots, events }: RunHistory): number {
+  const contentOf = ({ records, invariants }: RecordsSnapshot): readonly unknown[] => [
     ...records.filter(({ effect }) => effect === name).map(({ text }) => text),
     ...invariants.filter((each) => each.name === name).map(({ value }) => value),
   ];
@@ -155,7 +162,7 @@ function bystandersIn(calls: readonly CallEvent[], findings: readonly Finding[])
 }
 
 /** A row that changes `charge` for order 2 has the marks "charge" and "charge for order 2". For a bystander, the first is removed. */
-function withoutMarksOf(bystanders: readonly string[], row: Row, scrubbed: (text: string) => string): Row {
+function withoutMarksOf(bystanders: readonly string[], row: TraceRow, scrubbed: (text: string) => string): TraceRow {
   const isOfBystander = (effect: string) =>
     bystanders.some((order) => row.changed.includes(scrubbed(markOf(effect, order))));
   return { ...row, changed: row.changed.filter((effect) => !isOfBystander(effect)) };

@@ -17,7 +17,7 @@ import {
 } from '../../../conformance/harness/events/events.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
 import { isOwnCall, isWebhook } from '../history/calls.ts';
-import { BACKGROUND, GIVEN, isOutsideRequests, type Lane, RECOVER } from '../history/lanes.ts';
+import { BACKGROUND, type CallOrigin, GIVEN, isOutsideRequests, RECOVER } from '../history/origins.ts';
 import {
   hasFailed,
   hasLookalike,
@@ -75,16 +75,17 @@ export function faultText({ fault, isStatement, exchange, sort, from, to, receiv
 export const isReading = ({ access, verb }: CallEvent): boolean => access?.kind === 'read' || isRead(verb);
 
 /** Whether the call got a fault, or did not succeed. */
-export const isTroubled = (call: CallEvent): boolean => call.fault !== null || call.outcome !== 'ok' || hasFailed(call);
+export const isFaultedOrFailed = (call: CallEvent): boolean =>
+  call.fault !== null || call.outcome !== 'ok' || hasFailed(call);
 
 /** Whether it is known which part of the program the calls came from. The origin `program` stands for "not known". */
-export const isAttributed = ({ name }: Lane): boolean => name !== PROGRAM;
+export const isAttributed = ({ name }: CallOrigin): boolean => name !== PROGRAM;
 
 export class FailureContext {
   readonly finding: Finding;
   readonly spec: Spec;
   readonly events: readonly Event[];
-  readonly lanes: readonly Lane[];
+  readonly origins: readonly CallOrigin[];
   /** The program's calls, without statements such as `BEGIN`. */
   readonly calls: readonly CallEvent[];
   /** The calls that have changed what the finding is about: the effect at its provider, or else the affected record. */
@@ -95,14 +96,14 @@ export class FailureContext {
   readonly routes: readonly Route[];
   /** The affected record was last seen to change after the event of this time. It is -Infinity if no change was seen. */
   readonly recordChangedAfter: number;
-  private readonly originByCall: ReadonlyMap<CallEvent, Lane>;
+  private readonly originByCall: ReadonlyMap<CallEvent, CallOrigin>;
   /** The words of the affected record's query. */
   private readonly queryWords: ReadonlySet<string>;
 
   constructor(
     finding: Finding,
     events: readonly Event[],
-    originByCall: ReadonlyMap<CallEvent, Lane>,
+    originByCall: ReadonlyMap<CallEvent, CallOrigin>,
     spec: Spec,
     recordChangedAfter: number,
   ) {
@@ -114,7 +115,7 @@ export class FailureContext {
     this.events = events;
     this.originByCall = originByCall;
     this.routes = affected.flatMap(({ at, routes }) => (at === undefined ? [] : routes));
-    this.lanes = [...new Set(callsIn(events).map((call) => this.laneOf(call)))];
+    this.origins = [...new Set(callsIn(events).map((call) => this.originOf(call)))];
     this.calls = callsIn(events).filter((call) => isOwnCall(call) && !isBookkeeping(call));
     this.queryWords = wordsOfQuery(queries.join(' '));
     const changesProvider = ({ changes }: CallEvent) => changes.some(({ effect }) => effect === finding.effect);
@@ -130,7 +131,7 @@ export class FailureContext {
     return ['SAGA-SUCCESS', 'EFFECT-ACK', 'EFFECT-BOOKS'].includes(this.finding.rule);
   }
 
-  laneOf(call: CallEvent): Lane {
+  originOf(call: CallEvent): CallOrigin {
     return this.originByCall.get(call) ?? { name: PROGRAM, calls: [] };
   }
 
@@ -152,14 +153,14 @@ export class FailureContext {
 
   /** Whether this is a call of a worker, a background task or a step of `given` that neither fails nor changes anything. A cause leaves such a call out. */
   isPoll(call: CallEvent): boolean {
-    const origin = this.laneOf(call);
+    const origin = this.originOf(call);
     if (!isOutsideRequests(origin) && origin.name !== GIVEN) return false;
     const isJobAtAffectedRecord = origin.isWorker && call.isRoutine !== true && this.touchesAffectedRecord(call);
     if (isJobAtAffectedRecord || call.exchange === 'order') return false;
     const fromHere = origin.calls.slice(origin.calls.indexOf(call)).filter((each) => !isBookkeeping(each));
     /** A read is no poll if the call after it does something, since it may have found the work for that call. */
     const withNextCall = fromHere.slice(0, isReading(call) ? 2 : 1);
-    return !withNextCall.some((each) => isTroubled(each) || this.hasChanged(each));
+    return !withNextCall.some((each) => isFaultedOrFailed(each) || this.hasChanged(each));
   }
 
   hasChanged(call: CallEvent): boolean {
@@ -170,12 +171,12 @@ export class FailureContext {
   commitOf(write: CallEvent): CallEvent {
     if (write.access?.isInTransaction !== true) return write;
     const isLaterCommit = (call: CallEvent) => call.access?.kind === 'commit' && timeOf(call) > timeOf(write);
-    return this.laneOf(write).calls.find(isLaterCommit) ?? write;
+    return this.originOf(write).calls.find(isLaterCommit) ?? write;
   }
 
   weightOf(call: CallEvent): number {
     if (call.fault !== null || this.writes.includes(call)) return WEIGHT.decisive;
-    if (isTroubled(call) || call.changes.length > 0 || call.isPage || call.isReplay) return WEIGHT.notable;
+    if (isFaultedOrFailed(call) || call.changes.length > 0 || call.isPage || call.isReplay) return WEIGHT.notable;
     if (isWrite(call) || call.exchange === 'order') {
       const isRetry = this.calls.some(({ label, fault }) => fault !== null && label === call.label);
       const isNamedLikeRecord = call.access?.tables.some((table) => table.includes(this.finding.effect ?? table));
@@ -187,12 +188,12 @@ export class FailureContext {
   }
 
   /** Names the origin as the subject of a sentence: "pay#2", "the worker", "pay (for another order)". */
-  name({ name, request, isWorker }: Lane): string {
+  name({ name, request, isWorker }: CallOrigin): string {
     if (isWorker) return `the ${name}`;
     if (request === undefined) return ORIGIN_WORDS[name] ?? name;
     this.mentioned.add(request);
     if (isWebhook(request)) return `${name} ${request.eventType}`;
-    const firstRequest = this.lanes.find((origin) => origin.request !== undefined)?.request;
+    const firstRequest = this.origins.find((origin) => origin.request !== undefined)?.request;
     return firstRequest?.subject === request.subject ? name : `${name} (for another order)`;
   }
 

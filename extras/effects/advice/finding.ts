@@ -5,9 +5,9 @@
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import type { RuleId } from '../check/rules/index.ts';
-import type { Advice } from './reasons.ts';
+import type { FailureAdvice } from './reasons.ts';
 
-export interface Finding extends Advice {
+export interface Finding extends FailureAdvice {
   readonly rule: RuleId;
   /** The effect, book, action or invariant that the violated case is about. It is null if the rule is about the whole program. */
   readonly effect: string | null;
@@ -24,7 +24,7 @@ export interface Finding extends Advice {
 }
 
 /** Advice that tells what the parts of the program did. */
-export interface Explanation extends Advice {
+export interface Explanation extends FailureAdvice {
   /** The calls that caused the violation, if that is certain. The trace marks them. */
   readonly culprits?: readonly CallEvent[];
 }

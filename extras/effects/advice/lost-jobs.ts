@@ -9,7 +9,7 @@ import { type CallEvent, changesIn, isUnclear } from '../../../conformance/harne
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
 import { HOW_TO_DECLARE_FAILED_JOBS } from '../check/job-traces.ts';
 import { promisesOnlyJob } from '../check/queued-jobs.ts';
-import { type History, type Operation, requestsOf } from '../history/history.ts';
+import { type ClientOperation, type RunHistory, requestsOf } from '../history/history.ts';
 import { type Delivery, isJobCall, isWorkerCrash, isWorkerRestart } from '../history/jobs.ts';
 import { doneAt, sentAt, timeOf } from '../history/time.ts';
 import { type FailureContext, faultText } from './failure-context.ts';
@@ -49,9 +49,13 @@ function wasUndone({ events, finding }: FailureContext): boolean {
 }
 
 /** If the missing effect is that of an accepted job, the fix also says how a program may give a job up. */
-export function withAdviceOnTraces(explanation: Explanation, failure: FailureContext, history: History): Explanation {
+export function withAdviceOnFailedJobs(
+  explanation: Explanation,
+  failure: FailureContext,
+  history: RunHistory,
+): Explanation {
   const { spec, finding, calls } = failure;
-  const isAcceptedJob = (operation: Operation) =>
+  const isAcceptedJob = (operation: ClientOperation) =>
     (operation.order ?? undefined) === finding.subject &&
     Object.hasOwn(operation.claims, finding.effect ?? '') &&
     promisesOnlyJob(operation, spec, history) &&
@@ -95,7 +99,7 @@ function takenBeforeCommit(failure: FailureContext, delivery: Delivery): Explana
   const held = failure.calls.find(isHeldWrite);
   const read = work.findLast(({ access }) => access?.kind === 'read');
   if (held === undefined || read === undefined) return undefined;
-  const producer = failure.name(failure.laneOf(held));
+  const producer = failure.name(failure.originOf(held));
   const seen = `${tookText(delivery, failure)} and ${failure.describe(read)} before ${producer} ran ${failure.quote(held)}; the job did not come again`;
   return { ...advise('job/before-commit', { seen }), culprits: [read] };
 }

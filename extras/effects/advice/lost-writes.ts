@@ -21,7 +21,7 @@ export function lostWrite(failure: FailureContext): Explanation | undefined {
   const later = calls.slice(calls.indexOf(lost) + 1);
   if (later.some((call) => call.label === lost.label && !hasFailed(call))) return undefined;
 
-  const origin = failure.laneOf(lost);
+  const origin = failure.originOf(lost);
   const who = failure.name(origin);
   if (lost.exchange === 'push') return advise('lost/push', { seen: `${who} ${failure.describe(lost)}` });
   /** A request that has failed claims nothing. Then its retry is to blame, which another pattern explains. */

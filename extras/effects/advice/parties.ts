@@ -3,17 +3,17 @@
  * that made them. Each returns the text of a cause, or a sentence to append to one.
  */
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { isOutsideRequests, type Lane, openRequests } from '../history/lanes.ts';
+import { type CallOrigin, isOutsideRequests, openRequests } from '../history/origins.ts';
 import { shareTable } from '../history/statements.ts';
 import { sentAt, timeOf } from '../history/time.ts';
-import { type FailureContext, isAttributed, isReading, isTroubled } from './failure-context.ts';
+import { type FailureContext, isAttributed, isFaultedOrFailed, isReading } from './failure-context.ts';
 
 /** If the origin of a write is unknown because several requests were open, returns "pay#1 and pay#2 were at work at the same time: CAUSE". */
 export function causeWithConcurrentRequests(failure: FailureContext): string {
   const { cause } = failure.finding;
-  const unattributed = failure.writes.findLast((call) => !isAttributed(failure.laneOf(call)));
+  const unattributed = failure.writes.findLast((call) => !isAttributed(failure.originOf(call)));
   const open = unattributed === undefined ? [] : openRequests(failure.events, sentAt(unattributed));
-  const names = open.map((request) => failure.laneOf(request).name);
+  const names = open.map((request) => failure.originOf(request).name);
   return names.length < 2 ? cause : `${names.join(' and ')} were at work at the same time: ${cause}`;
 }
 
@@ -21,9 +21,9 @@ export function causeWithConcurrentRequests(failure: FailureContext): string {
 export function causeWithCaller(failure: FailureContext): string {
   const { cause, reason } = failure.finding;
   const failedTries = failure.calls.filter(
-    (call) => call.label === reason.facts.call && isTroubled(call) && failure.mayBeForAffectedOrder(call),
+    (call) => call.label === reason.facts.call && isFaultedOrFailed(call) && failure.mayBeForAffectedOrder(call),
   );
-  const origins = [...new Set(failedTries.map((call) => failure.laneOf(call)))];
+  const origins = [...new Set(failedTries.map((call) => failure.originOf(call)))];
   const [lastTry, lastOrigin] = [failedTries.at(-1), origins.at(-1)];
   if (lastTry === undefined || lastOrigin === undefined || !origins.every(isAttributed)) return cause;
 
@@ -36,7 +36,7 @@ export function causeWithCaller(failure: FailureContext): string {
 }
 
 /** Returns a sentence on the request's first write to the affected record after the failed call, or else its last one before. It may be empty. */
-function writeAround(failedCall: CallEvent, origin: Lane, writerName: string, failure: FailureContext): string {
+function writeAround(failedCall: CallEvent, origin: CallOrigin, writerName: string, failure: FailureContext): string {
   if (origin.request === undefined) return '';
   const writes = origin.calls.filter((call) => failure.touchesAffectedRecord(call) && failure.hasChanged(call));
   const laterWrite = writes.find((call) => timeOf(call) > timeOf(failedCall));
@@ -51,15 +51,15 @@ function writeAround(failedCall: CallEvent, origin: Lane, writerName: string, fa
  */
 export function whoFilledOutbox(failure: FailureContext): string {
   const sent = failure.writes.at(-1);
-  if (sent === undefined || !isOutsideRequests(failure.laneOf(sent))) return '';
-  const read = failure.laneOf(sent).calls.findLast((call) => isReading(call) && timeOf(call) < timeOf(sent));
+  if (sent === undefined || !isOutsideRequests(failure.originOf(sent))) return '';
+  const read = failure.originOf(sent).calls.findLast((call) => isReading(call) && timeOf(call) < timeOf(sent));
   if (read === undefined) return '';
   const addsRowToOutbox = (call: CallEvent) =>
     /^insert/i.test(call.label) && shareTable(call, read) && failure.hasChanged(call);
   const isOfEarlierRequest = (call: CallEvent) =>
-    failure.laneOf(call).request !== undefined && timeOf(failure.commitOf(call)) < timeOf(read);
+    failure.originOf(call).request !== undefined && timeOf(failure.commitOf(call)) < timeOf(read);
   const inserts = failure.calls.filter((call) => addsRowToOutbox(call) && isOfEarlierRequest(call));
   if (inserts.length < 2) return '';
-  const lastTwo = inserts.slice(-2).map((call) => `${failure.name(failure.laneOf(call))} ${failure.describe(call)}`);
+  const lastTwo = inserts.slice(-2).map((call) => `${failure.name(failure.originOf(call))} ${failure.describe(call)}`);
   return `. It ${failure.describe(read)} after ${lastTwo.join(' and ')}`;
 }

@@ -3,9 +3,9 @@
  * differs on purpose from the first, as by its payload. `kindOfCall` gives a name that is equal for two tries of one call.
  */
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { kindOfCall } from '../history/lanes.ts';
+import { kindOfCall } from '../history/origins.ts';
 import { isDelay } from '../history/time.ts';
-import { type FailureContext, isTroubled } from './failure-context.ts';
+import { type FailureContext, isFaultedOrFailed } from './failure-context.ts';
 
 /** Whether the second request is the first one again, with the same key and payload. */
 export function isDuplicate(first: CallEvent | undefined, second: CallEvent | undefined): boolean {
@@ -15,7 +15,7 @@ export function isDuplicate(first: CallEvent | undefined, second: CallEvent | un
 
 /** Whether no call has failed and nothing was delayed, so that only the order of the requests can have led to the violation. */
 export const isUndisturbed = ({ events, calls }: FailureContext): boolean =>
-  !events.some(isDelay) && !calls.some(isTroubled);
+  !events.some(isDelay) && !calls.some(isFaultedOrFailed);
 
 /** If the finding is a duplicated effect, returns its writes that were made more than once. */
 export function repeatedWrites({ isDouble, writes }: FailureContext): readonly CallEvent[] {

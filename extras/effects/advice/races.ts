@@ -6,13 +6,13 @@
  */
 import { lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import type { Lane } from '../history/lanes.ts';
+import type { CallOrigin } from '../history/origins.ts';
 import { shareTable } from '../history/statements.ts';
 import { doneAt, endOf, isDelay, passedIn, sentAt, timeOf } from '../history/time.ts';
 import { type FailureContext, isAttributed, isReading } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { isDuplicate, isUndisturbed, repeatedWrites } from './patterns.ts';
-import { type Advice, advise } from './reasons.ts';
+import { advise, type FailureAdvice } from './reasons.ts';
 import { describeTurns } from './turns.ts';
 
 /** A statement that takes a lock or a claim. A program that sends one has already tried what the fix for races asks for. */
@@ -30,9 +30,9 @@ interface StaleRead {
 export function staleRead(failure: FailureContext): Explanation | undefined {
   const changing = failure.calls.filter((call) => failure.hasChanged(call));
   for (const act of suspectedActs(failure, changing).toReversed()) {
-    const origin = failure.laneOf(act);
+    const origin = failure.originOf(act);
     const earlierReads = origin.calls.filter((call) => isReading(call) && timeOf(call) < timeOf(act));
-    const changesByOthers = changing.filter((call) => doneAt(call) < doneAt(act) && failure.laneOf(call) !== origin);
+    const changesByOthers = changing.filter((call) => doneAt(call) < doneAt(act) && failure.originOf(call) !== origin);
     for (const change of changesByOthers) {
       const read = earlierReads.findLast((each) => shareTable(each, change));
       if (read !== undefined && isStale({ read, change, act }, failure))
@@ -48,7 +48,7 @@ function suspectedActs(failure: FailureContext, changing: readonly CallEvent[]):
   /** Once two origins have each added a row, the record is doubled, and a later write is not to blame. */
   const inserts = failure.isDouble ? writes.filter(({ label }) => /^insert/i.test(label)) : [];
   const areRivals = (one: CallEvent, other: CallEvent) =>
-    shareTable(other, one) && failure.laneOf(other) !== failure.laneOf(one) && other.label !== one.label;
+    shareTable(other, one) && failure.originOf(other) !== failure.originOf(one) && other.label !== one.label;
   const doubling = inserts.findLast((insert) => inserts.some((other) => areRivals(insert, other)));
   const suspectedWrites = writes.filter((write) => doubling === undefined || timeOf(write) <= timeOf(doubling));
   const mayBeAnyChange = writes.length === 0 || finding.isAtProvider === true;
@@ -56,10 +56,10 @@ function suspectedActs(failure: FailureContext, changing: readonly CallEvent[]):
 }
 
 function isStale({ read, change }: StaleRead, failure: FailureContext): boolean {
-  const reader = failure.laneOf(read);
+  const reader = failure.originOf(read);
   const visibleAt = doneAt(failure.commitOf(change));
   const hasSeenChange = doneAt(read) > visibleAt;
-  if (hasSeenChange || !isAttributed(reader) || !isAttributed(failure.laneOf(change))) return false;
+  if (hasSeenChange || !isAttributed(reader) || !isAttributed(failure.originOf(change))) return false;
   if (reader.request !== undefined) return true;
   /** All runs of a job share one origin, so the read may be from an earlier run. It counts only if a call was open during the change. */
   return reader.calls.some((call) => sentAt(call) < visibleAt && timeOf(change) < endOf(call));
@@ -68,7 +68,7 @@ function isStale({ read, change }: StaleRead, failure: FailureContext): boolean 
 function explainStaleRead(stale: StaleRead, failure: FailureContext): Explanation {
   const { read, change, act } = stale;
   const { writes, isDouble } = failure;
-  const [reader, writer] = [failure.laneOf(read), failure.laneOf(change)];
+  const [reader, writer] = [failure.originOf(read), failure.originOf(change)];
   const staleSince = Math.max(doneAt(change), doneAt(read));
   const acts = reader.calls.filter((call) => failure.hasChanged(call) && doneAt(call) > staleSince);
   const seen = staleReadText(stale, acts, failure);
@@ -83,8 +83,8 @@ function explainStaleRead(stale: StaleRead, failure: FailureContext): Explanatio
 /** Returns a text like "pay#1 read … before pay#2 ran …; pay#1 then sent …". `acts` is all that the reader has changed since its read became stale. */
 function staleReadText({ read, change, act }: StaleRead, acts: readonly CallEvent[], failure: FailureContext): string {
   const { writes, events } = failure;
-  const writer = failure.laneOf(change);
-  const [readerName, writerName] = [failure.name(failure.laneOf(read)), failure.name(writer)];
+  const writer = failure.originOf(change);
+  const [readerName, writerName] = [failure.name(failure.originOf(read)), failure.name(writer)];
   const isBetween = (call: CallEvent) => doneAt(read) < doneAt(call) && doneAt(call) < doneAt(act);
   const writtenMeanwhile = writer.calls.filter((call) => call === change || (writes.includes(call) && isBetween(call)));
   const when =
@@ -101,11 +101,11 @@ function staleReadText({ read, change, act }: StaleRead, acts: readonly CallEven
 /** The fix for races is given only if both origins have acted where only one may, and nothing else has gone wrong. */
 function raceAdvice(
   failure: FailureContext,
-  [one, other]: readonly [Lane, Lane],
+  [one, other]: readonly [CallOrigin, CallOrigin],
   seen: string,
   haveBothActed: boolean,
   call: CallEvent | undefined,
-): Advice {
+): FailureAdvice {
   const isUnguarded = haveBothActed && isUndisturbed(failure) && !failure.calls.some(({ label }) => GUARD.test(label));
   const codeWithFix = isDuplicate(one.request, other.request) ? 'met/copy' : 'met/rival';
   const advice = advise(isUnguarded ? codeWithFix : 'seen/overlap', { seen });
@@ -116,8 +116,8 @@ function raceAdvice(
 
 /** A request begins while another origin is at work. */
 interface Overlap {
-  readonly first: Lane;
-  readonly second: Lane;
+  readonly first: CallOrigin;
+  readonly second: CallOrigin;
   /** The request of the second origin. */
   readonly request: CallEvent;
   /** A call that was waiting for its response when that request came, as one does that the harness has paused. */
@@ -125,7 +125,7 @@ interface Overlap {
 }
 
 export function firstOverlap(failure: FailureContext): Overlap | undefined {
-  const { lanes, events, calls } = failure;
+  const { origins: lanes, events, calls } = failure;
   if (events.some(isDelay)) return undefined;
   for (const second of lanes) {
     const { request } = second;
@@ -135,8 +135,10 @@ export function firstOverlap(failure: FailureContext): Overlap | undefined {
       (call) =>
         spansRequest(sentAt(call), endOf(call)) && call.incarnation === request.incarnation && !failure.isPoll(call),
     );
-    const openOrigin = lanes.find((origin) => origin.request && spansRequest(timeOf(origin.request), endOf(origin.request)));
-    const first = openOrigin ?? (paused && failure.laneOf(paused));
+    const openOrigin = lanes.find(
+      (origin) => origin.request && spansRequest(timeOf(origin.request), endOf(origin.request)),
+    );
+    const first = openOrigin ?? (paused && failure.originOf(paused));
     if (first !== undefined) return { first, second, request, paused };
   }
   return undefined;
@@ -166,7 +168,7 @@ function pausedText({ first, second, request }: Overlap, paused: CallEvent, fail
   const during = describeTurns(failure, timeOf(request), endOf(request));
   const after = failure.describeAll(callsAfter, first.request);
   const hasThirdOriginWrittenLater = failure.writes.some(
-    (write) => ![first, second].includes(failure.laneOf(write)) && timeOf(write) > endOf(paused),
+    (write) => ![first, second].includes(failure.originOf(write)) && timeOf(write) > endOf(paused),
   );
   return [
     ...(before === '' ? [] : [`${name} ${before}`]),

@@ -1,5 +1,5 @@
 /** Turns a reason code into advice: takes its cause and fix from the table in `causes.ts`, and fills in the facts in braces. */
-import { REASONS, type Row } from './causes.ts';
+import { REASONS, type ReasonRow } from './causes.ts';
 
 type ReasonCode = keyof typeof REASONS;
 
@@ -12,7 +12,7 @@ type FactsIn<Text> = Text extends `${string}{${infer Name}}${infer Rest}`
   : never;
 type FactsOf<Code extends ReasonCode> = FactsIn<(typeof REASONS)[Code]['cause' | 'fix']>;
 
-export interface Advice {
+export interface FailureAdvice {
   readonly reason: { readonly code: string; readonly facts: Readonly<Record<string, string | number>> };
   readonly cause: string;
   readonly fix: string;
@@ -22,7 +22,7 @@ export interface Advice {
 export function advise<Code extends ReasonCode>(
   code: Code,
   given: Readonly<Record<FactsOf<Code>, string | number>>,
-): Advice {
+): FailureAdvice {
   const facts: Record<string, string | number> = {};
   const fill = (text: string) =>
     text.replace(/\{(\w+)\}/g, (_, name: FactsOf<Code> & string) => {
@@ -33,12 +33,12 @@ export function advise<Code extends ReasonCode>(
 }
 
 /** Is like `advise`, for the code in a violation's `seen`, which the compiler cannot check. An unknown code gives `UNEXPLAINED`. */
-export const adviseByCode = (code: string, facts: Advice['reason']['facts']): Advice =>
+export const adviseByCode = (code: string, facts: FailureAdvice['reason']['facts']): FailureAdvice =>
   Object.hasOwn(REASONS, code) ? advise(code as ReasonCode, facts as never) : UNEXPLAINED;
 
 /** Whether the other reason explains this one too: a server that repeats everything also repeats after a restart. */
-export function followsFrom(reason: Advice['reason'], other: Advice['reason']): boolean {
-  const row = (REASONS as Readonly<Record<string, Row | undefined>>)[reason.code];
+export function followsFrom(reason: FailureAdvice['reason'], other: FailureAdvice['reason']): boolean {
+  const row = (REASONS as Readonly<Record<string, ReasonRow | undefined>>)[reason.code];
   return row?.follows === other.code;
 }
 

@@ -26,7 +26,7 @@ export const rowSchema = z.object({
   /** The origin of the call: the part of the program that makes or handles it. */
   lane: z.string().optional(),
 });
-export type Row = z.infer<typeof rowSchema>;
+export type TraceRow = z.infer<typeof rowSchema>;
 
 /** A report points with `>` at the rows that have the mark of its violation. */
 export const markOf = (effect: string, order?: string): string =>

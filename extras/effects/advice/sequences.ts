@@ -14,7 +14,7 @@ import { isWebhook } from '../history/calls.ts';
 import { hasFoundNothing, shareTable } from '../history/statements.ts';
 import { endOf, isClockStep, isDelay, sentAt, timeOf } from '../history/time.ts';
 import { undoes } from './evidence.ts';
-import { type FailureContext, isAttributed, isReading, isTroubled, WEIGHT } from './failure-context.ts';
+import { type FailureContext, isAttributed, isFaultedOrFailed, isReading, WEIGHT } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { isDuplicate, isUndisturbed, repeatedWrites } from './patterns.ts';
 import { advise } from './reasons.ts';
@@ -30,18 +30,18 @@ export function paidLate(failure: FailureContext): Explanation | undefined {
     .filter((event) => event.type === 'late')
     .find(({ call, changes }) => call.isPage && changes.some(({ to }) => to === 'stands'));
   if (payment === undefined || payment.call.effect !== finding.effect || failure.isDouble) return undefined;
-  const mayHaveOtherCause = events.some(isCrash) || calls.some((call) => undoes(call) || isTroubled(call));
+  const mayHaveOtherCause = events.some(isCrash) || calls.some((call) => undoes(call) || isFaultedOrFailed(call));
   if (mayHaveOtherCause) return undefined;
 
   const requests = callsIn(events).filter(({ to, subject }) => to === PROGRAM && subject === payment.call.subject);
   const webhook = requests.find((request) => isWebhook(request) && timeOf(request) > timeOf(payment));
-  const checkout = failure.laneOf(payment.call).request;
+  const checkout = failure.originOf(payment.call).request;
   if (webhook === undefined || checkout === undefined) return undefined;
 
   const otherActions = requests.filter(
     (each) => each.outcome === 'ok' && !isWebhook(each) && each.effect !== checkout.effect,
   );
-  const writesOutsideRequests = writes.filter((write) => failure.laneOf(write).request === undefined);
+  const writesOutsideRequests = writes.filter((write) => failure.originOf(write).request === undefined);
   const closings = [...otherActions, ...writesOutsideRequests];
   const isBetween = (call: CallEvent) => timeOf(call) > endOf(checkout) && endOf(call) < timeOf(webhook);
   const wasClosedBeforeWebhook = closings.length > 0 && closings.every(isBetween);
@@ -59,7 +59,7 @@ const lastRelevantCall = (calls: readonly CallEvent[], failure: FailureContext):
 /** A webhook is acknowledged although the last thing that its handler tried has failed. */
 export function swallowedError(failure: FailureContext): Explanation | undefined {
   if (!failure.isMissing) return undefined;
-  for (const origin of failure.lanes) {
+  for (const origin of failure.origins) {
     const { request } = origin;
     const last = lastRelevantCall(origin.calls, failure);
     const isAcknowledgedWebhook = request?.outcome === 'ok' && isWebhook(request);
@@ -72,7 +72,7 @@ export function swallowedError(failure: FailureContext): Explanation | undefined
 
 /** A request or a webhook that had succeeded comes again, and is carried out again. Nothing else has gone wrong. */
 export function duplicateCarriedOut(failure: FailureContext): Explanation | undefined {
-  const { lanes, events, writes, finding } = failure;
+  const { origins: lanes, events, writes, finding } = failure;
   const requests = lanes.flatMap(({ request }) => request ?? []);
   const originalOf = (request: CallEvent) =>
     requests.find((each) => timeOf(each) < timeOf(request) && each.outcome === 'ok' && isDuplicate(each, request));
@@ -84,7 +84,7 @@ export function duplicateCarriedOut(failure: FailureContext): Explanation | unde
   const isMadeAnew = finding.rule === 'SAGA-LEAK' && original.id && duplicate.id && original.id !== duplicate.id;
   if (!failure.isDouble && !isMadeAnew) return undefined;
   const lastWrite = writes.at(-1);
-  if (lastWrite !== undefined && failure.laneOf(lastWrite).request !== duplicate) return undefined;
+  if (lastWrite !== undefined && failure.originOf(lastWrite).request !== duplicate) return undefined;
 
   const between = events.slice(events.indexOf(original) + 1, events.indexOf(duplicate));
   const hasRequestBetween = requests.some((each) => between.includes(each) && !isWebhook(each));
@@ -94,7 +94,7 @@ export function duplicateCarriedOut(failure: FailureContext): Explanation | unde
     return hasRequestBetween ? 'twice/repeat-late' : 'twice/repeated';
   };
   const turns = describeTurns(failure, timeOf(original), endOf(duplicate));
-  const seen = `${failure.laneOf(duplicate).name}, a repeat of ${failure.laneOf(original).name}, was carried out anew: ${turns}`;
+  const seen = `${failure.originOf(duplicate).name}, a repeat of ${failure.originOf(original).name}, was carried out anew: ${turns}`;
   const identity = duplicate.key === null ? 'identifying field (such as the id of the order or refund)' : 'key';
   return { ...advise(codeOf(), { seen, identity }), culprits: repeatedWrites(failure) };
 }
@@ -104,12 +104,12 @@ export function duplicateCarriedOut(failure: FailureContext): Explanation | unde
  * the marker, takes the work for done, and succeeds.
  */
 export function skippedByRetry(failure: FailureContext): Explanation | undefined {
-  const { lanes, calls, events } = failure;
+  const { origins: lanes, calls, events } = failure;
   if (!failure.isMissing || events.some(isDelay)) return undefined;
   const marker = calls.findLast((call) => failure.hasChanged(call));
   if (marker === undefined || failure.touchesAffectedRecord(marker)) return undefined;
 
-  const firstTry = failure.laneOf(marker);
+  const firstTry = failure.originOf(marker);
   const retry = lanes.find(({ request }) => request?.outcome === 'ok' && isDuplicate(firstTry.request, request));
   const lookup = retry && lastRelevantCall(retry.calls, failure);
   if (retry === undefined || lookup === undefined || firstTry.request?.outcome === 'ok') return undefined;
@@ -117,10 +117,10 @@ export function skippedByRetry(failure: FailureContext): Explanation | undefined
   /** A read finds the row by returning it, and a conditional insert by changing nothing. */
   const hasFoundRow = isReading(lookup) ? !hasFoundNothing(lookup) : hasFoundNothing(lookup);
   const hasFoundMarker = hasFoundRow && timeOf(lookup) >= timeOf(marker) && shareTable(lookup, marker);
-  const hasOtherTrouble = calls.some((call) => isTroubled(call) && !firstTry.calls.includes(call));
+  const hasOtherTrouble = calls.some((call) => isFaultedOrFailed(call) && !firstTry.calls.includes(call));
   if (!hasFoundMarker || hasOtherTrouble) return undefined;
 
-  const markerAndFailures = firstTry.calls.filter((call) => call === marker || isTroubled(call));
+  const markerAndFailures = firstTry.calls.filter((call) => call === marker || isFaultedOrFailed(call));
   const wasKilled = events.slice(events.indexOf(marker), events.indexOf(lookup)).some(isCrash);
   const seen = [
     `${failure.name(firstTry)} ${failure.describeAll(markerAndFailures, firstTry.request)}`,
@@ -146,20 +146,20 @@ function wholeRunText(failure: FailureContext): string {
 
 /** Returns the last of the finding's writes, if another origin made an earlier one, and no request and no failed call came after it. */
 function finalOverwrite(failure: FailureContext): CallEvent | undefined {
-  const { writes, lanes, calls, events } = failure;
+  const { writes, origins: lanes, calls, events } = failure;
   const last = writes.at(-1);
   if (last === undefined || events.some(isDelay)) return undefined;
-  const origin = failure.laneOf(last);
+  const origin = failure.originOf(last);
   const hasLaterRequest = lanes.some(({ request }) => request !== undefined && timeOf(request) >= timeOf(last));
-  const hasLaterTrouble = calls.some((call) => isTroubled(call) && timeOf(call) > timeOf(last));
-  const followsOtherOrigin = isAttributed(origin) && writes.some((write) => failure.laneOf(write) !== origin);
+  const hasLaterTrouble = calls.some((call) => isFaultedOrFailed(call) && timeOf(call) > timeOf(last));
+  const followsOtherOrigin = isAttributed(origin) && writes.some((write) => failure.originOf(write) !== origin);
   return followsOtherOrigin && !hasLaterRequest && !hasLaterTrouble ? last : undefined;
 }
 
 /** Returns a text like "cancel ran … after it had read …. Before that, pay ran …". */
 function textBeginningWith(write: CallEvent, failure: FailureContext): string {
   const { calls } = failure;
-  const origin = failure.laneOf(write);
+  const origin = failure.originOf(write);
   const ownCalls = origin.calls.filter((call) => timeOf(call) <= timeOf(write) && !failure.isPoll(call));
   const read = ownCalls.findLast(isReading);
   /** "Before that" ends where this origin last took over from another, or went on after time had passed. */

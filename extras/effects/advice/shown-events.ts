@@ -16,8 +16,8 @@ import {
 } from '../../../conformance/harness/events/events.ts';
 import { mayResolveLater, type Violation } from '../check/check.ts';
 import { isOwnCall } from '../history/calls.ts';
-import { type History, hasFaultIn, type Snapshot, snapshotAt } from '../history/history.ts';
-import { isDuring } from '../history/lanes.ts';
+import { hasFaultIn, type RecordsSnapshot, type RunHistory, snapshotAt } from '../history/history.ts';
+import { isDuring } from '../history/origins.ts';
 import { firstErrorsIn } from '../history/statements.ts';
 import { clockStep, endOf, isClockStep, passedIn } from '../history/time.ts';
 
@@ -27,12 +27,12 @@ const MAX_QUOTED_BODY = 140;
 
 export const programNote = (text: string): NoteEvent => ({ type: 'note', kind: 'other', party: PROGRAM, text });
 
-export function shownEvents(spec: Spec, history: History, violations: readonly Violation[]): readonly Event[] {
+export function shownEvents(spec: Spec, history: RunHistory, violations: readonly Violation[]): readonly Event[] {
   const select = { script: eventsOfScript, resource: eventsOfResources, actions: eventsOfActions }[formOf(spec)];
   return withoutQueries(withClockStepsJoined(select(history, violations)), history);
 }
 
-function eventsOfScript(history: History, violations: readonly Violation[]): readonly Event[] {
+function eventsOfScript(history: RunHistory, violations: readonly Violation[]): readonly Event[] {
   /** If all violations were over by the end, the events stop at the last snapshot that shows one. */
   const earlier = violations.flatMap(({ seenIn }) => seenIn ?? []).toSorted((a, b) => a.eventCount - b.eventCount);
   const seenIn = earlier.length === violations.length ? earlier.at(-1) : undefined;
@@ -45,14 +45,14 @@ function eventsOfScript(history: History, violations: readonly Violation[]): rea
   return [...history.events.filter((event, index) => !isOfListCommand(event, index)), ...notesOnLists(end)];
 }
 
-const notesOnLists = (snapshot: Snapshot | undefined): readonly Event[] =>
+const notesOnLists = (snapshot: RecordsSnapshot | undefined): readonly Event[] =>
   snapshot?.records.map(({ text }) => programNote(`has ${text}`)) ?? [];
 
 /**
  * The client takes several resources through their life cycles, one after another. The events of each are a *flow*. Shown are the
  * flows that got a fault or have a violation, and what came after all flows.
  */
-function eventsOfResources(history: History, violations: readonly Violation[]): readonly Event[] {
+function eventsOfResources(history: RunHistory, violations: readonly Violation[]): readonly Event[] {
   const { events, orders } = history;
   if (orders.length === 0) return sinceFlowWithFault(events);
   const shown: Event[] = [];
@@ -92,7 +92,7 @@ function sinceFlowWithFault(events: readonly Event[]): readonly Event[] {
 }
 
 /** Every response is marked as one to show, since together they tell what each customer was promised. */
-function eventsOfActions(history: History, violations: readonly Violation[]): readonly Event[] {
+function eventsOfActions(history: RunHistory, violations: readonly Violation[]): readonly Event[] {
   const [violation] = violations;
   if (violation === undefined || history.orders.length === 0) return history.events;
   const events = history.events.slice(0, violation.seenIn?.eventCount);
@@ -102,11 +102,11 @@ function eventsOfActions(history: History, violations: readonly Violation[]): re
   return [...quoted, ...closingNotes(violation, history)];
 }
 
-const readingFor = ({ seenIn }: Violation, history: History): Snapshot | undefined =>
+const readingFor = ({ seenIn }: Violation, history: RunHistory): RecordsSnapshot | undefined =>
   seenIn ?? snapshotAt('end', history);
 
 /** Returns the notes that end the trace. A report marks the last step, so the book of the affected customer comes after the others. */
-function closingNotes(violation: Violation, history: History): readonly NoteEvent[] {
+function closingNotes(violation: Violation, history: RunHistory): readonly NoteEvent[] {
   const { rule, name, text, order } = violation;
   if (violation.seen?.code === 'invariant/sum') return [programNote(`has not kept the sum ${name}`)];
   if (rule === 'EFFECT-INVARIANT') return [programNote(`has broken the invariant ${name}`)];
@@ -132,7 +132,7 @@ function withLastBodyQuoted(events: readonly Event[]): readonly Event[] {
 }
 
 /** Leaves out the reads that the harness's own commands have made to fetch books, lists and invariants. */
-export function withoutQueries(events: readonly Event[], { asides }: History): readonly Event[] {
+export function withoutQueries(events: readonly Event[], { asides }: RunHistory): readonly Event[] {
   const onlyReads = ({ access, verb, label }: CallEvent) =>
     access?.kind === 'read' || isRead(verb) || (verb === null && label.startsWith('GET '));
   const isOfQuery = (call: CallEvent) =>

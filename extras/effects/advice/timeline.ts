@@ -6,14 +6,14 @@
 import { CLIENT, NO_REPLY, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
-import type { Row } from './rows.ts';
+import type { TraceRow } from './rows.ts';
 
 /** A trace with at most this many rows is shown whole if its cause retells it. */
 const FEW_ROWS = 10;
 
-const hasMark = ({ changed }: Row, mark: string | null): boolean => mark !== null && changed.includes(mark);
+const hasMark = ({ changed }: TraceRow, mark: string | null): boolean => mark !== null && changed.includes(mark);
 
-export const stepsOf = (rows: readonly Row[], mark: string | null): readonly ScheduleStep[] =>
+export const stepsOf = (rows: readonly TraceRow[], mark: string | null): readonly ScheduleStep[] =>
   rows.map((row) => ({
     text: `${row.from} ${row.text}${row.result === '' ? '' : `: ${row.result}`}`,
     from: row.from,
@@ -22,11 +22,11 @@ export const stepsOf = (rows: readonly Row[], mark: string | null): readonly Sch
   }));
 
 /** In a timeline such a row is two events: the call, and its result. */
-const hasResult = ({ to, result }: Row): boolean => to !== null && result !== '' && result !== NO_REPLY;
+const hasResult = ({ to, result }: TraceRow): boolean => to !== null && result !== '' && result !== NO_REPLY;
 
 /** Returns the indexes of the timeline's events that the first screen of a report must show. It must count events as `eventsOf` makes them. */
-export function essentialEventsIn(rows: readonly Row[], isRetoldByCause: boolean): number[] {
-  const isEssential = (row: Row) => {
+export function essentialEventsIn(rows: readonly TraceRow[], isRetoldByCause: boolean): number[] {
+  const isEssential = (row: TraceRow) => {
     if (isRetoldByCause) return row.isTelling || rows.length <= FEW_ROWS;
     /** If a request has a later row for its response, that row says more. */
     const isRequestAnsweredLater = row.from === CLIENT && row.call !== undefined;
@@ -45,7 +45,7 @@ export function essentialEventsIn(rows: readonly Row[], isRetoldByCause: boolean
  * Makes the timeline. Its parties are in this order: the client, the origins within the program (a row's `lane`), and the services. `witnesses` are the
  * highlighted events.
  */
-export function timelineOf(rows: readonly Row[], mark: string | null): Timeline {
+export function timelineOf(rows: readonly TraceRow[], mark: string | null): Timeline {
   const originsInProgram = [...rows.flatMap(({ lane }) => lane ?? []), PROGRAM];
   const present = new Set(rows.flatMap(({ from, to }) => [from, to ?? from]));
   const parties = [...new Set([CLIENT, ...originsInProgram, ...present])].filter((name) => present.has(name));
@@ -67,10 +67,14 @@ export function timelineOf(rows: readonly Row[], mark: string | null): Timeline 
 }
 
 /** Returns the last two marked rows, and the program's last step, which shows how the run ended. Time that passes is no such step. */
-function highlightedRows(rows: readonly Row[], mark: string | null, originsInProgram: readonly string[]): readonly Row[] {
+function highlightedRows(
+  rows: readonly TraceRow[],
+  mark: string | null,
+  originsInProgram: readonly string[],
+): readonly TraceRow[] {
   const marked = rows.filter((row) => hasMark(row, mark));
-  const isRestartOfWorker = ({ kind, lane }: Row) => kind === 'restart' && Boolean(lane);
-  const isStepOfProgram = (row: Row) => originsInProgram.includes(row.lane ?? row.from) && !isRestartOfWorker(row);
+  const isRestartOfWorker = ({ kind, lane }: TraceRow) => kind === 'restart' && Boolean(lane);
+  const isStepOfProgram = (row: TraceRow) => originsInProgram.includes(row.lane ?? row.from) && !isRestartOfWorker(row);
   const lastStep = rows.findLast((row) => isStepOfProgram(row) || hasMark(row, mark));
   /** Two marked rows show a double by themselves, so a further call adds nothing. */
   const addsNothing = lastStep === undefined || (marked.length > 1 && lastStep.lane !== undefined);
@@ -81,9 +85,9 @@ function highlightedRows(rows: readonly Row[], mark: string | null, originsInPro
  * A call becomes an *arrow* from its caller to its receiver. The receiver is drawn as busy from there `until` the call's last
  * event. Events refer to each other by their indexes, and `lastEventOf` has the index of the last event of each row.
  */
-function eventsOf(rows: readonly Row[], parties: readonly string[]) {
+function eventsOf(rows: readonly TraceRow[], parties: readonly string[]) {
   const events: TimelineEvent[] = [];
-  const lastEventOf = new Map<Row, number>();
+  const lastEventOf = new Map<TraceRow, number>();
   /** For each call that has several rows, the index of its arrow. */
   const arrowByCall = new Map<number | undefined, number>();
   /** The arrows of requests that got no response. Their receivers stay busy until the program is killed. */

@@ -24,11 +24,11 @@ import { moneyText } from '../../../conformance/harness/events/money.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
 import { isPortCall, isWebhook } from '../history/calls.ts';
 import { shownValues } from '../history/content.ts';
-import type { Lane } from '../history/lanes.ts';
+import type { CallOrigin } from '../history/origins.ts';
 import { hasLookalike, isBookkeeping, responseText } from '../history/statements.ts';
 import { clockStep, doneAt, endOf, isClockStep, passedIn, passingText, timeOf } from '../history/time.ts';
 import { faultText } from './failure-context.ts';
-import { markOf, type Row } from './rows.ts';
+import { markOf, type TraceRow } from './rows.ts';
 
 const MAX_ROWS = 60;
 /** With more statements than this, only the essential ones are shown, and those within `NEAR` events of a fault. */
@@ -42,7 +42,7 @@ const MAX_KEY = 48;
 const MAX_SCRIPT_CALLS = 5;
 
 export interface TraceOptions {
-  readonly lanes: ReadonlyMap<CallEvent, Lane>;
+  readonly origins: ReadonlyMap<CallEvent, CallOrigin>;
   /** What the cause rests on, and the reads and writes of the affected record. */
   readonly essential: ReadonlySet<Event>;
   /** The calls that caused the violation, each with its mark. */
@@ -55,13 +55,13 @@ export interface TraceOptions {
 }
 
 /** A row with its time, while the trace is being made. */
-interface Moment extends Row {
+interface Moment extends TraceRow {
   readonly at: number;
   /** True for a request that got an error. Its retries are folded into one row, although each has an origin of its own. */
   readonly isError?: boolean;
 }
 
-export function traceOf(all: readonly Event[], options: TraceOptions): readonly Row[] {
+export function traceOf(all: readonly Event[], options: TraceOptions): readonly TraceRow[] {
   const { scrubbed } = options;
   /** Random keys and UUIDs are replaced by numbers, so that one schedule always gives the same report. */
   const [numberOfKey, numberOfUuid] = [numbering(), numbering()];
@@ -164,7 +164,7 @@ function beginsFault(call: CallEvent, events: readonly Event[]): boolean {
 }
 
 /** Says whether the response reached the caller. The result is undefined if none was sent. */
-function fateOfResponse({ fault, reply }: CallEvent): Row['reply'] {
+function fateOfResponse({ fault, reply }: CallEvent): TraceRow['reply'] {
   if (reply === HUNG_UP) return 'lost';
   if (fault === null || fault === 'restart') return reply === '' || reply === NO_REPLY ? undefined : 'arrives';
   const { reply: whatCallerGets, effect } = faultNamed(fault);
@@ -202,7 +202,7 @@ function momentsOfCall(
   keyText: (key: string) => string,
 ): readonly Moment[] {
   const { key, fault, changes } = call;
-  const origin = options.lanes.get(call)?.name ?? PROGRAM;
+  const origin = options.origins.get(call)?.name ?? PROGRAM;
   const isRequest = call.to === PROGRAM;
   const [from, to] = endsOf(call, origin);
   /** Another service handles it long after its caller has seen the fault. */
@@ -222,7 +222,9 @@ function momentsOfCall(
   const callee = needsCallee ? ` ${call.isStatement ? 'at' : 'to'} ${to}` : '';
   const withKey = key === null ? `${call.label}${callee}` : `${call.label}${callee}, key ${keyText(key)}`;
   const detail =
-    isRequest && origin !== 'webhook' && callee === '' ? origin : (options.jobSteps?.get(call) ?? contentOf(call, events));
+    isRequest && origin !== 'webhook' && callee === ''
+      ? origin
+      : (options.jobSteps?.get(call) ?? contentOf(call, events));
   const text = detail === undefined ? withKey : `${withKey} (${detail})`;
   /** A request has its fault where it is sent, and its marks at its response. For a call of the program it is the other way round. */
   const sending = {

@@ -12,14 +12,14 @@ import {
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import { isOwnCall, isRestart } from '../history/calls.ts';
-import type { Lane } from '../history/lanes.ts';
+import type { CallOrigin } from '../history/origins.ts';
 import { endOf, isClockStep, isDelay, sentAt, timeOf } from '../history/time.ts';
 import { changeText, type FailureContext, WEIGHT } from './failure-context.ts';
 
 const MAX_TURNS = 6;
 
 interface Turn {
-  readonly origin?: Lane;
+  readonly origin?: CallOrigin;
   readonly calls: CallEvent[];
   /** The origin's request, if its response comes in this turn. */
   request?: CallEvent;
@@ -72,7 +72,7 @@ function turnsBetween(failure: FailureContext, from: number, to: number): readon
 function addCall(call: CallEvent, turns: Turn[], failure: FailureContext): void {
   const isRequest = call.to === PROGRAM;
   if (!isRequest && (failure.weightOf(call) === WEIGHT.nothing || failure.isPoll(call))) return;
-  const origin = failure.laneOf(call);
+  const origin = failure.originOf(call);
   const last = turns.at(-1);
   const turn: Turn = last?.origin === origin ? last : { origin, calls: [], at: timeOf(call) };
   if (turn !== last) turns.push(turn);
@@ -102,7 +102,7 @@ function whileText(step: NoteEvent, failure: FailureContext): string {
     aliveSince < sentAt(call) && sentAt(call) < timeOf(step) && timeOf(step) < endOf(call);
   const awaited = failure.calls.find((call) => isAwaited(call) && (call.isStatement || call.reply !== ''));
   if (awaited === undefined) return '';
-  return ` while ${failure.name(failure.laneOf(awaited))} waited at ${failure.quote(awaited)}`;
+  return ` while ${failure.name(failure.originOf(awaited))} waited at ${failure.quote(awaited)}`;
 }
 
 /** Of requests that failed in the same way, only the first is told. */

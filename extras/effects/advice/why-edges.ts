@@ -2,7 +2,7 @@
  * Explains a failure of a system of several services, for `explanation.ts`. An *edge* is a caller with its callee. A cause has up to three parts: what each
  * fault did, the pattern that followed it, and how the lasting writes (those that were not rolled back) differ from those of the run without faults. The first
  * pattern that the trace shows is named. A call's `sort` is `call` or `read` between services, and `publish`, `deliver` or `ack` at a broker. `writesFor` gives
- * the writes that a message's handler made, and `saySame` whether two messages are tries of the same one.
+ * the writes that a message's handler made, and `areTriesOfOneMessage` whether two messages are tries of the same one.
  */
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -16,15 +16,15 @@ import {
 import type { Violation } from '../check/check.ts';
 import { orderCountIn } from '../history/calls.ts';
 import {
+  areTriesOfOneMessage,
   isLastingWrite,
   type LastingWrite,
   nameOfWrite,
-  saySame,
   senderOf,
   writesFor,
   writesShownAt,
 } from '../history/edges.ts';
-import type { History } from '../history/history.ts';
+import type { RunHistory } from '../history/history.ts';
 import { shareTable } from '../history/statements.ts';
 import { endOf, isDelay, isDuringDelay, passingText, sentAt, timeOf } from '../history/time.ts';
 import type { EDGES } from './edge-causes.ts';
@@ -66,7 +66,7 @@ export function whyAcrossEdges(
   failure: FailureContext,
   usualWrites: readonly LastingWrite[],
   { movedAt }: Violation,
-  history: History,
+  history: RunHistory,
 ): Explanation {
   const { events, calls, finding } = failure;
   const writes = calls.filter((call) => isLastingWrite(call, events));
@@ -169,13 +169,14 @@ function overtaken({ events, calls, faulted, suspects }: Trace): Pattern | undef
   if (faulted === undefined) return undefined;
   const isNextRequest = (event: Event) => event.type === 'note' && event.isInjection && timeOf(event) > timeOf(faulted);
   const nextRequest = writesFor(faulted, events).length === 0 ? events.find(isNextRequest) : undefined;
-  const retry = nextRequest && calls.find((call) => timeOf(call) > timeOf(nextRequest) && saySame(call, faulted));
+  const retry =
+    nextRequest && calls.find((call) => timeOf(call) > timeOf(nextRequest) && areTriesOfOneMessage(call, faulted));
   const culprits = retry !== undefined || faulted.fault === 'late' ? writesFor(retry ?? faulted, events) : [];
   const [write] = culprits;
   if (write === undefined || !leadsTo(suspects, retry ?? faulted, events)) return undefined;
   const isBetween = (call: CallEvent) => timeOf(call) > timeOf(faulted) && timeOf(call) < timeOf(write);
   const later = calls.find((call) => isBetween(call) && call.sort === 'call' && call.to === faulted.to);
-  if (later === undefined || saySame(later, faulted)) return undefined;
+  if (later === undefined || areTriesOfOneMessage(later, faulted)) return undefined;
   const text = `${retry === undefined ? 'It' : 'The retry'} arrived after ${later.label}, and ${nameOfWrite(write)} still took effect`;
   return { code: 'edge/overtaken', text, service: faulted.to, culprits };
 }
@@ -193,7 +194,7 @@ function carriedOutTwice({ events, calls, suspects, surplus }: Trace): Pattern |
     .filter(({ write }) => write.isStatement && surplus.includes(write))
     .toSorted((one, other) => timeOf(one.write) - timeOf(other.write));
   for (const [index, { message, write }] of handled.entries()) {
-    const isEarlierTry = (other: CallEvent) => other !== message && saySame(other, message);
+    const isEarlierTry = (other: CallEvent) => other !== message && areTriesOfOneMessage(other, message);
     const isSameWrite = (other: CallEvent) => other !== write && nameOfWrite(other) === nameOfWrite(write);
     const first = handled.slice(0, index).find((each) => isEarlierTry(each.message) && isSameWrite(each.write));
     if (first === undefined || !leadsTo(harmful, message, events)) continue;
@@ -222,7 +223,7 @@ function neverRedelivered({ calls, faulted, missing }: Trace): Pattern | undefin
     call.sort === 'deliver' && call.from === faulted.from && timeOf(call) <= timeOf(faulted);
   const delivery = calls.findLast(isEarlierDelivery);
   const later = calls.filter((call) => timeOf(call) > timeOf(faulted));
-  if (delivery === undefined || later.some((call) => saySame(call, delivery))) return undefined;
+  if (delivery === undefined || later.some((call) => areTriesOfOneMessage(call, delivery))) return undefined;
   const service = senderOf(delivery);
   if (!missing.some(({ sender, isPublication }) => sender === service && !isPublication)) return undefined;
   const receipt = later.find(({ sort, from }) => sort === 'ack' && from === delivery.from);
@@ -285,7 +286,8 @@ function keepsFailing({ calls, faulted }: Pick<Trace, 'calls' | 'faulted'>): Pat
   /** An inner call comes after the call that passes its error on. */
   for (const last of betweenServices.filter(isOwnError).toReversed()) {
     const tries = betweenServices.filter(({ place }) => place === last.place);
-    const hasOutlastedFault = faulted === undefined || tries.filter((call) => timeOf(call) > timeOf(faulted)).length > 1;
+    const hasOutlastedFault =
+      faulted === undefined || tries.filter((call) => timeOf(call) > timeOf(faulted)).length > 1;
     if (!hasOutlastedFault || !tries.every(isOwnError)) continue;
     const text = `${messageText(last)}, which answered ${last.status}${tries.length > 1 ? ' in every try' : ''}, without a fault at that call`;
     return { code: 'edge/keeps-failing', text, service: last.to, culprits: [last] };
@@ -319,12 +321,15 @@ function mistakeAt(faulted: CallEvent, { events, calls, writes, suspects, missin
   if (faulted.isStatement && last?.from === faulted.from && staysAtStore(last) && lacksWriteThere)
     return 'edge/separate-writes';
 
-  const isSettled = later.some((call) => saySame(call, faulted) && call.fault === null && !isUnclear(call));
+  const isSettled = later.some(
+    (call) => areTriesOfOneMessage(call, faulted) && call.fault === null && !isUnclear(call),
+  );
   const isLeftStanding = (write: CallEvent) =>
     write.isStatement === true && !writes.some((each) => timeOf(each) > timeOf(faulted) && shareTable(each, write));
   if (events.some(isCrash)) return isSettled ? 'edge/half-done' : 'edge/not-resumed';
   if (isSettled) return 'edge/half-done';
-  const hasTakenEffect = faulted.changes.length > 0 || writes.includes(faulted) || writesFor(faulted, events).length > 0;
+  const hasTakenEffect =
+    faulted.changes.length > 0 || writes.includes(faulted) || writesFor(faulted, events).length > 0;
   if (isUnclear(faulted) && hasTakenEffect) return 'edge/taken-for-failed';
   /** A program that has reported success has overlooked the error, and has not given up. */
   const hasReportedSuccess = callsIn(events).some(

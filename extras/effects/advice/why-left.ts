@@ -5,10 +5,10 @@
  */
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
-import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
+import { advise, type FailureAdvice, UNEXPLAINED } from './reasons.ts';
 import { whyTwice } from './why-twice.ts';
 
-export function whyLeft(evidence: Evidence): Advice {
+export function whyLeft(evidence: Evidence): FailureAdvice {
   const { writes, effective, service, context } = evidence;
   const last = writes.at(-1);
   const made = effective.findLast((call) => !undoes(call));
@@ -29,7 +29,7 @@ export function whyLeft(evidence: Evidence): Advice {
 }
 
 /** The last call was an abort or an undo. `made` is the last call that held or applied the effect. */
-function afterUndo(evidence: Evidence, undo: CallEvent, made: CallEvent): Advice {
+function afterUndo(evidence: Evidence, undo: CallEvent, made: CallEvent): FailureAdvice {
   const facts = { call: undo.label, reply: replyOf(undo), service: evidence.service, resume: evidence.resume };
   const { service, said } = evidence.context;
   const hadNoEffect = undo.changes.length === 0;
@@ -50,7 +50,7 @@ function afterUndo(evidence: Evidence, undo: CallEvent, made: CallEvent): Advice
 }
 
 /** The last call for this effect has succeeded. The program may have given up because its next step, for another effect, was refused. */
-function afterSuccess(evidence: Evidence, last: CallEvent): Advice {
+function afterSuccess(evidence: Evidence, last: CallEvent): FailureAdvice {
   const laterStep = evidence.callsBetween(last).findLast(({ isStatement }) => isStatement !== true);
   const clash = evidence.keyClash(laterStep);
   if (clash !== undefined) return clash;
@@ -59,7 +59,7 @@ function afterSuccess(evidence: Evidence, last: CallEvent): Advice {
 }
 
 /** The last call for this effect got an error or no response, and no undo followed. */
-function afterError(evidence: Evidence, last: CallEvent, made: CallEvent): Advice {
+function afterError(evidence: Evidence, last: CallEvent, made: CallEvent): FailureAdvice {
   const facts = { call: last.label, reply: replyOf(last), service: evidence.service, said: evidence.context.said };
   if (last.verb !== made.verb) {
     const isRefusedCommit = last.verb === 'commit' && !isUnclear(last);

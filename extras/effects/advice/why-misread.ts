@@ -5,22 +5,22 @@
  */
 import { changesIn } from '../../../conformance/harness/events/events.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
-import { type Advice, advise } from './reasons.ts';
+import { advise, type FailureAdvice } from './reasons.ts';
 
-export function whyMisread(rule: string, evidence: Evidence): Advice | undefined {
+export function whyMisread(rule: string, evidence: Evidence): FailureAdvice | undefined {
   if (rule === 'SAGA-DOUBLE') return misreadBeforeDouble(evidence);
   if (rule === 'SAGA-LEAK') return misreadBeforeLeak(evidence);
   return rule === 'SAGA-SUCCESS' ? misreadAsSuccess(evidence) : undefined;
 }
 
 /** Finds a call that the provider had only accepted, and had not decided yet. A call's `caveat` says why its response was not final. */
-function misreadAsSuccess({ writes }: Evidence): Advice | undefined {
+function misreadAsSuccess({ writes }: Evidence): FailureAdvice | undefined {
   const last = writes.findLast(({ outcome }) => outcome === 'ok');
   if (last?.caveat !== 'undecided' || undoes(last) || last.isPage) return undefined;
   return advise('missing/undecided', { call: last.label, reply: replyOf(last) });
 }
 
-function misreadBeforeDouble(evidence: Evidence): Advice | undefined {
+function misreadBeforeDouble(evidence: Evidence): FailureAdvice | undefined {
   const [first, second] = evidence.effective.filter(begins);
   if (first === undefined || second === undefined) return undefined;
   const lookup = evidence.lookupBetween(first, second);
@@ -39,7 +39,7 @@ function misreadBeforeDouble(evidence: Evidence): Advice | undefined {
   return first.fault === 'pending' ? advise('twice/undecided', facts) : undefined;
 }
 
-function misreadBeforeLeak(evidence: Evidence): Advice | undefined {
+function misreadBeforeLeak(evidence: Evidence): FailureAdvice | undefined {
   const last = evidence.writes.at(-1);
   if (last === undefined) return undefined;
   const facts = { call: last.label, reply: replyOf(last), service: evidence.service, said: evidence.context.said };

@@ -7,15 +7,15 @@
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { endOf, sentAt } from '../history/time.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';
-import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
+import { advise, type FailureAdvice, UNEXPLAINED } from './reasons.ts';
 
-export function whyMissing(evidence: Evidence): Advice {
+export function whyMissing(evidence: Evidence): FailureAdvice {
   const undo = evidence.effective.find(undoes);
   return undo === undefined ? whyNeverMade(evidence) : whySuccessAfterUndo(evidence, undo);
 }
 
 /** The program has made the effect, has undone it, and has reported success all the same. */
-function whySuccessAfterUndo(evidence: Evidence, undo: CallEvent): Advice {
+function whySuccessAfterUndo(evidence: Evidence, undo: CallEvent): FailureAdvice {
   const { writes, context } = evidence;
   const hasGotStoredSuccess = writes.slice(writes.indexOf(undo)).some((call) => call.isReplay && begins(call));
   if (hasGotStoredSuccess) return advise('missing/stored-success', {});
@@ -24,7 +24,7 @@ function whySuccessAfterUndo(evidence: Evidence, undo: CallEvent): Advice {
 }
 
 /** The last call that should have made the effect has failed, and the program has ignored that, or has forgotten it. */
-function whyNeverMade(evidence: Evidence): Advice {
+function whyNeverMade(evidence: Evidence): FailureAdvice {
   const { writes, effective, resume, context } = evidence;
   const last = writes.findLast((call) => !undoes(call));
   const clash = evidence.keyClash(last);
@@ -49,7 +49,7 @@ function isDeclinedAfterSuccess(call: CallEvent, evidence: Evidence): boolean {
   return call.fault === 'refused' && hasReportedSuccess && evidence.context.wasPending !== true;
 }
 
-export function whyPhantom({ writes }: Evidence): Advice {
+export function whyPhantom({ writes }: Evidence): FailureAdvice {
   const last = writes.findLast(begins);
   if (last !== undefined && isUnclear(last)) return advise('phantom/unclear', { call: last.label });
   return advise('phantom/never-done', { fate: last === undefined ? 'was never sent' : `was ${replyOf(last)}` });

@@ -5,7 +5,7 @@
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { type Evidence, replyOf, requestText } from './evidence.ts';
-import { type Advice, advise } from './reasons.ts';
+import { advise, type FailureAdvice } from './reasons.ts';
 
 /** Laravel responds 419 to a request without its CSRF token. */
 const NOT_LOGGED_IN = [401, 403, 419];
@@ -23,7 +23,7 @@ export function whyRefused(
   evidence: Evidence,
   failed: CallEvent | undefined,
   leftHeld: readonly string[],
-): Advice {
+): FailureAdvice {
   const facts = { request: failed?.label ?? requestText(failed), reply: replyOf(failed) };
   const laterCalls = evidence.callsBetween(failed);
   const notFound = laterCalls.find(({ failure }) => failure === 'not_found');

@@ -8,10 +8,10 @@
  */
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import { type CallEvent, isCrash } from '../../../conformance/harness/events/events.ts';
-import { GIVEN, type Lane } from '../history/lanes.ts';
+import { type CallOrigin, GIVEN } from '../history/origins.ts';
 import { isClockStep, isDelay, passedIn, timeOf } from '../history/time.ts';
 import { undoes } from './evidence.ts';
-import { type FailureContext, isReading, isTroubled } from './failure-context.ts';
+import { type FailureContext, isFaultedOrFailed, isReading } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { lostWrite } from './lost-writes.ts';
 import { causeWithCaller, causeWithConcurrentRequests, whoFilledOutbox } from './parties.ts';
@@ -33,13 +33,13 @@ const ABOUT_KEYS: Readonly<Record<string, string>> = {
   'twice/same-key': 'The provider carried out both, although they had the same key',
 };
 
-export function whySeen(failure: FailureContext): Explanation {
+export function explainByOrigins(failure: FailureContext): Explanation {
   const { finding } = failure;
   const { code } = finding.reason;
   const needsPattern = code === 'unexplained' || code === 'invariant/changed' || isDiagnosisTooNarrow(failure);
   if (needsPattern) return combined(failure, withUnsentUndo(failure, byPattern(failure)));
   const cause = ABOUT_CALLS.test(code) ? causeWithOrigins(failure) : finding.cause;
-  const mayComeFromOutbox = failure.isDouble && !failure.calls.some(isTroubled);
+  const mayComeFromOutbox = failure.isDouble && !failure.calls.some(isFaultedOrFailed);
   return { ...finding, cause: mayComeFromOutbox ? cause + whoFilledOutbox(failure) : cause };
 }
 
@@ -59,11 +59,11 @@ const byPattern = (failure: FailureContext): Explanation =>
 
 /** A reason about single calls is too narrow if several origins, or time, had a part in them. */
 function isDiagnosisTooNarrow(failure: FailureContext): boolean {
-  const { finding, writes, calls, events, lanes, spec } = failure;
+  const { finding, writes, calls, events, origins: lanes, spec } = failure;
   const { code } = finding.reason;
   if (!ABOUT_CALLS.test(code)) return false;
-  const writingOrigins = new Set(writes.map((call) => failure.laneOf(call)));
-  const haveSeveralOriginsWritten = writingOrigins.size > 1 && !calls.some(isTroubled);
+  const writingOrigins = new Set(writes.map((call) => failure.originOf(call)));
+  const haveSeveralOriginsWritten = writingOrigins.size > 1 && !calls.some(isFaultedOrFailed);
   /** A provider may rightly refuse what a concurrent request has made pointless. */
   const mayBeDueToOverlap =
     /^(left|missing)/.test(code) &&
@@ -125,10 +125,10 @@ function withUnsentUndo(failure: FailureContext, explanation: Explanation): Expl
 
 /** If the request that made the effect then refused its client, and nothing else concerns the order, this describes only that request. */
 function loneRefusalText(made: CallEvent, failure: FailureContext): string | undefined {
-  const origin = failure.laneOf(made);
-  const isUnrelated = ({ name, request }: Lane) =>
+  const origin = failure.originOf(made);
+  const isUnrelated = ({ name, request }: CallOrigin) =>
     name === GIVEN || (request !== undefined && !failure.mayBeForAffectedOrder(request));
-  const isOnlyRelatedOrigin = failure.lanes.every((each) => each === origin || isUnrelated(each));
+  const isOnlyRelatedOrigin = failure.origins.every((each) => each === origin || isUnrelated(each));
   const hasNothingElseFailed = isUndisturbed(failure) && !failure.events.some(isCrash);
   if (origin.request?.outcome !== 'refused' || !isOnlyRelatedOrigin || !hasNothingElseFailed) return undefined;
   const writesSince = origin.calls.filter((call) => timeOf(call) >= timeOf(made) && !isReading(call));

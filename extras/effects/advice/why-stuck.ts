@@ -8,10 +8,15 @@ import { isOwnCall, isRestart, lockedOutAt } from '../history/calls.ts';
 import type { Limit } from '../history/history.ts';
 import { keyClashIn, replyOf, requestText } from './evidence.ts';
 import { faultText } from './failure-context.ts';
-import { type Advice, advise } from './reasons.ts';
+import { advise, type FailureAdvice } from './reasons.ts';
 
 /** `limit` is the limit at which the harness ended the run, if it did. `said` tells how the last start of a script has ended. */
-export function whyStuck(events: readonly Event[], { limits }: Spec, limit: Limit | undefined, said = ''): Advice {
+export function whyStuck(
+  events: readonly Event[],
+  { limits }: Spec,
+  limit: Limit | undefined,
+  said = '',
+): FailureAdvice {
   const lockedOut = lockedOutAt(events);
   if (lockedOut !== undefined) return advise('redis/lock-left', { statement: lockedOut.label });
 
@@ -35,7 +40,7 @@ export function whyStuck(events: readonly Event[], { limits }: Spec, limit: Limi
 }
 
 /** Finds a program that hangs at a call that got a fault, or that makes no call at all for a request that follows a failed one. */
-function whyHanging(events: readonly Event[], lastCall: CallEvent | undefined): Advice | undefined {
+function whyHanging(events: readonly Event[], lastCall: CallEvent | undefined): FailureAdvice | undefined {
   const requests = callsIn(events).filter(({ from }) => from === CLIENT);
   const [previousRequest, request] = [requests.at(-2), requests.at(-1)];
   const isCallAfterRequest =

@@ -8,10 +8,10 @@ import { type CallEvent, isUnclear } from '../../../conformance/harness/events/e
 import { excerpt } from '../../../model/excerpt.ts';
 import { endOf, sentAt } from '../history/time.ts';
 import { begins, type Evidence, replyOf, requestText } from './evidence.ts';
-import { type Advice, advise, UNEXPLAINED } from './reasons.ts';
+import { advise, type FailureAdvice, UNEXPLAINED } from './reasons.ts';
 
 /** `isDoubled` picks the calls that were doubled: those that begin the effect, or those that undo it. */
-export function whyTwice(evidence: Evidence, isDoubled: (call: CallEvent) => boolean = begins): Advice {
+export function whyTwice(evidence: Evidence, isDoubled: (call: CallEvent) => boolean = begins): FailureAdvice {
   const [first, second] = evidence.effective.filter(isDoubled);
   if (first === undefined || second === undefined) return UNEXPLAINED;
   if (evidence.isFaultless) return withoutFaults(evidence, first, second);
@@ -29,7 +29,7 @@ export function whyTwice(evidence: Evidence, isDoubled: (call: CallEvent) => boo
 }
 
 /** Without a fault, the program may have retried because it did not understand the mock, or the client because it got no outcome. */
-function withoutFaults(evidence: Evidence, first: CallEvent, second: CallEvent): Advice {
+function withoutFaults(evidence: Evidence, first: CallEvent, second: CallEvent): FailureAdvice {
   const firstRequest = evidence.requestBefore(first);
   const isInOneRequest = firstRequest === evidence.requestBefore(second);
   const isRetryOfProgram = isInOneRequest && first.label === second.label && first.key === second.key;
@@ -55,7 +55,7 @@ function whenSentAgain(evidence: Evidence, first: CallEvent, second: CallEvent):
 }
 
 /** If the service takes no idempotency keys, only a lookup before the retry could have prevented the double. */
-function atServiceWithoutKeys(evidence: Evidence, first: CallEvent, second: CallEvent, when: string): Advice {
+function atServiceWithoutKeys(evidence: Evidence, first: CallEvent, second: CallEvent, when: string): FailureAdvice {
   const lookup = evidence.lookupBetween(first, second);
   if (lookup === undefined)
     return advise(first.outcome === 'ok' ? 'twice/confirmed-no-keys' : 'twice/no-lookup', { when });

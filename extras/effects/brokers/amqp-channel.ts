@@ -4,7 +4,7 @@
  * cannot be reset between runs.
  */
 import { bodyOf, type Command, Fields } from './amqp-frames.ts';
-import { GENERATED_NAME, type Label } from './passage.ts';
+import { GENERATED_NAME, type Label } from './relayed-connection.ts';
 
 /** RabbitMQ's own names, and those that aio-pika and Spring make up in their place. */
 const GENERATED = /^(amq\.gen-|amq\.rabbitmq\.reply-to|amq_[0-9a-fx]{12}|spring\.gen-)/;

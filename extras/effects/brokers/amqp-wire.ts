@@ -17,7 +17,7 @@ import {
   shortString,
   startsTimer,
 } from './amqp-frames.ts';
-import { type Ends, type Label, Passage } from './passage.ts';
+import { type Ends, type Label, RelayedConnection } from './relayed-connection.ts';
 
 export interface Login {
   readonly username: string;
@@ -32,7 +32,7 @@ const REPLY_SUCCESS = 200;
  */
 const [QUIET_MS, QUIET_JUMPS] = [1_000, 4];
 
-export class AmqpWire extends Passage<Command> {
+export class AmqpWire extends RelayedConnection<Command> {
   /** The exclusive queues of this connection, which no other connection can inspect. */
   readonly exclusiveQueues = new Set<string>();
   private readonly login: Login;
@@ -95,10 +95,10 @@ export class AmqpWire extends Passage<Command> {
   }
 
   /** After a plain end of the socket, RabbitMQ may drop what its channels have not handled yet. */
-  protected async takeLeave(): Promise<void> {
+  protected async closeGracefully(): Promise<void> {
     if (!this.isOpen) return;
     const noFailedMethod = integer(0, 4);
-    this.tellBroker(methodFrame(0, 'connection.close', integer(REPLY_SUCCESS, 2), shortString(''), noFailedMethod));
+    this.writeToBroker(methodFrame(0, 'connection.close', integer(REPLY_SUCCESS, 2), shortString(''), noFailedMethod));
     await this.responseThat(() => !this.isOpen);
   }
 
@@ -108,7 +108,7 @@ export class AmqpWire extends Passage<Command> {
     if (sent.method === 'basic.publish' && publishedCount !== undefined)
       return (command) => confirms(command, publishedCount);
     /** A channel handles its commands in order, and RabbitMQ responds to this obsolete one without doing anything. */
-    this.tellBroker(methodFrame(sent.channel, 'access.request', shortString('/data'), integer(0, 1)));
+    this.writeToBroker(methodFrame(sent.channel, 'access.request', shortString('/data'), integer(0, 1)));
     return ({ method }) => method === 'access.request-ok';
   }
 
@@ -132,7 +132,7 @@ export class AmqpWire extends Passage<Command> {
   }
 
   private sendHeartbeat(): void {
-    if (this.isOpen && this.heartbeatSeconds > 0 && !this.isProgramBehind) void this.tellProgram(HEARTBEAT);
+    if (this.isOpen && this.heartbeatSeconds > 0 && !this.isProgramBehind) void this.writeToProgram(HEARTBEAT);
   }
 
   private rewritten({ method, bytes }: Command): Buffer {

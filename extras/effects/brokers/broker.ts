@@ -4,13 +4,13 @@
  * knows of faults.
  */
 import type { Socket } from 'node:net';
-import type { Network } from '../sandbox/network.ts';
+import type { SandboxNetwork } from '../sandbox/network.ts';
 
 export interface BrokerSetting {
   /** The folder of the search. The process that cleans it up also ends the server. */
   readonly parent: string;
   /** The network in which the server listens, on free ports of the loopback. The server's command begins with its `prefix`. */
-  readonly network: Pick<Network, 'prefix' | 'listen' | 'connect'>;
+  readonly network: Pick<SandboxNetwork, 'prefix' | 'listen' | 'connect'>;
   /** The variables of the virtual clock, which must not go back while the server lives. */
   readonly clock: object | undefined;
 }

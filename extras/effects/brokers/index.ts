@@ -3,7 +3,7 @@ import type { Broker, BrokerSetting } from './broker.ts';
 import { Nats } from './nats.ts';
 import { RabbitMq } from './rabbitmq.ts';
 
-export { whyNatsIsDeaf } from './nats.ts';
+export { whyNatsIgnoresClock } from './nats.ts';
 
 export function newBroker(kind: 'rabbitmq' | 'nats', setting: BrokerSetting): Broker {
   return kind === 'rabbitmq' ? new RabbitMq(setting) : new Nats(setting);

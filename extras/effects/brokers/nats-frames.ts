@@ -6,7 +6,7 @@ import type { Socket } from 'node:net';
 import { onMessages } from '../../../conformance/harness/stores/relay.ts';
 
 /** One line, with its headers and payload if it has any. */
-export interface Operation {
+export interface NatsOperation {
   /** In capitals. HPUB and HMSG, which have headers, are given as PUB and MSG. */
   readonly name: string;
   /** The rest of the line. */
@@ -38,7 +38,7 @@ function sizeOfOperation(bytes: Buffer): number | undefined {
   return hasPayload ? line.size + Number(announced) + LINE_END.length : line.size;
 }
 
-function operationIn(bytes: Buffer): Operation {
+function operationIn(bytes: Buffer): NatsOperation {
   const { name = '', words = [], size = 0 } = firstLineOf(bytes) ?? {};
   if (!WITH_PAYLOAD.test(name))
     return { name, words, replyTo: undefined, headers: '', payload: Buffer.alloc(0), bytes };
@@ -51,7 +51,7 @@ function operationIn(bytes: Buffer): Operation {
   return { name: hasHeaders ? name.slice(1) : name, words, replyTo, headers, payload, bytes };
 }
 
-export function onOperations(socket: Socket, take: (operation: Operation) => void): void {
+export function onOperations(socket: Socket, take: (operation: NatsOperation) => void): void {
   onMessages(socket, sizeOfOperation, (bytes) => take(operationIn(bytes)));
 }
 

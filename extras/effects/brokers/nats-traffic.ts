@@ -2,8 +2,8 @@
  * Labels the messages of all connections to one NATS server. On the wire, a response of the server itself looks like any other
  * message. So a message counts as a delivery only if it comes from a stream, or if a program has published to its subject.
  */
-import type { Operation } from './nats-frames.ts';
-import { GENERATED_NAME, type Label } from './passage.ts';
+import type { NatsOperation } from './nats-frames.ts';
+import { GENERATED_NAME, type Label } from './relayed-connection.ts';
 
 const ACK_PREFIX = '$JS.ACK.';
 /** Requests to the server itself, and its flow control. */
@@ -12,7 +12,7 @@ const OF_SERVER = /^\$(JS|SYS)\./;
 const IN_PROGRESS = '+WPI';
 
 /** The subject to which a message from a stream is acknowledged. */
-export const ackSubjectOf = ({ name, replyTo }: Operation): string | undefined =>
+export const ackSubjectOf = ({ name, replyTo }: NatsOperation): string | undefined =>
   name === 'MSG' && replyTo?.startsWith(ACK_PREFIX) ? replyTo : undefined;
 
 /** The subject of an acknowledgement counts the deliveries. In its longer form, a domain and an account come before the stream. */
@@ -36,7 +36,7 @@ export class NatsTraffic {
   private readonly deliveredSubjects = new Map<string, string>();
 
   /** Returns the label of a program's operation, or undefined if it is no publication or acknowledgement. */
-  labelOf({ name, words: [subject = ''], payload }: Operation): Label | undefined {
+  labelOf({ name, words: [subject = ''], payload }: NatsOperation): Label | undefined {
     if (name !== 'PUB') return undefined;
     if (!OF_SERVER.test(subject))
       return {
@@ -57,7 +57,7 @@ export class NatsTraffic {
   }
 
   /** Takes an operation of a program as it is passed on. */
-  noteSent({ name, words: [subject = ''], replyTo, headers }: Operation): void {
+  noteSent({ name, words: [subject = ''], replyTo, headers }: NatsOperation): void {
     if (name !== 'PUB' || OF_SERVER.test(subject)) return;
     this.publishedSubjects.add(subject);
     if (replyTo !== undefined) this.replySubjects.add(replyTo);
@@ -65,7 +65,7 @@ export class NatsTraffic {
   }
 
   /** Takes an operation of the server as it arrives, and returns its label if it is a delivery. */
-  noteReceived(operation: Operation): Label | undefined {
+  noteReceived(operation: NatsOperation): Label | undefined {
     const [subject = ''] = operation.words;
     const ackSubject = ackSubjectOf(operation);
     const isFromProgram = operation.name === 'MSG' && this.publishedSubjects.has(subject);

@@ -3,9 +3,9 @@
  * `relayed-connection.ts` keeps the order of the messages, and explains the methods that this class implements.
  */
 import { attempt } from '../../../conformance/io/launch/tree.ts';
-import { lineOf, type Operation, onOperations, publicationOf } from './nats-frames.ts';
+import { lineOf, type NatsOperation, onOperations, publicationOf } from './nats-frames.ts';
 import { ackSubjectOf, type NatsTraffic } from './nats-traffic.ts';
-import { type Ends, type Label, Passage } from './passage.ts';
+import { type Ends, type Label, RelayedConnection } from './relayed-connection.ts';
 
 /** JSON leaves out a field that is undefined. */
 const NO_CREDENTIALS = { user: undefined, pass: undefined, jwt: undefined, nkey: undefined, sig: undefined };
@@ -13,7 +13,7 @@ const NO_CREDENTIALS = { user: undefined, pass: undefined, jwt: undefined, nkey:
 /** A client needs no credentials, and learns of no address that leads past the harness. One that has a key insists on a nonce. */
 const SHOWN_INFO = { auth_required: undefined, connect_urls: undefined, ws_connect_urls: undefined, nonce: 'finality' };
 
-export class NatsWire extends Passage<Operation> {
+export class NatsWire extends RelayedConnection<NatsOperation> {
   private readonly token: string;
   private readonly traffic: NatsTraffic;
   private readonly subscriptionIds = new Set<string>();
@@ -31,11 +31,11 @@ export class NatsWire extends Passage<Operation> {
     onOperations(ends.far, (operation) => this.receive(operation));
   }
 
-  protected labelOf(operation: Operation): Label | undefined {
+  protected labelOf(operation: NatsOperation): Label | undefined {
     return this.traffic.labelOf(operation);
   }
 
-  protected forward(operation: Operation): Buffer {
+  protected forward(operation: NatsOperation): Buffer {
     const { name, words, bytes } = operation;
     if (name === 'CONNECT') {
       this.isConnected = true;
@@ -58,22 +58,22 @@ export class NatsWire extends Passage<Operation> {
    * By itself JetStream delivers again only after its `ack_wait`, which is half a minute of real time by default. So the harness
    * ends that wait. It unsubscribes first, so that nothing is delivered to this connection again.
    */
-  protected async takeLeave(): Promise<void> {
+  protected async closeGracefully(): Promise<void> {
     if (!this.isConnected) return;
-    for (const id of this.subscriptionIds) this.tellBroker(lineOf('UNSUB', id));
+    for (const id of this.subscriptionIds) this.writeToBroker(lineOf('UNSUB', id));
     await this.ping();
-    for (const subject of this.unacknowledged) this.tellBroker(publicationOf([subject], '-NAK'));
+    for (const subject of this.unacknowledged) this.writeToBroker(publicationOf([subject], '-NAK'));
     await this.ping();
   }
 
   /** The server handles the operations of one connection in order. */
   private ping(): Promise<void> {
     const number = ++this.pingCount;
-    this.tellBroker(lineOf('PING'));
+    this.writeToBroker(lineOf('PING'));
     return this.responseThat(() => this.pongCount >= number);
   }
 
-  private receive(operation: Operation): void {
+  private receive(operation: NatsOperation): void {
     if (operation.name === 'PONG') this.pongCount++;
     const ackSubject = ackSubjectOf(operation);
     if (ackSubject !== undefined) this.unacknowledged.add(ackSubject);
@@ -83,7 +83,7 @@ export class NatsWire extends Passage<Operation> {
 }
 
 /** Changes the JSON object of an INFO or a CONNECT. One that is no JSON stays, for its receiver to refuse. */
-function withFields({ name, bytes }: Operation, fields: object): Buffer {
+function withFields({ name, bytes }: NatsOperation, fields: object): Buffer {
   const given = attempt((): object => JSON.parse(bytes.toString('utf8', name.length)));
   return given === undefined ? bytes : lineOf(name, JSON.stringify({ ...given, ...fields }));
 }

@@ -11,9 +11,9 @@ import { attempt } from '../../../conformance/io/launch/tree.ts';
 import { NatsAdmin } from './nats-admin.ts';
 import { NatsTraffic } from './nats-traffic.ts';
 import { NatsWire } from './nats-wire.ts';
-import type { Ends } from './passage.ts';
+import type { Ends } from './relayed-connection.ts';
 import { BrokerServer } from './server.ts';
-import { awaitStart } from './site.ts';
+import { awaitStart } from './workspace.ts';
 
 /** Debian puts the server where only root has it on the PATH. */
 const PACKAGE_FOLDER = '/usr/sbin';
@@ -31,7 +31,7 @@ const serverPath = (): string =>
   installedPath('nats-server', [...(process.env.PATH ?? '').split(delimiter), PACKAGE_FOLDER]);
 
 /** Returns why the installed server cannot follow the virtual clock, or undefined if it can. */
-export const whyNatsIsDeaf = (): string | undefined => {
+export const whyNatsIgnoresClock = (): string | undefined => {
   const why = attempt(() => whyDeaf(serverPath(), { allowsGo: true }));
   return why === undefined || doesLauncherWork() ? undefined : `${why}, and this machine cannot trace it`;
 };

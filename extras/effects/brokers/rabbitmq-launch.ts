@@ -5,7 +5,7 @@ import { DAY } from '../../../conformance/harness/effects-file/lengths.ts';
 import { installedPath } from '../../../conformance/harness/stores/premises.ts';
 import type { Login } from './amqp-wire.ts';
 import type { BrokerSetting } from './broker.ts';
-import { awaitStart, type Site } from './site.ts';
+import { awaitStart, type BrokerWorkspace } from './workspace.ts';
 
 const NODE = 'rabbit@localhost';
 const READY = 'The broker is ready.';
@@ -67,7 +67,12 @@ const configuration = (port: number, { username, password }: Login): string => `
 /** Erlang then resolves names by itself, and neither starts a helper nor asks a name server. */
 const RESOLVER = '{lookup, [file]}.\n{host, {127,0,0,1}, ["localhost"]}.\n';
 
-export async function launchRabbitMq(site: Site, port: number, login: Login, setting: BrokerSetting): Promise<void> {
+export async function launchRabbitMq(
+  site: BrokerWorkspace,
+  port: number,
+  login: Login,
+  setting: BrokerSetting,
+): Promise<void> {
   const folders = (process.env.PATH ?? '').split(delimiter);
   const withoutWrappers = folders.filter((folder) => !WRAPPER_FOLDERS.includes(folder.replace(/\/+$/, '')));
   const script = installedPath('rabbitmq-server', [...withoutWrappers, PACKAGE_FOLDER]);
@@ -96,7 +101,7 @@ export async function launchRabbitMq(site: Site, port: number, login: Login, set
 }
 
 /** RabbitMQ does not boot without Erlang's directory of nodes. This one is its own, and needs no clock. Returns its port. */
-async function launchEpmd(site: Site, path: string, { network }: BrokerSetting): Promise<number> {
+async function launchEpmd(site: BrokerWorkspace, path: string, { network }: BrokerSetting): Promise<number> {
   const port = await site.freePort();
   const epmd = site.start(path, ['-port', String(port), '-address', '127.0.0.1']);
   const isListening = async () => {

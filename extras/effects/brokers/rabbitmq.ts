@@ -4,9 +4,9 @@ import { waitUntil } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Declared } from './amqp-channel.ts';
 import { AmqpWire, type Login } from './amqp-wire.ts';
-import type { Ends } from './passage.ts';
 import { RabbitMqAdmin } from './rabbitmq-admin.ts';
 import { launchRabbitMq } from './rabbitmq-launch.ts';
+import type { Ends } from './relayed-connection.ts';
 import { BrokerServer } from './server.ts';
 
 /** A message may expire, and so move to a queue that has just been purged. */

@@ -6,20 +6,20 @@ import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { isError } from '../../../conformance/io/realms.ts';
 import type { Broker, BrokerSetting } from './broker.ts';
-import type { Ends, Passage } from './passage.ts';
-import { Site } from './site.ts';
+import type { Ends, RelayedConnection } from './relayed-connection.ts';
+import { BrokerWorkspace } from './workspace.ts';
 
 /** Another process may take a free port before the server does. */
 const PORT_TAKEN = /eaddrinuse|address already in use|failed to bind/i;
 const MAX_STARTS = 3;
 
-type AnyPassage = Pick<Passage<never>, keyof Passage<never>>;
+type AnyPassage = Pick<RelayedConnection<never>, keyof RelayedConnection<never>>;
 
 export abstract class BrokerServer<Wire extends AnyPassage> implements Broker {
   abstract readonly timers: Broker['timers'];
   abstract readonly hasDeadLetterRoute: boolean;
   protected readonly setting: BrokerSetting;
-  protected readonly site: Site;
+  protected readonly site: BrokerWorkspace;
   protected readonly wires = new Set<Wire>();
   /** The port of the latest start. */
   private port: Promise<number> | undefined;
@@ -27,7 +27,7 @@ export abstract class BrokerServer<Wire extends AnyPassage> implements Broker {
 
   constructor(setting: BrokerSetting) {
     this.setting = setting;
-    this.site = new Site(setting);
+    this.site = new BrokerWorkspace(setting);
   }
 
   get pids(): readonly number[] {

@@ -14,21 +14,21 @@ import {
 import { hasStoredError, isOwnCall } from '../history/calls.ts';
 import { countsOf, stateOf, withoutAllowedCopies } from '../history/counts.ts';
 import {
-  type History,
+  type CountedOrder,
   isOpen,
-  type Order,
   operationsFor,
+  type RecordsSnapshot,
+  type RunHistory,
   recordIn,
-  type Snapshot,
   snapshotAt,
 } from '../history/history.ts';
 import { conflictOn } from './decisions.ts';
 import { type Expectation, type Expected, expectationOf } from './expectations.ts';
 import { bindingOperations } from './outcomes.ts';
-import { promiseText } from './promise-text.ts';
+import { whyExpectedText } from './promise-text.ts';
 
 export interface Account {
-  readonly order: Order;
+  readonly order: CountedOrder;
   readonly effect: Effect;
   /** True if the changes were counted at a provider. Otherwise they are what the program's own records say: a book, or a `list`. */
   readonly isAtProvider: boolean;
@@ -45,7 +45,7 @@ export interface Account {
 }
 
 /** Returns the accounts of a run. For each order, those at providers come first. `check.ts` ranks violations by this order. */
-export function accountsOf(spec: Spec, history: History): readonly Account[] {
+export function accountsOf(spec: Spec, history: RunHistory): readonly Account[] {
   return history.orders.flatMap((order) => {
     const counted = [...spec.effects, ...spec.books].filter(({ name }) => order.effects.includes(name));
     const atProviders = order.isAmbiguous ? [] : counted.filter(({ at }) => at !== undefined);
@@ -55,7 +55,7 @@ export function accountsOf(spec: Spec, history: History): readonly Account[] {
   });
 }
 
-function accountOf(order: Order, effect: Effect, spec: Spec, history: History): Account {
+function accountOf(order: CountedOrder, effect: Effect, spec: Spec, history: RunHistory): Account {
   const isAtProvider = effect.at !== undefined;
   const events = isAtProvider ? history.events.filter((event) => isCallFor(effect, order, event)) : [];
   const changes = changesAt(snapshotAt('end', history), order, effect, history);
@@ -66,13 +66,13 @@ function accountOf(order: Order, effect: Effect, spec: Spec, history: History): 
     isAtProvider && expectation.state === 'open' ? expectedByList(order, events, spec, history) : undefined;
   if (byList !== undefined) return { ...account, ...byList, isExpectedByList: true };
   const expected = enforceableState(expectation, order, effect, spec, history);
-  return { ...account, expected, promise: promiseText(expectation, effect, spec) };
+  return { ...account, expected, promise: whyExpectedText(expectation, effect, spec) };
 }
 
-const isAbout = (effect: Effect, order: Order, about: { effect: string | null; subject: string }): boolean =>
+const isAbout = (effect: Effect, order: CountedOrder, about: { effect: string | null; subject: string }): boolean =>
   about.effect === effect.name && (order.name === null || about.subject === order.name);
 
-function isCallFor(effect: Effect, order: Order, event: Event): boolean {
+function isCallFor(effect: Effect, order: CountedOrder, event: Event): boolean {
   if (event.type === 'note') return false;
   const call = event.type === 'late' ? event.call : event;
   return isOwnCall(call) && isAbout(effect, order, call);
@@ -83,10 +83,10 @@ function isCallFor(effect: Effect, order: Order, event: Event): boolean {
  * the duplicates that `atLeastOnce` permits.
  */
 export function changesAt(
-  snapshot: Snapshot | undefined,
-  order: Order,
+  snapshot: RecordsSnapshot | undefined,
+  order: CountedOrder,
   effect: Effect,
-  history: History,
+  history: RunHistory,
 ): readonly Change[] {
   if (effect.at === undefined)
     return withoutAllowedCopies(effect, recordIn(snapshot, effect.name, order)?.changes ?? []);
@@ -96,13 +96,13 @@ export function changesAt(
 }
 
 /** A partial capture leaves a *rest* of a hold, which the account's `changes` omit. This returns the last change of each such rest. */
-export function restsOf({ effect, order }: Account, { events }: History): readonly Change[] {
+export function restsOf({ effect, order }: Account, { events }: RunHistory): readonly Change[] {
   const changes = events.flatMap(changesIn).filter((change) => isAbout(effect, order, change));
   const lastChanges = new Map(changes.map((change) => [change.id, change]));
   return [...lastChanges.values()].filter(({ isRest }) => isRest);
 }
 
-function expectationFor(order: Order, effect: Effect, spec: Spec, history: History): Expectation {
+function expectationFor(order: CountedOrder, effect: Effect, spec: Spec, history: RunHistory): Expectation {
   const operations = bindingOperations(order, spec, history);
   /** A commit and an abort that both succeeded promise nothing, and EFFECT-EXCLUSIVE reports them. */
   const nameOfHold = formOf(spec) === 'resource' ? operations[0]?.name : effect.name;
@@ -115,10 +115,10 @@ function expectationFor(order: Order, effect: Effect, spec: Spec, history: Histo
 /** Adjusts an expectation to what can fairly be demanded: a hold may be invisible or may expire, and a customer may not pay. */
 function enforceableState(
   { state }: Expectation,
-  order: Order,
+  order: CountedOrder,
   effect: Effect,
   spec: Spec,
-  history: History,
+  history: RunHistory,
 ): Expected {
   /** Without faults, a script that claims only to have ended must have done everything. */
   if (state === 'settled' && formOf(spec) === 'script' && history.isFaultless) return 'stands';
@@ -133,13 +133,13 @@ function enforceableState(
  * No response can promise that a customer pays on a payment page. The simulated customer does not pay under the fault
  * `needs-action`, nor on a page of which the harness cannot tell the order.
  */
-function mayNeverHavePaid(order: Order, { events }: History): boolean {
+function mayNeverHavePaid(order: CountedOrder, { events }: RunHistory): boolean {
   const pages = callsIn(events).filter(({ isPage }) => isPage);
   return pages.some(({ fault, subject }) => order.isAmbiguous || (fault === 'needs-action' && subject === order.name));
 }
 
 /** A hold may expire while time passes, if it was there before. */
-function mayHaveExpired(order: Order, effect: Effect, history: History): boolean {
+function mayHaveExpired(order: CountedOrder, effect: Effect, history: RunHistory): boolean {
   if (history.hasClockJumped) return true;
   const beforeClock = history.snapshots.filter(({ moment }) => moment === 'idle' || moment === 'before-clock');
   return beforeClock.some((snapshot) => stateOf(changesAt(snapshot, order, effect, history)) === 'held');
@@ -156,10 +156,10 @@ function showsHolds(effect: Effect, spec: Spec): boolean {
  * a pending response is over, the provider must agree with what the program lists. `calls` are those to that provider.
  */
 function expectedByList(
-  order: Order,
+  order: CountedOrder,
   calls: readonly Event[],
   spec: Spec,
-  history: History,
+  history: RunHistory,
 ): Pick<Account, 'expected' | 'promise'> | undefined {
   const operations = operationsFor(order, history);
   const resource = formOf(spec) === 'resource' ? operations[0]?.name : undefined;
@@ -175,7 +175,7 @@ function expectedByList(
   return { expected: 'uncommitted', promise: `${programLists} ${resource} as only held` };
 }
 
-function wasAppliedAfterCommitRequest(order: Order, calls: readonly Event[], { events }: History): boolean {
+function wasAppliedAfterCommitRequest(order: CountedOrder, calls: readonly Event[], { events }: RunHistory): boolean {
   const commit = requestsFor(order.name, events).find(({ verb }) => verb === 'commit');
   const applying = calls.find((event) => changesIn(event).some(({ to }) => to === 'stands'));
   return commit !== undefined && applying !== undefined && events.indexOf(commit) < events.indexOf(applying);

@@ -7,7 +7,7 @@
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { hasStoredError } from '../history/calls.ts';
-import { type History, type Order, operationsFor } from '../history/history.ts';
+import { type CountedOrder, operationsFor, type RunHistory } from '../history/history.ts';
 import { type Account, accountsOf } from './accounts.ts';
 import { doubtByOtherCustomer } from './other-customer.ts';
 import type { RuleInput, RuleViolation } from './rule.ts';
@@ -28,7 +28,7 @@ export interface Verdict {
   readonly exercised: readonly string[];
 }
 
-export function check(spec: Spec, history: History): Verdict {
+export function check(spec: Spec, history: RunHistory): Verdict {
   const input: RuleInput = { spec, history, accounts: accountsOf(spec, history) };
   const all = RULES.flatMap((rule) => RULE[rule].check(input).map((violation) => ({ ...violation, rule })));
   const { kept, excuses } = withoutExcused(worstFirst(all, input), input);
@@ -52,16 +52,16 @@ export const isUnfinished = (violation: Violation): boolean =>
   mayResolveLater(violation) || ['EFFECT-BOOKS', 'EFFECT-ALL-OR-NONE', 'EFFECT-AMOUNT'].includes(violation.rule);
 
 /** Whether later work of the program could still repair this violation. */
-export const isUnmended = (violation: Violation): boolean =>
+export const mayBeRepairedLater = (violation: Violation): boolean =>
   isUnfinished(violation) || violation.rule === 'EFFECT-INVARIANT';
 
 /**
  * A run with `lostCases` had failed those cases permanently, so it did not wait for all the program's work. This drops the other violations that such work
  * could have repaired.
  */
-function withoutRepairable(violations: readonly Violation[], { lostCases = [] }: History): readonly Violation[] {
+function withoutRepairable(violations: readonly Violation[], { lostCases = [] }: RunHistory): readonly Violation[] {
   const isLost = ({ rule, name }: Violation) => lostCases.includes(caseId(rule, name));
-  return violations.some(isLost) ? violations.filter((each) => isLost(each) || !isUnmended(each)) : violations;
+  return violations.some(isLost) ? violations.filter((each) => isLost(each) || !mayBeRepairedLater(each)) : violations;
 }
 
 /**
@@ -97,7 +97,7 @@ function firstOfEachCause(violations: readonly Violation[], spec: Spec): readonl
 }
 
 /** Returns the part of a run that can fail by itself. Undefined stands for the whole run. */
-function failingUnitOf({ account, order }: Violation, spec: Spec): Account | Order | undefined {
+function failingUnitOf({ account, order }: Violation, spec: Spec): Account | CountedOrder | undefined {
   switch (formOf(spec)) {
     /** A script takes its steps in turn, so each of its effects can fail by itself. */
     case 'script':

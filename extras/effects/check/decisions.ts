@@ -10,20 +10,20 @@ import { type Action, routeOf, type Spec } from '../../../conformance/harness/ef
 import { changesIn, type State } from '../../../conformance/harness/events/events.ts';
 import { stateOf } from '../history/counts.ts';
 import {
-  type History,
+  type ClientOperation,
+  type CountedOrder,
   hasSucceeded,
-  type Operation,
-  type Order,
   operationsFor,
   precedes,
+  type RunHistory,
   recordIn,
   snapshotAt,
 } from '../history/history.ts';
 
 /** How a file lets a client decide a hold of one effect. */
 interface Decisions {
-  isCommit(operation: Operation): boolean;
-  isAbort(operation: Operation): boolean;
+  isCommit(operation: ClientOperation): boolean;
+  isAbort(operation: ClientOperation): boolean;
   /** True if the file calls them `commit` and `abort`. If they are only inferred, an action may do more than decide, such as refund. */
   readonly areDeclared: boolean;
   /** The provider can undo the effect, and no other action asks for that. So an abort after the commit is a request for a refund. */
@@ -31,8 +31,8 @@ interface Decisions {
 }
 
 export interface DecisionPair {
-  readonly commit: Operation;
-  readonly abort: Operation;
+  readonly commit: ClientOperation;
+  readonly abort: ClientOperation;
 }
 
 /** Returns how a hold of this effect is decided. The result is undefined unless the file has such a hold, and requests for both decisions. */
@@ -85,7 +85,12 @@ function decisionsOfActions(effect: string, spec: Spec): Decisions | undefined {
 }
 
 /** Returns the commit and the abort that were both acknowledged for this order, unless both responses can be true. EFFECT-EXCLUSIVE reports such a pair. */
-export function conflictOn(effect: string, order: Order, spec: Spec, history: History): DecisionPair | undefined {
+export function conflictOn(
+  effect: string,
+  order: CountedOrder,
+  spec: Spec,
+  history: RunHistory,
+): DecisionPair | undefined {
   const decisions = decisionsOn(effect, spec);
   if (decisions === undefined) return undefined;
   const successes = operationsFor(order, history).filter((each) => hasSucceeded(each) && !each.isUnpaid);
@@ -101,13 +106,18 @@ export function conflictOn(effect: string, order: Order, spec: Spec, history: Hi
 }
 
 /** If the provider has done both, both responses can be true: the abort was a refund, or the commit has made the effect anew. */
-function hasBeenAppliedAndReverted(effect: string, order: Order, { events }: History): boolean {
+function hasBeenAppliedAndReverted(effect: string, order: CountedOrder, { events }: RunHistory): boolean {
   const changes = events.flatMap(changesIn).filter((each) => each.effect === effect && each.subject === order.name);
   return changes.some(({ to }) => to === 'stands') && changes.some(({ to }) => to === 'gone');
 }
 
 /** A book shows only the final state. If that is reverted, the abort may have come second and have undone the commit. */
-function mayHaveBeenUndone(effect: string, order: Order, history: History, { commit, abort }: DecisionPair): boolean {
+function mayHaveBeenUndone(
+  effect: string,
+  order: CountedOrder,
+  history: RunHistory,
+  { commit, abort }: DecisionPair,
+): boolean {
   const book = recordIn(snapshotAt('end', history), effect, order);
   return book === undefined || (stateOf(book.changes) === 'gone' && !precedes(abort, commit));
 }

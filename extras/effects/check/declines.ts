@@ -7,14 +7,14 @@ import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
 import { QUIRKS } from '../../../conformance/harness/search/faults.ts';
 import { isInternal } from '../history/calls.ts';
-import type { History } from '../history/history.ts';
+import type { RunHistory } from '../history/history.ts';
 
 /** `QUIRKS` are the faults that only some providers have. They count as the provider's decision too. */
 export const isDeclined = ({ fault }: CallEvent): boolean =>
   fault === 'refused' || QUIRKS.some((quirk) => quirk === fault);
 
 /** Returns the calls that are, or may be, for this order. A call's `subject` is the order that it names, and is empty if it names none. */
-function callsFor(order: string | null, { events, orders }: History): readonly CallEvent[] {
+function callsFor(order: string | null, { events, orders }: RunHistory): readonly CallEvent[] {
   const isAmbiguous = order === null || orders.some((each) => each.isAmbiguous);
   return callsIn(events).filter(({ subject }) => isAmbiguous || subject === order || subject === '');
 }
@@ -23,7 +23,7 @@ function callsFor(order: string | null, { events, orders }: History): readonly C
  * Whether a provider has declined a call for the order, or has let a hold expire. A mock's refusal counts only if it was an injected fault, since a mock also
  * refuses to capture what the program itself has voided. Of a real provider (`upstream`) the reason is not known, so every refusal counts.
  */
-export function hasProviderDeclined(order: string | null, { services }: Spec, history: History): boolean {
+export function hasProviderDeclined(order: string | null, { services }: Spec, history: RunHistory): boolean {
   const isRefusedUpstream = ({ to, outcome }: CallEvent) =>
     outcome === 'refused' && services.some(({ name, upstream }) => name === to && upstream !== undefined);
   const hasExpired = history.events.some((event) => event.type === 'note' && event.isExpiry === true);
@@ -34,5 +34,5 @@ export function hasProviderDeclined(order: string | null, { services }: Spec, hi
 }
 
 /** Whether the order has a payment page, on which the customer may pay late or never. */
-export const isLeftToCustomer = (order: string | null, history: History): boolean =>
+export const isLeftToCustomer = (order: string | null, history: RunHistory): boolean =>
   callsFor(order, history).some(({ isPage }) => isPage === true);

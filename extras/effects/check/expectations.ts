@@ -10,7 +10,7 @@
  */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { State } from '../../../conformance/harness/events/events.ts';
-import { hasSucceeded, isOpen, type Operation, precedes, wasRefused } from '../history/history.ts';
+import { type ClientOperation, hasSucceeded, isOpen, precedes, wasRefused } from '../history/history.ts';
 
 /**
  * Either one state (`held`, `stands` for applied, `gone` for reverted), or:
@@ -23,8 +23,8 @@ export type Expected = State | 'settled' | 'uncommitted' | 'open';
 export interface Expectation {
   readonly state: Expected;
   /** The last success, and the refusal after it, that the expectation rests on. */
-  readonly success?: Operation | undefined;
-  readonly refusal?: Operation | undefined;
+  readonly success?: ClientOperation | undefined;
+  readonly refusal?: ClientOperation | undefined;
 }
 
 const NO_PROMISE: Expectation = { state: 'open' };
@@ -36,7 +36,7 @@ export function mayDoAnythingTo(effect: string, action: string, spec: Spec): boo
 }
 
 /** Returns the amount that the file gives the operation's action, in its field `sum`. */
-export const amountOf = (operation: Operation, spec: Spec): number | undefined =>
+export const amountOf = (operation: ClientOperation, spec: Spec): number | undefined =>
   spec.actions.find(({ name }) => name === operation.name)?.sum;
 
 /**
@@ -46,10 +46,10 @@ export const amountOf = (operation: Operation, spec: Spec): number | undefined =
 export function expectationOf(
   effect: string,
   initial: State,
-  operations: readonly Operation[],
+  operations: readonly ClientOperation[],
   spec: Spec,
 ): Expectation {
-  const claimOf = (operation: Operation): State => operation.claims[effect] ?? initial;
+  const claimOf = (operation: ClientOperation): State => operation.claims[effect] ?? initial;
   const relevant = operations.filter(({ claims }) => Object.hasOwn(claims, effect));
   if (relevant.length === 0 || isUnpredictable(effect, operations, spec)) return NO_PROMISE;
 
@@ -57,16 +57,17 @@ export function expectationOf(
   if (ended !== undefined) return { state: 'settled', success: ended };
 
   /** The refusal of an undo does not say that the effect is absent: work that was under way may still make it. */
-  const isRefusedUndo = (operation: Operation) => wasRefused(operation) && claimOf(operation) === 'gone';
+  const isRefusedUndo = (operation: ClientOperation) => wasRefused(operation) && claimOf(operation) === 'gone';
   if (initial !== 'stands' && relevant.every(isRefusedUndo)) return NO_PROMISE;
 
   const successes = relevant.filter(hasSucceeded);
   /** The success of a repeat, or of a hold that follows another success, may be a no-op. So it overrides nothing earlier. */
-  const isLateHold = (operation: Operation) =>
+  const isLateHold = (operation: ClientOperation) =>
     claimOf(operation) === 'held' && successes.some((each) => precedes(each, operation));
   const overriding = successes.filter((operation) => !operation.isRepeat && !isLateHold(operation));
-  const mayBeLast = (operation: Operation) => !overriding.some((each) => precedes(operation, each));
-  const isRuledOut = (operation: Operation) => overriding.some((each) => rulesOut(each, operation, claimOf(each)));
+  const mayBeLast = (operation: ClientOperation) => !overriding.some((each) => precedes(operation, each));
+  const isRuledOut = (operation: ClientOperation) =>
+    overriding.some((each) => rulesOut(each, operation, claimOf(each)));
   const unclear = relevant.filter((operation) => isOpen(operation) && !isRuledOut(operation));
 
   const possibleStates = new Set([...successes.filter(mayBeLast), ...unclear].map(claimOf));
@@ -81,7 +82,7 @@ export function expectationOf(
 function expectedAmong(
   possible: ReadonlySet<State>,
   hasUnclearOperation: boolean,
-  refusal: Operation | undefined,
+  refusal: ClientOperation | undefined,
 ): Expected {
   const [only] = possible;
   if (possible.size === 1 && only !== undefined) {
@@ -98,7 +99,7 @@ function expectedAmong(
 }
 
 /** Whether a success rules out that an operation without a clear outcome takes effect after all. */
-function rulesOut(success: Operation, unclear: Operation, claimOfSuccess: State): boolean {
+function rulesOut(success: ClientOperation, unclear: ClientOperation, claimOfSuccess: State): boolean {
   /**
    * For different verbs, `precedes` compares their stages in the life cycle: prepare, then commit or abort, then undo. A success
    * rules out its own stage and all before it. So after a successful abort, neither a prepare nor a commit may take effect.
@@ -109,10 +110,11 @@ function rulesOut(success: Operation, unclear: Operation, claimOfSuccess: State)
 }
 
 /** Whether something has happened after which the outcomes no longer tell the state of the effect. */
-function isUnpredictable(effect: string, operations: readonly Operation[], spec: Spec): boolean {
-  const isRelevant = ({ claims }: Operation) => Object.hasOwn(claims, effect);
+function isUnpredictable(effect: string, operations: readonly ClientOperation[], spec: Spec): boolean {
+  const isRelevant = ({ claims }: ClientOperation) => Object.hasOwn(claims, effect);
   const successes = operations.filter((operation) => isRelevant(operation) && hasSucceeded(operation));
-  const isOverridden = (operation: Operation) => successes.some((each) => !each.isRepeat && precedes(operation, each));
+  const isOverridden = (operation: ClientOperation) =>
+    successes.some((each) => !each.isRepeat && precedes(operation, each));
   return operations.some((operation) => {
     /**
      * The webhook of `checkout` is withheld, so `confirm`, which makes the effect, is refused. When that webhook arrives, the program

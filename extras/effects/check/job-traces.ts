@@ -7,7 +7,7 @@ import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts'
 import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
 import { stateOf } from '../history/counts.ts';
-import { type History, type Operation, type RecordReading, snapshotAt } from '../history/history.ts';
+import { type ClientOperation, type RecordReading, type RunHistory, snapshotAt } from '../history/history.ts';
 import { hasWritten } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 import { touchesOneOf, wordsOfQuery } from '../history/writers.ts';
@@ -16,17 +16,22 @@ import { hasVanished } from './vanished-jobs.ts';
 export const HOW_TO_DECLARE_FAILED_JOBS =
   'If the program records failed jobs, let a book read that record, and list the failed state under "gone", as in "state": "/state", "stands": ["done"], "gone": ["failed"]';
 
-const recordsOf = ({ order }: Operation, history: History): readonly RecordReading[] =>
+const recordsOf = ({ order }: ClientOperation, history: RunHistory): readonly RecordReading[] =>
   snapshotAt('end', history)?.records.filter((record) => record.order === order) ?? [];
 
 /** Whether a record of the order has an item in a state that the file lists under `gone`. */
-export const isBookedAsFailed = (operation: Operation, history: History): boolean =>
+export const isBookedAsFailed = (operation: ClientOperation, history: RunHistory): boolean =>
   recordsOf(operation, history).some(({ revertedItems = 0 }) => revertedItems > 0);
 
 /**
  * Whether the books record the failure: they do not say "done", and they have a state under `gone`, or their table was written after the failed call `error`.
  */
-export function isFailureRecorded(error: CallEvent, operation: Operation, spec: Spec, history: History): boolean {
+export function isFailureRecorded(
+  error: CallEvent,
+  operation: ClientOperation,
+  spec: Spec,
+  history: RunHistory,
+): boolean {
   const isBookedAsDone = recordsOf(operation, history).some(
     ({ effect, changes }) => operation.claims[effect] === 'stands' && stateOf(changes) === 'stands',
   );
@@ -49,7 +54,7 @@ export function storesOf({ installed, allow = [] }: Spec): readonly string[] {
 const MOST_GROWTH = 5;
 
 /** Whether the pauses between these tries have grown so far that the next try may come after the horizon. */
-export function mayRetryAfterHorizon(tries: readonly CallEvent[], spec: Spec, { isInRealTime }: History): boolean {
+export function mayRetryAfterHorizon(tries: readonly CallEvent[], spec: Spec, { isInRealTime }: RunHistory): boolean {
   const pausesMs = tries.slice(1).map(({ clockMs = 0 }, index) => clockMs - (tries[index]?.clockMs ?? 0));
   const horizonMs = isInRealTime === true ? spec.limits.repairMs : horizonOf(spec);
   return MOST_GROWTH * Math.max(0, ...pausesMs) > horizonMs;

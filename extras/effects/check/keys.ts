@@ -4,7 +4,7 @@
  */
 import { formOf, isCreating, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, requestsFor } from '../../../conformance/harness/events/events.ts';
-import type { History, Operation, Order } from '../history/history.ts';
+import type { ClientOperation, CountedOrder, RunHistory } from '../history/history.ts';
 import { namesOf } from './counting.ts';
 
 /** Names the actions or resources whose requests carry a key. */
@@ -14,7 +14,7 @@ export function keyedRequestsOf(spec: Spec): readonly string[] {
 }
 
 /** Returns the operations that begin an effect (by `do` or `prepare`) under a key, each with its order and its requests. */
-export function keyedOperationsIn(history: History): readonly KeyedOperation[] {
+export function keyedOperationsIn(history: RunHistory): readonly KeyedOperation[] {
   return history.operations.flatMap((operation) => {
     const order = history.orders.find(({ name }) => name === operation.order);
     const requests = requestsFor(operation.order, history.events).filter(
@@ -28,7 +28,7 @@ export function keyedOperationsIn(history: History): readonly KeyedOperation[] {
 
 interface KeyedOperation {
   readonly name: string;
-  readonly operation: Operation;
-  readonly order: Order | undefined;
+  readonly operation: ClientOperation;
+  readonly order: CountedOrder | undefined;
   readonly requests: readonly CallEvent[];
 }

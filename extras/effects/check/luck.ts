@@ -15,7 +15,7 @@ import {
 } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { type History, operationsFor } from '../history/history.ts';
+import { operationsFor, type RunHistory } from '../history/history.ts';
 import { sentAt, timeOf } from '../history/time.ts';
 import type { Account } from './accounts.ts';
 import { type Observed, violatedBySaga } from './monitors.ts';
@@ -37,7 +37,7 @@ const COMMIT = 'commit';
 const sendingTimeOf = (event: Event): number => (event.type === 'call' ? sentAt(event) : timeOf(event));
 
 /** Returns the warnings for one account at a provider. `warnings.ts` calls it. */
-export function luckIn(account: Account, spec: Spec, history: History): readonly Remark[] {
+export function luckWarningsFor(account: Account, spec: Spec, history: RunHistory): readonly Remark[] {
   const { effect, events } = account;
   if (effect.atLeastOnce === true) return [];
   const takesKeys = spec.services.some(({ name, key }) => name === effect.at && key !== undefined);
@@ -67,7 +67,7 @@ function isWebhookAbout({ effect, order }: Account, event: Event): boolean {
 }
 
 /** Returns the end of the saga, if the program has reported an outcome. A program that has given its job up, or has merely ended, has reported none. */
-function reportedEndOf({ expected, order }: Account, spec: Spec, history: History): readonly Observed[] {
+function reportedEndOf({ expected, order }: Account, spec: Spec, history: RunHistory): readonly Observed[] {
   const hasMerelyEnded =
     expected === 'settled' && operationsFor(order, history).some(({ outcome }) => outcome === 'ended');
   const mayHaveGivenUp = expected === 'settled' && (hasWorker(spec) || spec.server !== undefined);

@@ -20,7 +20,7 @@ export type SagaRule = 'SAGA-DOUBLE' | 'SAGA-PHANTOM' | 'SAGA-SUCCESS' | 'SAGA-L
 export type Observed = readonly [body: ObservationBody, step?: string];
 
 /** These settings make the monitors use the reference reading of the rules, and treat the observations as a complete run. */
-const JUDGEMENT = { ...judgementFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
+const JUDGEMENT = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
 /** In a saga, these observations come from the service that carries out a step, and all others from the coordinator. */
 const BY_CHILD = /\.(committed|answered|resolved)$/;
 
@@ -44,7 +44,10 @@ const STEP = 'effect';
 const times = (count: number, body: ObservationBody): readonly Observed[] => Array(count).fill([body, STEP]);
 
 /** Whether the account violates the rule. What is left, a doubled undo, and undos of nothing are checked as separate sagas. */
-export function breaks(rule: SagaRule, { changes, expected }: Pick<Account, 'changes' | 'expected'>): boolean {
+export function violatesSagaRule(
+  rule: SagaRule,
+  { changes, expected }: Pick<Account, 'changes' | 'expected'>,
+): boolean {
   // These count the resources that are held, that are applied and that were undone again, and the undos of something that never happened.
   const { held, stands, undoneAgain, phantoms } = countsOf(changes);
   const committed = { type: 'step.committed' } as const;

@@ -6,11 +6,11 @@
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { keptNamesOf } from '../../../conformance/harness/effects-file/spec.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
-import { type History, type Operation, precedes, wasRefused } from '../history/history.ts';
+import { type ClientOperation, precedes, type RunHistory, wasRefused } from '../history/history.ts';
 import { mayDoAnythingTo } from './expectations.ts';
 import type { RuleInput, RuleViolation } from './rule.ts';
 
-const actionOf = ({ name }: Operation, { actions }: Spec): Action | undefined =>
+const actionOf = ({ name }: ClientOperation, { actions }: Spec): Action | undefined =>
   actions.find((each) => each.name === name);
 
 const LOGIN_HEADER = /^(authorization|cookie)$/i;
@@ -49,7 +49,7 @@ export function doubtByOtherCustomer({ order, name }: RuleViolation, input: Rule
 }
 
 /** Whether, by the file, `later` keeps what `success` got: it `leaves` that effect, or it holds or makes the effect in the program's own books. */
-function keeps(later: Operation, success: Operation, spec: Spec): boolean {
+function keeps(later: ClientOperation, success: ClientOperation, spec: Spec): boolean {
   const { leaves = [] } = actionOf(later, spec) ?? {};
   const isBooked = (effect: string) => spec.books.some(({ name }) => name === effect);
   const isOnlyBooked = (effect: string) => isBooked(effect) && !spec.effects.some(({ name }) => name === effect);
@@ -60,11 +60,11 @@ function keeps(later: Operation, success: Operation, spec: Spec): boolean {
 
 /** Returns the tested action if it came between two customers' successes, and the file does not say whether it gives back what the first got. */
 export function doubtfulActionBetween(
-  success: Operation,
-  other: Operation,
+  success: ClientOperation,
+  other: ClientOperation,
   spec: Spec,
-  history: History,
-): Operation | undefined {
+  history: RunHistory,
+): ClientOperation | undefined {
   const later = history.operations.find((each) => each.meetsOtherAction && each.order === success.order);
   if (later === undefined || later === success || wasRefused(later)) return undefined;
   return precedes(success, later) && !precedes(other, later) && !keeps(later, success, spec) ? later : undefined;

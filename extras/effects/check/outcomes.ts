@@ -4,17 +4,23 @@
  */
 import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { callsIn } from '../../../conformance/harness/events/events.ts';
-import { type History, hasSucceeded, type Operation, type Order, operationsFor } from '../history/history.ts';
+import {
+  type ClientOperation,
+  type CountedOrder,
+  hasSucceeded,
+  operationsFor,
+  type RunHistory,
+} from '../history/history.ts';
 import { excuseFor, isPromisedJob } from './queued-jobs.ts';
 
-export function bindingOperations(order: Order, spec: Spec, history: History): readonly Operation[] {
+export function bindingOperations(order: CountedOrder, spec: Spec, history: RunHistory): readonly ClientOperation[] {
   const operations = operationsFor(order, history);
   return operations
     .filter((operation) => !isOutdatedEvent(operation, operations, spec))
     .map((operation) => withBindingOutcome(operation, spec, history));
 }
 
-function withBindingOutcome(operation: Operation, spec: Spec, history: History): Operation {
+function withBindingOutcome(operation: ClientOperation, spec: Spec, history: RunHistory): ClientOperation {
   if (mayBeUnpaid(operation, history)) return { ...operation, outcome: 'unknown', isPending: true };
   const promisesEffect = hasSucceeded(operation) || isPromisedJob(operation, spec, history);
   if (!promisesEffect) return operation;
@@ -24,14 +30,14 @@ function withBindingOutcome(operation: Operation, spec: Spec, history: History):
 }
 
 /** An abort with `"event": true` only reports a failed attempt. It does not take back a successful commit, whichever arrives first. */
-function isOutdatedEvent({ name, verb }: Operation, operations: readonly Operation[], spec: Spec): boolean {
+function isOutdatedEvent({ name, verb }: ClientOperation, operations: readonly ClientOperation[], spec: Spec): boolean {
   const resource = spec.effects.find((effect) => effect.name === name);
   const isEvent = verb === 'abort' && resource !== undefined && routeOf(resource, 'abort')?.event === true;
   return isEvent && operations.some((each) => each.verb === 'commit' && hasSucceeded(each));
 }
 
 /** Whether the action has shown a payment page, and the customer has put off the payment, or the page may have expired. */
-export function mayBeUnpaid({ isUnpaid, order, claims, began }: Operation, history: History): boolean {
+export function mayBeUnpaid({ isUnpaid, order, claims, began }: ClientOperation, history: RunHistory): boolean {
   if (isUnpaid === true) return true;
   const isAction = began !== undefined;
   if (!isAction || !history.hasClockJumped) return false;

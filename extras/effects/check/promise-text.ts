@@ -6,7 +6,7 @@
 import { type Effect, formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Expectation } from './expectations.ts';
 
-export function promiseText(expectation: Expectation, effect: Effect, spec: Spec): string {
+export function whyExpectedText(expectation: Expectation, effect: Effect, spec: Spec): string {
   const { success, refusal } = expectation;
   if (success === undefined && refusal === undefined) return '';
   switch (formOf(spec)) {

@@ -10,7 +10,13 @@ import { hasWorker, isRead, type Spec } from '../../../conformance/harness/effec
 import { type CallEvent, callsIn, isFault, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
 import { isInternal, isOwnCall } from '../history/calls.ts';
-import { type History, inOrderOfBeginning, type Operation, requestsOf, wasRefused } from '../history/history.ts';
+import {
+  type ClientOperation,
+  inOrderOfBeginning,
+  type RunHistory,
+  requestsOf,
+  wasRefused,
+} from '../history/history.ts';
 import { endOf, isDelay, timeOf } from '../history/time.ts';
 import { hasProviderDeclined, isDeclined, isLeftToCustomer } from './declines.ts';
 import { isBookedAsFailed, isFailureRecorded, mayRetryAfterHorizon } from './job-traces.ts';
@@ -18,14 +24,14 @@ import { hasVanished } from './vanished-jobs.ts';
 
 const ACCEPTED = 202;
 
-export const isPromisedJob = (operation: Operation, spec: Spec, history: History): boolean =>
+export const isPromisedJob = (operation: ClientOperation, spec: Spec, history: RunHistory): boolean =>
   demandOnPending(operation, spec, history) === 'its effects';
 
 /** Returns what the checker can demand of an operation that is still `pending`. A kill, or a fault at a statement, is no reason to lose a job. */
 export function demandOnPending(
-  operation: Operation,
+  operation: ClientOperation,
   spec: Spec,
-  history: History,
+  history: RunHistory,
 ): 'its effects' | 'a trace that cannot be read' | 'nothing' {
   if (operation.isPending !== true || operation.hasLateWebhooks) return 'nothing';
   if (history.operations.some((other) => mayCompete(other, operation, spec))) return 'nothing';
@@ -50,7 +56,7 @@ function isErrorSeenByProgram(call: CallEvent): boolean {
 }
 
 /** Whether nothing but the worker can have stopped the job: no time has passed, no provider has failed the server, and no saga was aborted. */
-function isUpToWorker(operation: Operation, _spec: Spec, history: History): boolean {
+function isUpToWorker(operation: ClientOperation, _spec: Spec, history: RunHistory): boolean {
   const calls = callsIn(history.events);
   const hasFaultOutsideJob = calls.some((call) => call.fault !== null && !call.isOfWorker && !isInternal(call));
   const hasSignOfAbort = calls.some(isFailedCallOfService) || isBookedAsFailed(operation, history);
@@ -59,7 +65,7 @@ function isUpToWorker(operation: Operation, _spec: Spec, history: History): bool
 }
 
 /** Whether the job was declined by a provider or by another service, waits for a customer, or has left its trace in the books. */
-function mayHaveEndedRightly(operation: Operation, spec: Spec, history: History): boolean {
+function mayHaveEndedRightly(operation: ClientOperation, spec: Spec, history: RunHistory): boolean {
   const isClientLate = history.hasClockJumped && !history.events.some(isDelay);
   const isRefusedByService = callsIn(history.events).some(
     ({ sort, outcome }) => sort === 'call' && outcome === 'refused',
@@ -74,7 +80,7 @@ function mayHaveEndedRightly(operation: Operation, spec: Spec, history: History)
 }
 
 /** Whether the other operation may have cancelled the pending one, or have taken what it needs. */
-function mayCompete(other: Operation, pending: Operation, spec: Spec): boolean {
+function mayCompete(other: ClientOperation, pending: ClientOperation, spec: Spec): boolean {
   const action = spec.actions.find(({ name }) => name === pending.name);
   const isResource = action === undefined;
   /** Two customers may want the same thing, such as the last seat. The orders of a resource are independent. */
@@ -86,7 +92,11 @@ function mayCompete(other: Operation, pending: Operation, spec: Spec): boolean {
 }
 
 /** Returns why the job of a successful operation may have ended without its effect, or undefined if it must have the effect. */
-export function excuseFor(operation: Operation, spec: Spec, history: History): 'declined' | 'given up' | undefined {
+export function excuseFor(
+  operation: ClientOperation,
+  spec: Spec,
+  history: RunHistory,
+): 'declined' | 'given up' | undefined {
   const calls = providerWritesOfJob(operation, spec, history);
   const isOnlyAccepted = promisesOnlyJob(operation, spec, history);
   if (isOnlyAccepted && calls.some(isDeclined)) return 'declined';
@@ -119,13 +129,14 @@ function finalErrorIn(calls: readonly CallEvent[]): FinalError | undefined {
   return { call, tries, wasRetriedInOutage: isOutage && tries.length > 1 };
 }
 
-const saysOnlyAccepted = (operation: Operation, history: History): boolean =>
+const saysOnlyAccepted = (operation: ClientOperation, history: RunHistory): boolean =>
   operation.wasPending === true || requestsOf(operation, history).some(({ status }) => status === ACCEPTED);
 
-const latestOperationIn = ({ operations }: History): Operation | undefined => inOrderOfBeginning(operations).at(-1);
+const latestOperationIn = ({ operations }: RunHistory): ClientOperation | undefined =>
+  inOrderOfBeginning(operations).at(-1);
 
 /** Whether the server has said that the operation which began last only queues a job. */
-export function isQueued(history: History): boolean {
+export function isQueued(history: RunHistory): boolean {
   const latest = latestOperationIn(history);
   return latest !== undefined && saysOnlyAccepted(latest, history);
 }
@@ -134,7 +145,7 @@ export function isQueued(history: History): boolean {
  * Whether the response promises only a job, and not the effect itself. With a worker, a script or a command always does. A server says so by `pending`, or by
  * the status 202.
  */
-export function promisesOnlyJob(operation: Operation, spec: Spec, history: History): boolean {
+export function promisesOnlyJob(operation: ClientOperation, spec: Spec, history: RunHistory): boolean {
   if (!hasWorker(spec)) return saysOnlyAccepted(operation, history);
   const isCommand = spec.actions.some(({ name, routes }) => name === operation.name && routes[0]?.run !== undefined);
   const isScript = operation.order === null;
@@ -146,7 +157,7 @@ export function promisesOnlyJob(operation: Operation, spec: Spec, history: Histo
  * If the response only accepts the job, the worker's calls count from the request on, since a fast worker may overtake the
  * response.
  */
-function providerWritesOfJob(operation: Operation, spec: Spec, history: History): readonly CallEvent[] {
+function providerWritesOfJob(operation: ClientOperation, spec: Spec, history: RunHistory): readonly CallEvent[] {
   const requests = requestsOf(operation, history);
   const answered = requests.find(({ status = Infinity }) => status < 400);
   const respondedAt = answered === undefined ? (operation.ended ?? Infinity) : endOf(answered);

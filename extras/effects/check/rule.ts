@@ -5,13 +5,13 @@
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
-import type { History, Operation, Order, Snapshot } from '../history/history.ts';
+import type { ClientOperation, CountedOrder, RecordsSnapshot, RunHistory } from '../history/history.ts';
 import type { Account } from './accounts.ts';
 
 /** What a rule is given. The accounts are derived from the other two fields. */
 export interface RuleInput {
   readonly spec: Spec;
-  readonly history: History;
+  readonly history: RunHistory;
   readonly accounts: readonly Account[];
 }
 
@@ -25,7 +25,7 @@ export interface Rule {
   cases(spec: Spec): readonly CaseName[];
   check(input: RuleInput): readonly RuleViolation[];
   /** This is absent if every run puts the rule to the test. */
-  readonly situation?: Situation;
+  readonly situation?: RuleSituation;
   /** True if a violation says that a response is untrue, which a write after that response can still repair. */
   readonly mayResolveLater?: true;
   /** The id of another rule. If one account breaks both, this one is reported, although it comes later in the list. */
@@ -33,7 +33,7 @@ export interface Rule {
 }
 
 /** The situation in which a wrong program would break a rule. A case is passed only if that arose in some run. */
-export interface Situation {
+export interface RuleSituation {
   /** Why a case was not exercised: "no request was repeated with another payload". */
   readonly otherwise: string;
   /** The faults that bring the situation about. */
@@ -49,16 +49,16 @@ export interface RuleViolation {
   /** A text that is equal for violations of one case that differ only in details, such as ids. The default is `text`. */
   readonly harmKind?: string;
   /** The order that is affected, if the violation is about one order. */
-  readonly order?: Order | undefined;
+  readonly order?: CountedOrder | undefined;
   /** The account whose count is wrong, or the operation whose responses are. */
   readonly account?: Account;
-  readonly operation?: Operation;
+  readonly operation?: ClientOperation;
   /** Only for an invariant with a `sum`: the services and stores whose terms have changed. */
   readonly movedAt?: readonly string[];
   /** The cause, if the rule knows it, as a reason code of `advice/causes.ts` with its facts. Otherwise the advice looks for one. */
   readonly seen?: { readonly code: string; readonly facts: Readonly<Record<string, string | number>> };
   /** The earlier snapshot that shows the violation, if it is no longer there at the end. */
-  readonly seenIn?: Snapshot | undefined;
+  readonly seenIn?: RecordsSnapshot | undefined;
   /** Why a right program could do this too. The violation is then only a warning. */
   readonly doubt?: string;
   /** True if the violation cannot be a consequence of another, so that it is always reported. */

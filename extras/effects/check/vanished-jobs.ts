@@ -14,7 +14,7 @@ import {
   type PlainWrite,
 } from '../../../conformance/harness/events/events.ts';
 import { isOwnCall } from '../history/calls.ts';
-import { type History, type Operation, requestsOf } from '../history/history.ts';
+import { type ClientOperation, type RunHistory, requestsOf } from '../history/history.ts';
 import { hasFoundNothing, hasWritten } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 
@@ -27,7 +27,7 @@ interface JobStatus {
 /** Whether the call is the job's, and not the request's. */
 type IsOfJob = (call: CallEvent) => boolean;
 
-export function hasVanished(operation: Operation, spec: Spec, history: History): boolean {
+export function hasVanished(operation: ClientOperation, spec: Spec, history: RunHistory): boolean {
   const [request] = requestsOf(operation, history);
   const calls = callsIn(history.events).filter((call) => request === undefined || timeOf(call) >= timeOf(request));
   /** A statement does not say for which order it is. */

@@ -9,10 +9,17 @@ import { requestsFor } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { hasStoredError } from '../history/calls.ts';
 import { stateOf } from '../history/counts.ts';
-import { type History, isOpen, type Operation, type Order, operationsFor, wasRefused } from '../history/history.ts';
+import {
+  type ClientOperation,
+  type CountedOrder,
+  isOpen,
+  operationsFor,
+  type RunHistory,
+  wasRefused,
+} from '../history/history.ts';
 import type { Account } from './accounts.ts';
 import { isBookedAsFailed, storesOf } from './job-traces.ts';
-import { luckIn } from './luck.ts';
+import { luckWarningsFor } from './luck.ts';
 import { demandOnPending, excuseFor } from './queued-jobs.ts';
 import type { RuleInput } from './rule.ts';
 import { uncomparedEffectsOf } from './rules/all-or-none.ts';
@@ -26,7 +33,7 @@ export function warningsOf({ spec, history, accounts }: RuleInput): readonly Rem
   const askedForOnce = accounts.filter((account) => isAskedForOnce(account, history));
   const isEscalated = history.operations.some(({ outcome }) => outcome === 'escalated');
   return [
-    ...askedForOnce.flatMap((account) => luckIn(account, spec, history)),
+    ...askedForOnce.flatMap((account) => luckWarningsFor(account, spec, history)),
     ...uncomparedEffectsOf({ spec, history, accounts }).map((name) =>
       remark(
         'effects-not-compared',
@@ -43,12 +50,12 @@ export function warningsOf({ spec, history, accounts }: RuleInput): readonly Rem
   ];
 }
 
-function ambiguousOrders(spec: Spec, { orders }: History): readonly Remark[] {
+function ambiguousOrders(spec: Spec, { orders }: RunHistory): readonly Remark[] {
   if (!orders.some(({ isAmbiguous }) => isAmbiguous)) return [];
   return [remark('effects-not-compared', formOf(spec) === 'actions' ? `${AMBIGUOUS}${HOW_TO_NAME}` : AMBIGUOUS)];
 }
 
-function abandonedJob(operation: Operation, { spec, history, accounts }: RuleInput): readonly Remark[] {
+function abandonedJob(operation: ClientOperation, { spec, history, accounts }: RuleInput): readonly Remark[] {
   if (wasRefused(operation)) return [];
   const job = operation.order === null ? 'the job' : `the job of ${operation.name}`;
   const details = { subject: operation.order === null ? undefined : operation.name, rules: ['EFFECT-ACK'] };
@@ -71,7 +78,7 @@ function abandonedJob(operation: Operation, { spec, history, accounts }: RuleInp
  * Warnings about luck are only for an effect at a provider that the client has asked for once. Otherwise a second call under
  * another key may be just what the client wanted.
  */
-function isAskedForOnce({ isAtProvider, effect, order }: Account, history: History): boolean {
+function isAskedForOnce({ isAtProvider, effect, order }: Account, history: RunHistory): boolean {
   const operations = operationsFor(order, history);
   const isAskedAgain = operations.some((each) => each.isRepeat || each.isRepeatedUnsafely);
   /** An operation that says nothing about the effect may have caused calls for it all the same. */
@@ -79,14 +86,14 @@ function isAskedForOnce({ isAtProvider, effect, order }: Account, history: Histo
   return isAtProvider && !isAskedAgain && !mayHaveOtherCause;
 }
 
-const requestText = ({ name, verb }: Pick<Operation, 'name' | 'verb'>): string =>
+const requestText = ({ name, verb }: Pick<ClientOperation, 'name' | 'verb'>): string =>
   verb === 'do' ? `the request for ${name}` : `the request to ${verb} ${name}`;
 
 /** This many requests without a clear outcome show that retries do not help. */
 const MANY_TRIES = 3;
 
 /** Warns of operations whose outcome the client could not learn. */
-function unknownOutcomes(order: Order, { spec, history, accounts }: RuleInput): readonly Remark[] {
+function unknownOutcomes(order: CountedOrder, { spec, history, accounts }: RuleInput): readonly Remark[] {
   const open = operationsFor(order, history).filter(isOpen);
   const consequence = `so its client cannot learn the outcome${whatIsLeft(order, accounts)}`;
   const noOutcome = (subject: string, text: string): Remark =>
@@ -94,19 +101,20 @@ function unknownOutcomes(order: Order, { spec, history, accounts }: RuleInput): 
       ? remark('stored-error', text)
       : remark('no-outcome', text, { subject, rules: ['EFFECT-ENDS'] });
   if (formOf(spec) === 'actions') {
-    const mustBeRefused = ({ name }: Operation) => spec.actions.some((each) => each.name === name && each.atMost === 0);
+    const mustBeRefused = ({ name }: ClientOperation) =>
+      spec.actions.some((each) => each.name === name && each.atMost === 0);
     const unanswered = open.filter((operation) => operation.isPending !== true && !mustBeRefused(operation));
     return unanswered.map(({ name }) => noOutcome(name, `${name} got no clear answer, ${consequence}`));
   }
   const requests = requestsFor(order.name, history.events);
-  const triesOf = ({ verb }: Operation) => requests.filter((each) => each.verb === verb).length;
+  const triesOf = ({ verb }: ClientOperation) => requests.filter((each) => each.verb === verb).length;
   const retried = open.find((operation) => triesOf(operation) >= MANY_TRIES);
   if (retried === undefined) return [];
   return [noOutcome(retried.name, `${requestText(retried)} got no clear answer in any retry, ${consequence}`)];
 }
 
 /** Returns the end of a sentence, which says what the order has at its providers. */
-function whatIsLeft(order: Order, accounts: readonly Account[]): string {
+function whatIsLeft(order: CountedOrder, accounts: readonly Account[]): string {
   const left = accounts
     .filter((account) => account.order === order && account.isAtProvider && stateOf(account.changes) !== 'gone')
     .map(
@@ -119,7 +127,7 @@ function whatIsLeft(order: Order, accounts: readonly Account[]): string {
  * Warns if a request for a resource has succeeded and its duplicate gets an error. A client sends a duplicate because it has missed
  * the first result, so it needs that result again. An action is not warned of, since it may rightly refuse a second time.
  */
-function refusedRepeat(order: Order, spec: Spec, history: History): readonly Remark[] {
+function refusedRepeat(order: CountedOrder, spec: Spec, history: RunHistory): readonly Remark[] {
   if (formOf(spec) !== 'resource' || history.clientFault !== 'repeat') return [];
   const [first, repeat] = requestsFor(order.name, history.events).slice(-2);
   const operation = operationsFor(order, history).find(({ verb }) => verb === repeat?.verb);

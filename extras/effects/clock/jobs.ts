@@ -23,7 +23,9 @@ export function jobsOf(spec: Spec): readonly ScheduledJob[] {
   const actions = spec.actions.flatMap(({ name, place = [], claims, atMost, routes }) => {
     const command = routes[0]?.run;
     if (command === undefined || claims.size > 0 || atMost !== undefined) return [];
-    return placeholdersIn(command).some((each) => perOrderPlaceholders.includes(each)) ? [] : [{ name, place, command }];
+    return placeholdersIn(command).some((each) => perOrderPlaceholders.includes(each))
+      ? []
+      : [{ name, place, command }];
   });
   return spec.recover === undefined
     ? actions

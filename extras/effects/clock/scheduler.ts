@@ -14,11 +14,11 @@ import { preciseTime, yieldToEventLoop } from '../../../conformance/io/clock.ts'
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { clockStep } from '../history/time.ts';
 import type { Pace } from './pace.ts';
-import { type Sleeping, SleepLoops } from './sleep-loops.ts';
-import { Stretch, type Wait } from './stretch.ts';
+import { SleepLoops, type SleepLoopsContext } from './sleep-loops.ts';
+import { type WaitOptions, WaitProgress } from './wait-progress.ts';
 
 /** The scheduler needs these parts of the current run. */
-export interface Scheduled extends Sleeping {
+export interface SchedulerContext extends SleepLoopsContext {
   readonly events: readonly Event[];
   readonly signal: AbortSignal;
   readonly deployment: { readonly processor: { isAlwaysBusy: boolean } };
@@ -34,12 +34,12 @@ export interface Scheduled extends Sleeping {
 
 export interface Waiter {
   /** Resolves when the wait is over, or when the run is. */
-  advance(wait: Wait): Promise<Stretch>;
+  advance(wait: WaitOptions): Promise<WaitProgress>;
 }
 
 /** A wait whose turn it is as soon as the program is at rest. */
 interface Pending {
-  readonly progress: Stretch;
+  readonly progress: WaitProgress;
   readonly hold: Waiter | undefined;
   /** True if the wait only lets the program's sleeps pass while a response is awaited, and leaves the size of the steps to other waits. */
   readonly isPassive: boolean;
@@ -61,17 +61,17 @@ export class Scheduler implements Waiter {
   /** True if the latest step has gone past a timer. */
   hasJustSkipped = false;
   readonly loops: SleepLoops;
-  private readonly run: Scheduled;
+  private readonly run: SchedulerContext;
   private readonly pace: Pace;
   private readonly holds: Waiter[] = [];
   private readonly pending = new Set<Pending>();
-  private readonly progresses = new Set<Stretch>();
+  private readonly progresses = new Set<WaitProgress>();
   private readonly alarms = new Set<Alarm>();
   private isDriving = false;
   /** Ends the pause of a loop that has nothing to do. */
   private wakeLoop = () => {};
 
-  constructor(run: Scheduled, pace: Pace) {
+  constructor(run: SchedulerContext, pace: Pace) {
     this.run = run;
     this.pace = pace;
     this.loops = new SleepLoops(run);
@@ -91,7 +91,7 @@ export class Scheduler implements Waiter {
   }
 
   /** Waits on behalf of the client, outside all holds. */
-  advance(wait: Wait): Promise<Stretch> {
+  advance(wait: WaitOptions): Promise<WaitProgress> {
     return this.waitIn(undefined, wait, false);
   }
 
@@ -108,7 +108,7 @@ export class Scheduler implements Waiter {
   }
 
   /** Waits in a new hold, while the harness keeps a call of the program paused. */
-  hold(wait: Wait): Promise<Stretch> {
+  hold(wait: WaitOptions): Promise<WaitProgress> {
     return this.holding((waiter) => waiter.advance({ mayEndRestless: true, ...wait }));
   }
 
@@ -126,8 +126,8 @@ export class Scheduler implements Waiter {
     return Promise.race([rung, this.run.pause(ms)]);
   }
 
-  private async waitIn(hold: Waiter | undefined, wait: Wait, isPassive: boolean): Promise<Stretch> {
-    const progress = new Stretch(wait, this.run.events, hold !== undefined || isPassive);
+  private async waitIn(hold: Waiter | undefined, wait: WaitOptions, isPassive: boolean): Promise<WaitProgress> {
+    const progress = new WaitProgress(wait, this.run.events, hold !== undefined || isPassive);
     let isEnded = false;
     let entry: Pending | undefined;
     const end = () => {
@@ -246,10 +246,10 @@ export class Scheduler implements Waiter {
     ];
     const wantedMs = Math.min(Math.max(leastMs, pace.nextTimerMs), ...limits);
     const ms = Math.ceil(Math.max(1, this.loops.step(wantedMs, pace.timers)));
-    this.hasJustSkipped = Stretch.isSkipping(ms, pace.nextTimerMs);
+    this.hasJustSkipped = WaitProgress.isSkipping(ms, pace.nextTimerMs);
     if (this.isVirtual && waits.some(({ progress }) => progress.wait.shown !== undefined)) run.record(clockStep(ms));
     for (const each of waits) {
-      each.stretch.pass(ms);
+      each.progress.pass(ms);
       each.needsStep = false;
     }
     await pace.step(ms);

@@ -13,7 +13,7 @@ import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon
 import { type Grain, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 
-export interface Sleeping {
+export interface SleepLoopsContext {
   readonly spec: Spec;
   /** The size of the clock's steps. The search takes `coarse` ones, and confirms a failure in `exact` ones. */
   readonly grain: Grain;
@@ -76,7 +76,7 @@ export class SleepLoops {
   coveredMs: number | undefined;
   /** Set once the run has failed in a way that no wait can repair: the ids of those cases. No further sleep is followed then. */
   lostCases: readonly string[] | undefined;
-  private readonly run: Sleeping;
+  private readonly run: SleepLoopsContext;
   private readonly idle = new IdleSleeps();
   /** For each thread that is being followed, how many more of its remnants are. */
   private readonly remnantsLeft = new Map<number, number>();
@@ -85,7 +85,7 @@ export class SleepLoops {
   private sinceFaultMs = 0;
   private jumpedMs = 0;
 
-  constructor(run: Sleeping) {
+  constructor(run: SleepLoopsContext) {
     this.run = run;
   }
 

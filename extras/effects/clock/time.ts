@@ -24,10 +24,10 @@ import type { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import { jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
 import { FEW_STOPS, JUMPS, STOPS } from './jump-lengths.ts';
-import type { Scheduled, Scheduler, Waiter } from './scheduler.ts';
-import type { Wait as SchedulerWait, Stretch } from './stretch.ts';
+import type { Scheduler, SchedulerContext, Waiter } from './scheduler.ts';
+import type { WaitOptions as SchedulerWait, WaitProgress } from './wait-progress.ts';
 
-interface TimeContext extends Pick<Scheduled, 'signal' | 'record' | 'pause'>, Watched {
+interface TimeContext extends Pick<SchedulerContext, 'signal' | 'record' | 'pause'>, Watched {
   readonly scheduler: Scheduler;
   readonly grain: Grain;
   readonly schedule: FaultSchedule;
@@ -45,9 +45,9 @@ interface TimeContext extends Pick<Scheduled, 'signal' | 'record' | 'pause'>, Wa
 type Hooks = Pick<SchedulerWait, 'isOver' | 'atRest' | 'nextStopMs' | 'grain'>;
 
 /** At a call or statement, time passes before it arrives, before its answer does, or after a kill in place of the answer. */
-export const WAITS = ['a slow request', 'a slow reply', 'downtime'] as const;
-export type Wait =
-  (typeof WAITS)[number] | 'a slow customer' | 'a slow delivery' | 'a late repeat' | 'a pause' | 'a slow commit';
+export const CALL_DELAYS = ['a slow request', 'a slow reply', 'downtime'] as const;
+export type DelayKind =
+  (typeof CALL_DELAYS)[number] | 'a slow customer' | 'a slow delivery' | 'a late repeat' | 'a pause' | 'a slow commit';
 
 export class Time {
   /** The file's `clock`, in ms. */
@@ -61,13 +61,13 @@ export class Time {
   /** The program must not be started before this resolves. */
   downtime: Promise<void> | undefined;
   /** The kind of delay that was injected. */
-  wait: Wait | undefined;
+  wait: DelayKind | undefined;
   private readonly run: TimeContext;
   private readonly started: Program[] = [];
   /** The offsets within a jump at which the scheduled jobs run. */
   private readonly stops: readonly number[];
   /** The waits that are under way, each with the offset from which on its statements get no faults. */
-  private readonly activeWaits = new Map<Stretch, number>();
+  private readonly activeWaits = new Map<WaitProgress, number>();
   /** The scheduled job that has just been started, until the program is at rest again. */
   private startedJob: ScheduledJob | undefined;
   private passed = 0;
@@ -108,7 +108,7 @@ export class Time {
   }
 
   /** Offers a point for each way to wait, and returns the one that the schedule has. A retry gets none of its own. */
-  at<Offered extends Wait>(call: string, waits: readonly Offered[], effect?: Effect): Offered | undefined {
+  at<Offered extends DelayKind>(call: string, waits: readonly Offered[], effect?: Effect): Offered | undefined {
     if (this.run.faults.isRetry('wait', call)) return undefined;
     const mayKill = allowed([call === 'answer' ? 'restart' : 'kill-after'], this.run.spec, effect).length > 0;
     const wait = waits
@@ -186,14 +186,14 @@ export class Time {
     const stops = [...this.stops.filter((each) => each < ms), ms];
     let turn: number | undefined;
     let reviewedCount: number | undefined;
-    const afterWork = async (progress: Stretch, hasActed: boolean) => {
+    const afterWork = async (progress: WaitProgress, hasActed: boolean) => {
       await hooks.atRest?.(progress);
       const events = run.events.slice(reviewedCount ?? run.events.length);
       if (events.some((each) => each.type === 'late' || changesIn(each).length > 0)) turn = progress.passedMs;
       reviewedCount = run.events.length;
       progress.reviewAndHidePolls(hasActed);
     };
-    const atRest = async (progress: Stretch) => {
+    const atRest = async (progress: WaitProgress) => {
       this.activeWaits.set(progress, sparedFromMs);
       this.passed = Math.max(this.passed, before + progress.passedMs);
       await afterWork(progress, false);

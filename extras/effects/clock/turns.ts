@@ -8,7 +8,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { attempt } from '../../../conformance/io/launch/tree.ts';
-import type { Stretch } from './stretch.ts';
+import type { WaitProgress } from './wait-progress.ts';
 
 /** For each file, a text that changes when the file does. To read a database of SQLite changes its `-shm`, so that is left out. */
 export function fileStampsIn(dir: string): ReadonlyMap<string, string> {
@@ -39,12 +39,12 @@ export class Turns {
   }
 
   /** Called at each rest. Returns whether a turn has just ended. */
-  hasEnded(progress: Stretch): boolean {
+  hasEnded(progress: WaitProgress): boolean {
     const before = this.stamps;
     this.stamps = fileStampsIn(this.dir);
     const newFiles = changedFiles(before, this.stamps).filter((name) => !this.knownFiles.has(name));
     for (const name of newFiles) this.knownFiles.add(name);
-    if (newFiles.length > 0) progress.stir();
+    if (newFiles.length > 0) progress.noteActivity();
     const hasEnded = newFiles.length > 0 || progress.changeCount > this.knownChangeCount;
     this.knownChangeCount = progress.changeCount;
     this.count += Number(hasEnded);

@@ -93,11 +93,11 @@ export function keysAwaitedBy([command = '', ...rest]: Words): Words {
 }
 
 /** The key that the command sets only if it does not exist. */
-export const claimIn = (words: Words): string | undefined =>
+export const keySetIfAbsentBy = (words: Words): string | undefined =>
   words[0] === 'SETNX' || optionsOf(words).includes('NX') ? words[1] : undefined;
 
 /** Summarizes a response from its first line in the protocol RESP. The summary shows no stored text, and no number of more than seven digits. */
-export function answerOf(line: string): StatementResponse {
+export function redisResponseOf(line: string): StatementResponse {
   if (/^([$*]-1|_)$/.test(line)) return { kind: 'nothing', text: 'nil' };
   if (/^[-!]/.test(line)) return { kind: 'error', text: `error ${/^-([A-Z]+)/.exec(line)?.[1] ?? ''}`.trimEnd() };
   if (line === ':0') return { kind: 'nothing', text: '0' };

@@ -6,12 +6,12 @@
 import type { Account, Engine, Link } from '../../../conformance/harness/stores/engine.ts';
 import type { Routines } from '../../../conformance/harness/stores/statements.ts';
 import { sleep } from '../../../conformance/io/clock.ts';
-import { Snapshot } from './snapshot.ts';
+import { RowSnapshot } from './snapshot.ts';
 
 /** MySQL lets another connection roll back a prepared transaction only once it has noticed that the transaction's own connection is closed. */
 const [ROLLBACK_TRIES, ROLLBACK_PAUSE_MS] = [100, 20];
 
-export class Copy {
+export class DatabaseCopy {
   readonly name: string;
   /** The ids of the distributed transactions that the program has used here. */
   readonly xids = new Set<string>();
@@ -19,7 +19,7 @@ export class Copy {
   private readonly account: Account;
   private readonly links: Promise<Link>[] = [];
   private link: Promise<Link> | undefined;
-  private snapshot: Promise<Snapshot | undefined> | undefined;
+  private snapshot: Promise<RowSnapshot | undefined> | undefined;
   private knownRoutines: Promise<Routines> | undefined;
 
   constructor(name: string, engine: Engine, account: Account) {
@@ -42,7 +42,7 @@ export class Copy {
   /** Saves its rows, unless they are saved already. */
   async keep(): Promise<void> {
     const taken = async () => {
-      const snapshot = new Snapshot(this.engine, await this.newLink());
+      const snapshot = new RowSnapshot(this.engine, await this.newLink());
       await snapshot.take();
       return snapshot;
     };

@@ -19,8 +19,8 @@ import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../../conformance/io/values.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Entrance } from '../sandbox/topology.ts';
-import { Copy } from './copy.ts';
-import type { Host, Named } from './host.ts';
+import type { NamedStatement, StoreContext } from './context.ts';
+import { DatabaseCopy } from './copy.ts';
 import { StatementNames } from './naming.ts';
 import { Store } from './store.ts';
 
@@ -46,7 +46,7 @@ export class Database extends Store {
   private readonly options: DatabaseOptions;
   private readonly names: StatementNames;
   /** The first database comes first. It is empty while the setup runs. */
-  private copies: readonly Copy[] = [];
+  private copies: readonly DatabaseCopy[] = [];
   private first = '';
   private further: readonly string[] = [];
   /** The name under which the services of a system ask for the first database. */
@@ -137,7 +137,7 @@ export class Database extends Store {
     });
   }
 
-  protected async begin(host: Host): Promise<void> {
+  protected async begin(host: StoreContext): Promise<void> {
     const { server } = this;
     const account = await server.account();
     const entrance = this.listen(host, account.address, (near, far) => this.pass(near, far));
@@ -146,13 +146,13 @@ export class Database extends Store {
       await this.setUp(host);
     });
     const [first = '', ...further] = names;
-    this.copies = names.map((name) => new Copy(name, server.engine, account));
+    this.copies = names.map((name) => new DatabaseCopy(name, server.engine, account));
     this.further = further;
     await this.makeFirst(first, entrance, host);
   }
 
   /** Makes this database the first, and gives the placeholders their values. */
-  private async makeFirst(name: string, entrance: Entrance, host: Host): Promise<void> {
+  private async makeFirst(name: string, entrance: Entrance, host: StoreContext): Promise<void> {
     const { user, password } = await this.server.login();
     /** A password such as `postgres` is the user's, and is hidden with the URL that has it. */
     if (!/^[a-z]*$/.test(password)) host.deployment.credentials.add(password);
@@ -165,7 +165,7 @@ export class Database extends Store {
     this.first = name;
   }
 
-  private async setUp(host: Host): Promise<void> {
+  private async setUp(host: StoreContext): Promise<void> {
     const { setup, name } = this.service;
     const title = `setup of ${name}`;
     this.isSettingUp = true;
@@ -205,7 +205,7 @@ export class Database extends Store {
           return statement.send(true).then(() => this.noticeNewDatabases());
         const copy = this.copies.find(({ name }) => name === database);
         if (branchStepOf(statement.text) !== undefined) copy?.xids.add(xidIn(statement.text) ?? '');
-        const named = (run: Host) => this.named(statement, transaction, copy, run);
+        const named = (run: StoreContext) => this.named(statement, transaction, copy, run);
         const event = await this.deal(transaction.add(statement), near, named);
         if (event !== undefined && DUPLICATE_XID.test(event.response?.text ?? ''))
           this.refuseSharedXid(statement, copy);
@@ -228,7 +228,7 @@ export class Database extends Store {
   }
 
   /** A program that is right on two servers may use one xid at both. */
-  private refuseSharedXid({ text }: Statement, own: Copy | undefined): void {
+  private refuseSharedXid({ text }: Statement, own: DatabaseCopy | undefined): void {
     const xid = xidIn(text);
     if (xid !== undefined && this.copies.some((copy) => copy !== own && copy.xids.has(xid)))
       this.host?.refuse(new CouldNotRun('adapter', SHARED_XID));
@@ -237,9 +237,9 @@ export class Database extends Store {
   private async named(
     { text }: Statement,
     transaction: Transaction,
-    copy: Copy | undefined,
-    run: Host,
-  ): Promise<Named> {
+    copy: DatabaseCopy | undefined,
+    run: StoreContext,
+  ): Promise<NamedStatement> {
     const routines = await copy?.routines().catch((error: unknown) => {
       copy.forgetRoutines();
       this.unreachable(error);

@@ -20,7 +20,7 @@ import {
 } from '../../../conformance/harness/stores/statements.ts';
 import type { Transaction } from '../../../conformance/harness/stores/transactions.ts';
 import { parsePoint, placeOfStatement, withoutEdge } from '../history/points.ts';
-import type { Host, Named } from './host.ts';
+import type { NamedStatement, StoreContext } from './context.ts';
 import { plainWritesOfSql } from './plain-writes.ts';
 import { statesIn } from './states.ts';
 
@@ -45,7 +45,11 @@ export class StatementNames {
     this.dialect = dialect;
   }
 
-  nameOf(text: string, { transaction, routines, further, reachable }: Connection, { schedule, scrubbed }: Host): Named {
+  nameOf(
+    text: string,
+    { transaction, routines, further, reachable }: Connection,
+    { schedule, scrubbed }: StoreContext,
+  ): NamedStatement {
     const scrubbedShapeOf = (statement: string) => shapeOf(scrubbed(statement), this.dialect);
     const shape = scrubbedShapeOf(text);
     const whereText = further === undefined ? '' : ` (in ${further})`;

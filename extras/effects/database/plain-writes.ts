@@ -6,7 +6,7 @@
 import type { PlainWrite } from '../../../conformance/harness/events/events.ts';
 import type { Words } from '../../../conformance/harness/stores/redis-wire.ts';
 import { type Routines, tablesOf } from '../../../conformance/harness/stores/statements.ts';
-import { claimIn, keysAwaitedBy, kindOfCommands } from './commands.ts';
+import { keySetIfAbsentBy, keysAwaitedBy, kindOfCommands } from './commands.ts';
 
 const VERB_OF_SQL: Readonly<Record<string, PlainWrite['verb']>> = {
   insert: 'adds',
@@ -40,7 +40,7 @@ function plainWritesOfCommand(words: Words): readonly PlainWrite[] | undefined {
       { collection: second, verb: 'receives' },
     ];
   /** A key that is set only if it does not exist is a lock, and no job. */
-  if (claimIn(words) !== undefined) return [{ collection: first, verb: 'changes' }];
+  if (keySetIfAbsentBy(words) !== undefined) return [{ collection: first, verb: 'changes' }];
   const [, verb] = VERB_OF_COMMAND.find(([commands]) => commands.test(command)) ?? [];
   if (verb === undefined) return kindOfCommands([words]) === 'write' ? undefined : [];
   const awaited = keysAwaitedBy(words);

@@ -20,17 +20,17 @@ import { removesItem } from '../history/jobs.ts';
 import { placeOfStatement } from '../history/points.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import {
-  answerOf,
   argumentsOf,
-  claimIn,
   exactNameOf,
+  keySetIfAbsentBy,
   keysAwaitedBy,
   kindOfCommands,
+  redisResponseOf,
   Scripts,
   shapeOfCommand,
   shapeOfKey,
 } from './commands.ts';
-import type { Host } from './host.ts';
+import type { StoreContext } from './context.ts';
 import { plainWritesOfRedis } from './plain-writes.ts';
 import { Store } from './store.ts';
 
@@ -81,7 +81,7 @@ export class Redis extends Store {
     if (this.path !== '') removeFolder(dirname(dirname(this.path)));
   }
 
-  protected async begin(host: Host): Promise<void> {
+  protected async begin(host: StoreContext): Promise<void> {
     const { password = '' } = this.service;
     const { processes, clock } = this;
     this.path = await startRedis(dirname(host.site.folder), { password, settings: SETTINGS, processes, clock });
@@ -105,12 +105,12 @@ export class Redis extends Store {
     const { commands, send, refuse, ask } = request;
     const kind = this.scripts.lacks(commands[0] ?? []) ? 'upkeep' : kindOfCommands(commands);
     const scriptCalls = commands.flatMap((words) => this.scripts.callsOf(words));
-    if (kind === 'upkeep') return this.recordIfJobTaken(commands, answerOf(await send(true)), near);
+    if (kind === 'upkeep') return this.recordIfJobTaken(commands, redisResponseOf(await send(true)), near);
     const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
     const isRefused = request.isAtReplica && kind === 'write';
     const sent = (deliversResponse: boolean) => {
       this.busy.delete(near);
-      return (isRefused ? refuse(deliversResponse) : send(deliversResponse)).then((line) => answerOf(line));
+      return (isRefused ? refuse(deliversResponse) : send(deliversResponse)).then((line) => redisResponseOf(line));
     };
     const failed = async () => {
       this.busy.delete(near);
@@ -139,7 +139,8 @@ export class Redis extends Store {
         };
       },
     );
-    if (kind === 'write' && event !== undefined && event.isRoutine !== true) this.workersWithPoppedJob.delete(event.from);
+    if (kind === 'write' && event !== undefined && event.isRoutine !== true)
+      this.workersWithPoppedJob.delete(event.from);
     if (
       isRefused ||
       event?.fault === 'request-lost' ||
@@ -147,7 +148,7 @@ export class Redis extends Store {
       event?.fault === 'kill-before'
     )
       return this.noticeFailedRelease(commands);
-    const key = claimIn(commands[0] ?? []);
+    const key = keySetIfAbsentBy(commands[0] ?? []);
     if (event !== undefined && key !== undefined && this.isLock(key)) await this.watchLock(key, event, near, ask);
   }
 

@@ -4,7 +4,7 @@
  */
 import type { Engine, Link } from '../../../conformance/harness/stores/engine.ts';
 
-export class Snapshot {
+export class RowSnapshot {
   private readonly engine: Engine;
   private readonly link: Link;
   private checksums: ReadonlyMap<string, string> = new Map();

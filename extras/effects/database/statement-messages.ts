@@ -10,20 +10,20 @@ import { type InstalledService, routeOf } from '../../../conformance/harness/eff
 import type { CallEvent, StatementResponse } from '../../../conformance/harness/events/events.ts';
 import type { Statement } from '../../../conformance/harness/stores/engine.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
-import { WAITS } from '../clock/time.ts';
+import { CALL_DELAYS } from '../clock/time.ts';
 import { isToRedis } from '../history/calls.ts';
 import { removesItem } from '../history/jobs.ts';
 import { isAtStatement, onEdge } from '../history/points.ts';
 import { hasChangedRows } from '../history/statements.ts';
 import { unseen } from '../history/unseen.ts';
 import { countedEffectsOf, wordsOfQuery } from '../history/writers.ts';
-import type { Arrival, Message, Transport } from '../messages/message.ts';
+import type { InterceptedMessage, PendingMessage, Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
-import type { Host, Named } from './host.ts';
+import type { NamedStatement, StoreContext } from './context.ts';
 import { faultsAt, isDurable, type StatementFault } from './statement-faults.ts';
 
-export interface Passing {
-  readonly host: Host;
+export interface RelayedStatement {
+  readonly host: StoreContext;
   readonly service: InstalledService;
   /** Statements get only the faults that can make a difference. */
   readonly isPruned: boolean;
@@ -35,8 +35,8 @@ export interface Passing {
 
 /** Passes a statement on, with its fault. Returns its event, or undefined if it is not recorded. */
 export async function passStatement(
-  relayed: Passing,
-  nameStatement: (host: Host) => Named | Promise<Named>,
+  relayed: RelayedStatement,
+  nameStatement: (host: StoreContext) => NamedStatement | Promise<NamedStatement>,
 ): Promise<CallEvent | undefined> {
   const { host, service, statement, near } = relayed;
   const isIgnored = service.ignore?.some((part) => statement.text.includes(part)) === true;
@@ -71,7 +71,11 @@ export async function passStatement(
 }
 
 /** Puts the caller and the store before each name, as in `orders>db sql(COMMIT)`. */
-function withCallerAndStore(named: Named, { service: caller }: Instance, store: InstalledService): Named {
+function withCallerAndStore(
+  named: NamedStatement,
+  { service: caller }: Instance,
+  store: InstalledService,
+): NamedStatement {
   const { call, identity = call, transaction, commit } = named;
   const withEdge = (name: string) => onEdge(caller.name, store.name, name);
   return {
@@ -83,13 +87,13 @@ function withCallerAndStore(named: Named, { service: caller }: Instance, store: 
   };
 }
 
-const nameInRoutine = ({ transaction, identity, call }: Named): string => transaction ?? identity ?? call;
+const nameInRoutine = ({ transaction, identity, call }: NamedStatement): string => transaction ?? identity ?? call;
 
 /**
  * Notes a statement that came before the first request. A service may find its first job in the rows of the setup, so a write is not taken for
  * routine at once.
  */
-function learnRoutine(host: Host, named: Named, event: CallEvent): void {
+function learnRoutine(host: StoreContext, named: NamedStatement, event: CallEvent): void {
   const name = nameInRoutine(named);
   const mayHaveWritten = named.kind === 'commit' || (named.kind === 'write' && isToRedis(event));
   if (mayHaveWritten || hasChangedRows(event)) host.polls.noticeIdleWrite(name);
@@ -99,20 +103,27 @@ function learnRoutine(host: Host, named: Named, event: CallEvent): void {
   }
 }
 
-const mayCommit = ({ statement }: Passing, named: Named): boolean =>
+const mayCommit = ({ statement }: RelayedStatement, named: NamedStatement): boolean =>
   named.mayCommit === true && statement.hasEndedTransaction !== undefined;
 
-function messageOf(relayed: Passing, named: Named, caller: Instance, facts: CallEvent): Message {
+function messageOf(
+  relayed: RelayedStatement,
+  named: NamedStatement,
+  caller: Instance,
+  facts: CallEvent,
+): InterceptedMessage {
   const { host, service, statement, near } = relayed;
   const { call: place, label, kind, commit } = named;
-  const arrival: Arrival = { caller, place, label, isWrite: kind !== 'read', isGone: () => !near.readable };
+  const arrival: PendingMessage = { caller, place, label, isWrite: kind !== 'read', isGone: () => !near.readable };
   const isRoutine = isOfRoutine(host, named);
   /** A stored failure may name a statement that the search leaves out, such as `XA START`. */
   const isLeftOut = kind === 'upkeep' && !host.schedule.some(({ at }) => isAtStatement(at, place));
   const isPoint = !isCommitOfPoll(host, named) && !isRoutine && !isLeftOut;
   const isWatched = host.isTrying || facts.phase !== undefined;
   const waits =
-    isDurable(kind, statement.isInTransaction) || mayCommit(relayed, named) ? WAITS : (['a slow request'] as const);
+    isDurable(kind, statement.isInTransaction) || mayCommit(relayed, named)
+      ? CALL_DELAYS
+      : (['a slow request'] as const);
   const open = (event: CallEvent) => {
     /** One sender's routine does not make a poll of another's statement. */
     if (event.fault === null && (!isRoutine || named.transaction !== undefined)) noticeRepeat(host, named);
@@ -140,7 +151,7 @@ function messageOf(relayed: Passing, named: Named, caller: Instance, facts: Call
 }
 
 function transportOf(
-  { statement, near, hangUp }: Passing,
+  { statement, near, hangUp }: RelayedStatement,
   event: CallEvent,
   beforeCommit?: () => Promise<void>,
 ): Transport {
@@ -175,17 +186,17 @@ function noteResponse(event: CallEvent, response: StatementResponse): void {
   event.reply = isLost ? `${server} had answered ${response.text}` : response.text;
 }
 
-const isCommitOfPoll = ({ polls }: Host, { transaction }: Named): boolean =>
+const isCommitOfPoll = ({ polls }: StoreContext, { transaction }: NamedStatement): boolean =>
   transaction !== undefined && polls.isKnownPoll(transaction);
 
 /** Tells the run of a statement that an idle program might repeat. One that has got a fault is repeated for that reason. */
-function noticeRepeat({ polls }: Host, { call, commit, transaction }: Named): void {
+function noticeRepeat({ polls }: StoreContext, { call, commit, transaction }: NamedStatement): void {
   if (transaction !== undefined) polls.noticeCommit(transaction);
   else for (const place of [call, commit?.call ?? []].flat()) polls.noticeCall(place);
 }
 
 /** A stored failure may name a statement of the worker's routine, which then stays a fault point. */
-function isOfRoutine(host: Host, named: Named): boolean {
+function isOfRoutine(host: StoreContext, named: NamedStatement): boolean {
   const { polls, schedule, root } = host;
   const isStored = schedule.some(
     ({ at }) => isAtStatement(at, named.call) && !root?.points.some(({ id }) => id === at),
@@ -193,7 +204,12 @@ function isOfRoutine(host: Host, named: Named): boolean {
   return polls.isRoutine(nameInRoutine(named)) && !(isStored && schedule.length === 1);
 }
 
-function faultsFor(relayed: Passing, named: Named, isOfJob: boolean, isOfWorker: boolean): readonly StatementFault[] {
+function faultsFor(
+  relayed: RelayedStatement,
+  named: NamedStatement,
+  isOfJob: boolean,
+  isOfWorker: boolean,
+): readonly StatementFault[] {
   const { host, service, statement, isPruned } = relayed;
   const kind = mayCommit(relayed, named) ? 'commit' : named.kind;
   /** A stored failure may name a fault that pruning leaves out. */
@@ -217,7 +233,7 @@ function faultsFor(relayed: Passing, named: Named, isOfJob: boolean, isOfWorker:
 }
 
 /** Whether the command writes a key that the harness reads in order to count an effect. */
-function writesRecord({ spec }: Host, { tables }: Named): boolean {
+function writesRecord({ spec }: StoreContext, { tables }: NamedStatement): boolean {
   const queries = countedEffectsOf(spec).map((effect) => routeOf(effect, 'list')?.run);
   const recordWords = wordsOfQuery(queries.join(' '));
   return tables.some((key) => recordWords.has(key.replace(/:.*/, '').toLowerCase()));

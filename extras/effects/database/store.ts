@@ -9,7 +9,7 @@ import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import type { Account, Statement } from '../../../conformance/harness/stores/engine.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Entrance } from '../sandbox/topology.ts';
-import type { Host, Named } from './host.ts';
+import type { NamedStatement, StoreContext } from './context.ts';
 import { passStatement } from './statement-messages.ts';
 
 /** A store or a broker, as one deployment has it. */
@@ -31,7 +31,7 @@ export interface InstalledServer {
 export abstract class Store implements InstalledServer {
   readonly service: InstalledService;
   /** The run that it serves, or has served last. */
-  protected host: Host | undefined;
+  protected host: StoreContext | undefined;
   /** The values that `value` returns. */
   protected readonly parts = new Map<string, unknown>();
   /** Statements get only the faults that can make a difference. */
@@ -49,14 +49,14 @@ export abstract class Store implements InstalledServer {
   abstract keep(): Promise<void>;
   abstract restore(): Promise<boolean>;
   abstract isBlocked(): Promise<boolean>;
-  protected abstract begin(host: Host): Promise<void>;
+  protected abstract begin(host: StoreContext): Promise<void>;
 
   value(part: string): unknown {
     return this.parts.get(part);
   }
 
   /** Hands the store to a run, and starts it the first time. `missStore` prepares a warning for the case that no statement ever comes. */
-  open(host: Host): Promise<void> {
+  open(host: StoreContext): Promise<void> {
     this.host = host;
     const { name, place } = this.service;
     this.opening ??= this.begin(host).then(() => host.lookups.missStore(place, name));
@@ -72,7 +72,7 @@ export abstract class Store implements InstalledServer {
 
   /** Returns where the program reaches it. `near` leads to the program, and `far` to the server. */
   protected listen(
-    { site: { topology } }: Host,
+    { site: { topology } }: StoreContext,
     address: Account['address'],
     pass: (near: Socket, far: Socket) => Promise<void>,
   ): Entrance {
@@ -120,7 +120,7 @@ export abstract class Store implements InstalledServer {
   protected async deal(
     statement: Statement,
     near: Socket,
-    named: (host: Host) => Named | Promise<Named>,
+    named: (host: StoreContext) => NamedStatement | Promise<NamedStatement>,
   ): Promise<CallEvent | undefined> {
     const { host, service, isPruned } = this;
     if (host === undefined) return void (await statement.send(true));

@@ -23,36 +23,36 @@ import { check, type Violation } from '../check/check.ts';
 import { effectsCommittedBy } from '../file/reservations.ts';
 import { stateOf } from '../history/counts.ts';
 import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
-import type { Snapshot } from '../history/history.ts';
-import type { Arrival } from '../messages/message.ts';
+import type { RecordsSnapshot } from '../history/history.ts';
+import type { PendingMessage } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
+import { ActionRace } from './action-race.ts';
 import { disturbReservationIfDue } from './before-commit.ts';
-import type { ClientOf } from './client.ts';
-import { faultsAt, injectClientFault, type ServiceFault, type Step } from './client-faults.ts';
-import { type Attempt, ClientPool } from './client-pool.ts';
+import type { ClientFactory } from './client.ts';
+import { faultsAt, injectClientFault, type OrderStep, type ServerClientFault } from './client-faults.ts';
+import { type ActionAttempt, ClientPool } from './client-pool.ts';
 import { mayRepeat } from './concurrent-requests.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
-import { Meeting } from './meeting.ts';
-import { isPossible, POSSIBLE_LOGIN } from './queries.ts';
+import { POSSIBLE_LOGIN, succeedsWithSetup } from './queries.ts';
 import { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
-import { Session } from './session.ts';
+import { ClientSession } from './session.ts';
 import { deliverLateCalls, recover } from './settling.ts';
 
 export class ActionDriver implements Driver {
   private readonly context: RunContext;
-  private readonly session: Session;
+  private readonly session: ClientSession;
   private readonly records: RecordReader;
   private readonly clients: ClientPool;
-  private readonly tested: Attempt;
-  private readonly race: Meeting;
+  private readonly tested: ActionAttempt;
+  private readonly race: ActionRace;
   /** The readings of the books, except for the one at the start, which `records` keeps. */
-  private readonly snapshots: Snapshot[] = [];
-  private clientFault: ServiceFault | null = null;
+  private readonly snapshots: RecordsSnapshot[] = [];
+  private clientFault: ServerClientFault | null = null;
 
-  constructor(context: RunContext, clientOf: ClientOf, action: Action) {
+  constructor(context: RunContext, clientOf: ClientFactory, action: Action) {
     this.context = context;
-    this.session = new Session(context, clientOf, {
+    this.session = new ClientSession(context, clientOf, {
       recorded: () => this.recorded(),
       read: (moment) => this.snapshot(moment),
       keep: (snapshot) => void this.snapshots.push(snapshot),
@@ -62,7 +62,7 @@ export class ActionDriver implements Driver {
     this.records = new RecordReader(this.session);
     this.clients = new ClientPool(this.session, this.records);
     this.tested = this.clients.newAttempt(this.clients.first, action);
-    this.race = new Meeting(this.session, this.clients, this.tested);
+    this.race = new ActionRace(this.session, this.clients, this.tested);
   }
 
   subjectOf(call: Call, caller?: Instance): string {
@@ -80,7 +80,7 @@ export class ActionDriver implements Driver {
   }
 
   /** Is called before each call of the program, and pauses it if a rival is due there. */
-  meet(arrival: Arrival): Promise<void> | undefined {
+  meet(arrival: PendingMessage): Promise<void> | undefined {
     return this.clientFault === null ? this.race.holdForRivalIfDue(arrival) : undefined;
   }
 
@@ -125,7 +125,7 @@ export class ActionDriver implements Driver {
     await race.sendBeforeIfDue();
     if (!clients.begin(tested)) return;
 
-    const step: Step = {
+    const step: OrderStep = {
       session,
       order: tested,
       verb: 'do',
@@ -218,7 +218,7 @@ export class ActionDriver implements Driver {
     const send = async () => {
       if (sequel === undefined) return;
       if (context.supervisor.restarts > 0) await clients.logInAgain(sequel);
-      if (!(await isPossible(clients.prepareFor(clients.first, sequel)))) return;
+      if (!(await succeedsWithSetup(clients.prepareFor(clients.first, sequel)))) return;
       const attempt = clients.newAttempt(clients.first, sequel);
       if (clients.begin(attempt)) await session.overtake(attempt, 'do');
       await clients.carryOut(attempt);
@@ -232,8 +232,8 @@ export class ActionDriver implements Driver {
     const sequel = this.sequels.find(({ name }) => name === context.sequel);
     if (sequel === undefined || !(await this.isTestedActionDone())) return;
     if (context.supervisor.restarts > 0) await clients.logInAgain(sequel);
-    if (!(await isPossible(clients.prepareFor(clients.first, sequel)))) return;
-    await clients.takeAhead(clients.first, sequel, 'in time');
+    if (!(await succeedsWithSetup(clients.prepareFor(clients.first, sequel)))) return;
+    await clients.takeUntestedAction(clients.first, sequel, 'in time');
     await clients.letBuyersReturn();
     await this.awaitBackgroundWork();
   }
@@ -310,7 +310,7 @@ export class ActionDriver implements Driver {
     return { ...soFar, snapshots: [...soFar.snapshots, end] };
   }
 
-  private snapshot(moment: Snapshot['moment']): Promise<Snapshot> {
+  private snapshot(moment: RecordsSnapshot['moment']): Promise<RecordsSnapshot> {
     return this.records.snapshot(moment, this.clients.customers);
   }
 

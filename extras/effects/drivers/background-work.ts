@@ -14,16 +14,16 @@ import { type Grain, lengthText } from '../../../conformance/harness/effects-fil
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT, callsIn, changesIn, isFault, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { isUnfinished, isUnmended, type Violation } from '../check/check.ts';
+import { isUnfinished, mayBeRepairedLater, type Violation } from '../check/check.ts';
 import { isQueued } from '../check/queued-jobs.ts';
 import { jobsOf } from '../clock/jobs.ts';
-import type { Stretch, Wait } from '../clock/stretch.ts';
 import { Turns } from '../clock/turns.ts';
+import type { WaitOptions, WaitProgress } from '../clock/wait-progress.ts';
 import { repairTimeOf } from '../file/queries.ts';
 import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
 import { firstJobCallIn, hasFaultAtWorker } from '../history/jobs.ts';
-import { EarlyLoss } from './early-loss.ts';
-import { type Observer, readMidway, violationsAt, violationsWithoutRecords } from './readings.ts';
+import { PermanentFailureWatch } from './permanent-failure.ts';
+import { type DriverObserver, readMidway, violationsAt, violationsWithoutRecords } from './readings.ts';
 import { RecordWatch } from './record-watch.ts';
 import type { RunContext } from './run-context.ts';
 import { deliverLateCalls } from './settling.ts';
@@ -40,17 +40,17 @@ const isFinal = ({ rule }: Violation): boolean => rule === 'EFFECT-WORKS' || rul
 
 export class BackgroundWork {
   private readonly context: RunContext;
-  private readonly observer: Observer;
+  private readonly observer: DriverObserver;
   /** How far the run had got at the end of the latest wait for promises. */
   private awaitedProgress = -1;
   /** True if the latest wait has timed out with a violation left. */
   private hasWaitedInVain = false;
-  private readonly permanentFailure: EarlyLoss;
+  private readonly permanentFailure: PermanentFailureWatch;
 
-  constructor(context: RunContext, observer: Observer) {
+  constructor(context: RunContext, observer: DriverObserver) {
     this.context = context;
     this.observer = observer;
-    this.permanentFailure = new EarlyLoss(context, observer);
+    this.permanentFailure = new PermanentFailureWatch(context, observer);
   }
 
   /** Waits until the effects that were promised are there, and the program has settled. Its calls get faults meanwhile. */
@@ -73,7 +73,7 @@ export class BackgroundWork {
     if (gap === 0 || isBeforeEnd(gap) || context.isOvertaking) return;
     const turns = new Turns(context.deployment.dir);
     const isOver = () => gap !== 'last' && turns.count >= gap;
-    const atRest = async (waitProgress: Stretch) => {
+    const atRest = async (waitProgress: WaitProgress) => {
       turns.hasEnded(waitProgress);
       await observer.tend();
     };
@@ -136,7 +136,7 @@ export class BackgroundWork {
     }
     /** The horizon may end in the middle of a periodic job. So a run that is to confirm a failure lets such a job end. */
     if (context.scheduler.isVirtual && context.grain !== 'coarse')
-      await context.faults.within(null, () => this.advanceWhile(isUnmended, () => repairTimeOf(spec)));
+      await context.faults.within(null, () => this.advanceWhile(mayBeRepairedLater, () => repairTimeOf(spec)));
   }
 
   /** Lets the program do all that it will do by itself. After a fault, the horizon passes anew. */
@@ -151,7 +151,7 @@ export class BackgroundWork {
     }
   }
 
-  private hooksOf(watch: RecordWatch): Pick<Wait, 'atRest' | 'nextStopMs'> {
+  private hooksOf(watch: RecordWatch): Pick<WaitOptions, 'atRest' | 'nextStopMs'> {
     return {
       nextStopMs: () => watch.dueAtMs,
       atRest: async (waitProgress) => {
@@ -197,7 +197,7 @@ export class BackgroundWork {
     /** Any server may have a timer that has not fired yet. Only after a power cut is a missing write taken for lost at once. */
     const mayHaveTimer = spec.server !== undefined && context.deployment.machine === undefined;
     if (mayHaveTimer) await this.awaitEndOf(isUnfinished, () => this.timeoutMs);
-    if (!this.hasWaitedInVain) await this.awaitEndOf(isUnmended, () => repairMs);
+    if (!this.hasWaitedInVain) await this.awaitEndOf(mayBeRepairedLater, () => repairMs);
   }
 
   /** Waits until the program has settled, and the checker finds no such violation. A job that has made an effect may still meet a fault. */
@@ -229,7 +229,7 @@ export class BackgroundWork {
       const turns = new Turns(context.deployment.dir);
       /** A change in the program's memory makes no turn, so the records are also read whenever the time has doubled. */
       let readAtMs = context.spec.limits.settleMs;
-      const atRest = async (waitProgress: Stretch) => {
+      const atRest = async (waitProgress: WaitProgress) => {
         await observer.tend();
         const hasChanged = turns.hasEnded(waitProgress) || this.progress > progress;
         if (!hasChanged && waitProgress.passedMs < Math.min(readAtMs, waitProgress.wait.mostMs)) return;
@@ -247,7 +247,7 @@ export class BackgroundWork {
   private async isBehind(isAwaited: (violation: Violation) => boolean): Promise<boolean> {
     const { context, observer } = this;
     if (observer.isKeepingBack() || context.isOvertaking) return false;
-    const awaitsSums = isAwaited === isUnmended && context.spec.always.some(({ terms }) => terms !== undefined);
+    const awaitsSums = isAwaited === mayBeRepairedLater && context.spec.always.some(({ terms }) => terms !== undefined);
     const reading = await readMidway(context, observer, awaitsSums ? 'end' : 'idle');
     if (reading instanceof CouldNotRun) return !violationsWithoutRecords(context, observer).some(isFinal);
     observer.keep({ ...reading, moment: 'before-clock' });
@@ -268,7 +268,7 @@ export class BackgroundWork {
   }
 
   /** Runs one wait of the scheduler, during which the program's calls count as background work. */
-  private async advance(wait: Wait, { awaitsJob = false } = {}): Promise<void> {
+  private async advance(wait: WaitOptions, { awaitsJob = false } = {}): Promise<void> {
     const { context } = this;
     const grain = this.grainFor(awaitsJob);
     const shown = context.time === undefined ? 'before news' : 'always';

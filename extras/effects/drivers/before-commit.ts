@@ -6,13 +6,13 @@
 import { allowed, type Effect } from '../../../conformance/harness/effects-file/spec.ts';
 import { reservationLifetimeOf } from '../file/reservations.ts';
 import { BEFORE_COMMIT } from '../history/points.ts';
-import type { Session } from './session.ts';
+import type { ClientSession } from './session.ts';
 
 /** The client waits for this share of `expires.hold`, the promised lifetime of a reservation. The rest is left for the requests themselves. */
 const SHARE_OF_LIFETIME = 0.95;
 
 /** `effect` is the resource, or the action that commits. Returns whether a fault was injected, after which a login may have ended. */
-export async function disturbReservationIfDue(session: Session, effect: Effect): Promise<boolean> {
+export async function disturbReservationIfDue(session: ClientSession, effect: Effect): Promise<boolean> {
   const { context } = session;
   const { spec, time, faults } = context;
   if (faults.injectedCount > 0) return false;
@@ -31,7 +31,7 @@ export async function disturbReservationIfDue(session: Session, effect: Effect):
 }
 
 /** The client waits for nearly all of `expires.hold`, and for at most the file's `clock`. */
-export async function waitWithinReservation({ context: { spec, time }, deliveries }: Session): Promise<void> {
+export async function waitWithinReservation({ context: { spec, time }, deliveries }: ClientSession): Promise<void> {
   if (time === undefined) return;
   const ms = Math.min(time.length, Math.floor(SHARE_OF_LIFETIME * reservationLifetimeOf(spec)));
   /** While time passes, `tend` restarts a server that has ended, and delivers the webhooks that are due. */

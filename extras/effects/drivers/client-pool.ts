@@ -15,17 +15,17 @@ import { type Resource, wordOf } from '../../../conformance/harness/mocks/resour
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { isRefusedLater } from '../file/queries.ts';
 import { gapBefore } from '../history/gaps.ts';
-import type { Operation, Order } from '../history/history.ts';
-import { type ClientOrder, orderOf } from './client-order.ts';
+import type { ClientOperation, CountedOrder } from '../history/history.ts';
+import { type ClientOrder, newClientOrder } from './client-order.ts';
 import { Customer } from './customer.ts';
-import { isPossible, logInAgain, take } from './queries.ts';
+import { logInAgain, succeedsWithSetup, takeSetupStep } from './queries.ts';
 import type { RecordReader } from './record-reader.ts';
 import type { RunContext } from './run-context.ts';
-import type { Session } from './session.ts';
+import type { ClientSession } from './session.ts';
 import { settle } from './short-waits.ts';
 
 /** One action of one customer, with all its tries. It becomes a `ClientOperation` of the history once it is sent. */
-export interface Attempt extends ClientOrder {
+export interface ActionAttempt extends ClientOrder {
   readonly effect: Action;
   readonly customer: Customer;
   /** The customer has taken this action before, under another key. */
@@ -55,13 +55,13 @@ const AS_REFUSED = { outcome: 'refused', isPending: false } as const;
 export class ClientPool {
   readonly first: Customer;
   readonly customers: Customer[] = [];
-  readonly attempts: Attempt[] = [];
+  readonly attempts: ActionAttempt[] = [];
   /** The customers whose requests may be making calls at the moment. */
   acting: readonly Customer[] = [];
   /** A call began an effect and named no customer while two were acting, so the effect may be counted for the wrong one. */
   private isAmbiguous = false;
   private readonly context: RunContext;
-  private readonly session: Session;
+  private readonly session: ClientSession;
   private readonly records: RecordReader;
   /** This pseudo-customer only takes the steps of `given` that have `once`, such as creating a product. All customers share the values that it keeps. */
   private readonly sharedCustomer: Customer;
@@ -70,7 +70,7 @@ export class ClientPool {
   /** The payments whose buyer has had the chance to come back to the return page. */
   private readonly paymentsWithReturnDecided = new Set<Resource>();
 
-  constructor(session: Session, records: RecordReader) {
+  constructor(session: ClientSession, records: RecordReader) {
     this.context = session.context;
     this.session = session;
     this.records = records;
@@ -78,13 +78,13 @@ export class ClientPool {
     this.first = new Customer(`${this.context.order}a`, this.sharedCustomer);
   }
 
-  get orders(): readonly Order[] {
+  get orders(): readonly CountedOrder[] {
     const { spec } = this.context;
     const effects = [...spec.effects, ...spec.books].map(({ name }) => name);
     return this.customers.map(({ name }) => ({ name, effects, isAmbiguous: this.isAmbiguous }));
   }
 
-  get operations(): readonly Operation[] {
+  get operations(): readonly ClientOperation[] {
     return this.attempts
       .filter(({ began }) => began !== undefined)
       .map((attempt) => ({
@@ -126,7 +126,7 @@ export class ClientPool {
   }
 
   /** Creates the customers, takes their steps of `given`, and reads the books. Returns the second customer, if there is one. */
-  async admit(isOtherWanted: boolean): Promise<Customer | undefined> {
+  async setUpCustomers(isOtherWanted: boolean): Promise<Customer | undefined> {
     await this.takeSteps(this.sharedCustomer);
     this.customers.push(this.first);
     await this.takeSteps(this.first);
@@ -134,7 +134,7 @@ export class ClientPool {
       const other = new Customer(`${this.context.order}b`, this.sharedCustomer);
       this.customers.push(other);
       /** What the first customer has taken may be sold out for the second. */
-      if (!(await isPossible(this.takeSteps(other)))) this.customers.pop();
+      if (!(await succeedsWithSetup(this.takeSteps(other)))) this.customers.pop();
     }
     await this.session.deliveries.flush();
     await this.session.background.awaitSteps();
@@ -149,16 +149,16 @@ export class ClientPool {
   async logInAgain(next: Action, pattern?: RegExp): Promise<boolean> {
     let hasLoggedIn = false;
     for (const customer of this.customers) {
-      const logIn = () => isPossible(logInAgain(this.session, orderOf(customer, next), pattern));
+      const logIn = () => succeedsWithSetup(logInAgain(this.session, newClientOrder(customer, next), pattern));
       hasLoggedIn = (await this.context.faults.within(null, logIn)) || hasLoggedIn;
     }
     return hasLoggedIn;
   }
 
-  newAttempt(customer: Customer, action: Action): Attempt {
+  newAttempt(customer: Customer, action: Action): ActionAttempt {
     const isRepeat = this.attemptsOf(customer, action).length > 0;
     const keyName = isRepeat ? `${action.name}-again` : action.name;
-    const attempt: Attempt = { ...orderOf(customer, action), effect: action, customer, keyName, isRepeat };
+    const attempt: ActionAttempt = { ...newClientOrder(customer, action), effect: action, customer, keyName, isRepeat };
     this.attempts.push(attempt);
     return attempt;
   }
@@ -179,7 +179,7 @@ export class ClientPool {
     const wasRefused = (earlier: Action) => this.attemptsOf(customer, earlier).at(-1)?.outcomes.do === 'refused';
     const refused = actionsBefore(action, this.context.spec).find(wasRefused);
     if (refused === undefined) return false;
-    const hasSucceeded = await this.takeAhead(customer, refused, this.timingOf(refused, action, undefined));
+    const hasSucceeded = await this.takeUntestedAction(customer, refused, this.timingOf(refused, action, undefined));
     return hasSucceeded && this.prepareFor(customer, action);
   }
 
@@ -198,7 +198,7 @@ export class ClientPool {
       if (this.attemptsOf(customer, earlier).length > 0) continue;
       await this.awaitGap(earlier);
       await this.takeSteps(customer, earlier);
-      if (!(await this.takeAhead(customer, earlier, this.timingOf(earlier, action, late)))) return false;
+      if (!(await this.takeUntestedAction(customer, earlier, this.timingOf(earlier, action, late)))) return false;
     }
     if (action.unpaid === true) this.lookUpUnpaidPage(action);
     return true;
@@ -225,7 +225,7 @@ export class ClientPool {
    * Carries out an action that is not under test, and returns whether it has succeeded. Its statements are recorded, since one
    * may be to blame.
    */
-  async takeAhead(customer: Customer, action: Action, timing: Timing): Promise<boolean> {
+  async takeUntestedAction(customer: Customer, action: Action, timing: Timing): Promise<boolean> {
     const { log, provider, races } = this.context;
     const isLate = timing === 'late';
     const isSentAhead = timing === 'pending';
@@ -252,14 +252,14 @@ export class ClientPool {
    * For the fault `overtaken`: a function that sends the action which undoes this attempt, ahead of it. Undefined if there is
    * none.
    */
-  overtaking(attempt: Attempt): (() => Promise<void>) | undefined {
+  overtaking(attempt: ActionAttempt): (() => Promise<void>) | undefined {
     const { effect: action, customer } = attempt;
     const undoesIt = ({ claims, sum }: Action) =>
       sum === undefined && [...action.claims].some(([name, state]) => state !== 'gone' && claims.get(name) === 'gone');
     const namesTheOrderByItself = (each: Action) =>
       each.after.length === 0 &&
       /\{order(\.uuid)?\}|:order\b/.test(JSON.stringify(each.routes)) &&
-      this.session.requests.canSend(orderOf(customer, each));
+      this.session.requests.canSend(newClientOrder(customer, each));
     const undo = this.context.spec.actions.find((each) => undoesIt(each) && namesTheOrderByItself(each));
     if (undo === undefined || action.after.length > 0) return undefined;
     return async () => {
@@ -276,7 +276,7 @@ export class ClientPool {
   }
 
   /** Marks the attempt as sent. False if its request lacks a value. */
-  begin(attempt: Attempt): boolean {
+  begin(attempt: ActionAttempt): boolean {
     const { lookups } = this.context;
     const { name, place = [], routes } = attempt.effect;
     if (!this.session.requests.canSend(attempt)) {
@@ -291,7 +291,7 @@ export class ClientPool {
   }
 
   /** Sends the attempt unless its outcome is clear already, and retries it as far as that is safe. */
-  async carryOut(attempt: Attempt): Promise<void> {
+  async carryOut(attempt: ActionAttempt): Promise<void> {
     if (!this.begin(attempt)) return;
     const outcome = await this.session.sendUntilClear(attempt, 'do');
     const isUnclear = outcome !== 'ok' && outcome !== 'refused' && attempt.isPending !== true;
@@ -316,7 +316,7 @@ export class ClientPool {
       }
       await this.awaitGap(page);
       await faults.within(null, async () => {
-        if (await isPossible(this.takeSteps(buyer, page))) await this.takeAhead(buyer, page, 'in time');
+        if (await succeedsWithSetup(this.takeSteps(buyer, page))) await this.takeUntestedAction(buyer, page, 'in time');
       });
     }
   }
@@ -361,7 +361,7 @@ export class ClientPool {
     return this.customers.filter((each) => owners.includes(each.name) || each.isNamedIn(text, otherThan(each)));
   }
 
-  private attemptsOf(customer: Customer, action: Action): readonly Attempt[] {
+  private attemptsOf(customer: Customer, action: Action): readonly ActionAttempt[] {
     return this.attempts.filter((each) => each.customer === customer && each.effect === action);
   }
 
@@ -372,14 +372,15 @@ export class ClientPool {
     const steps = this.context.spec.given.filter(
       ({ once = false, before }) => once === isShared && before === action?.name,
     );
-    for (const step of steps) await take(this.session, { ...orderOf(customer, step), keyName: step.name });
+    for (const step of steps)
+      await takeSetupStep(this.session, { ...newClientOrder(customer, step), keyName: step.name });
   }
 
   /**
    * For an action with `retry` whose outcome is unclear. Like a person in a back office, the client sends it again only if the
    * books lack it.
    */
-  private async retryUnlessBooked(attempt: Attempt): Promise<void> {
+  private async retryUnlessBooked(attempt: ActionAttempt): Promise<void> {
     const { context, session } = this;
     const isBooked = await context.faults.within(null, async () => {
       await context.supervisor.ensureRunning();

@@ -26,7 +26,7 @@ import type { Program } from '../sandbox/program.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
 import type { RunContext } from './run-context.ts';
 
-export interface Answer {
+export interface ServerResponseData {
   /** Null if no whole reply came. */
   readonly status: number | null;
   readonly text: string;
@@ -35,15 +35,15 @@ export interface Answer {
   readonly headers?: IncomingHttpHeaders;
 }
 
-export const NO_ANSWER: Answer = { status: null, text: '', json: undefined };
+export const NO_RESPONSE: ServerResponseData = { status: null, text: '', json: undefined };
 
 /** A request that has been sent. */
-export interface Sending<Reply = Answer> {
+export interface SentRequest<Reply = ServerResponseData> {
   readonly answer: Promise<Reply>;
   hangUp(): void;
 }
 
-export interface Message {
+export interface ClientRequestData {
   readonly route: Route;
   readonly values: Values;
   /** With the placeholders filled. */
@@ -68,12 +68,12 @@ export interface Client {
   /** Called after each start of the server. Resolves when the server is ready. */
   open(): Promise<void>;
   /** Connects, and returns a function that sends at once: several messages can then leave at the same moment. */
-  prepare(message: Message): Promise<() => Sending>;
+  prepare(message: ClientRequestData): Promise<() => SentRequest>;
   /** What the server says about repeats of this route; undefined if it says nothing. */
   isIdempotent(route: Route): boolean | undefined;
 }
 
-export type ClientOf = (context: RunContext, server: ServerSpec) => Client;
+export type ClientFactory = (context: RunContext, server: ServerSpec) => Client;
 
 export const payloadOf = (route: Route, values: Values): unknown =>
   filled(route.with ?? route.form ?? route.body, values);
@@ -88,9 +88,9 @@ function formPairsOf(value: unknown, name: string): [name: string, value: string
 export const formOf = (fields: unknown): URLSearchParams => new URLSearchParams(formPairsOf(fields, ''));
 
 /** Returns the message's payload and headers, with its idempotency key added at `place`, such as `header:Idempotency-Key` or `body:meta.key`. */
-export function keyed(
+export function withIdempotencyKey(
   place: string | undefined,
-  { payload, key, headers = {} }: Message,
+  { payload, key, headers = {} }: ClientRequestData,
 ): readonly [unknown, Record<string, string>] {
   if (place === undefined || key === null) return [payload, headers];
   const name = place.slice(place.indexOf(':') + 1);
@@ -99,13 +99,13 @@ export function keyed(
     : [withField(payload, name.split('.'), key), headers];
 }
 
-export interface HttpReply extends Answer {
+export interface HttpReply extends ServerResponseData {
   readonly headers: IncomingHttpHeaders;
 }
 
 const POLL_MS = 15;
 const MAX_REPLY = 16 * 2 ** 20;
-const NO_HTTP_REPLY: HttpReply = { ...NO_ANSWER, headers: {} };
+const NO_HTTP_REPLY: HttpReply = { ...NO_RESPONSE, headers: {} };
 
 interface Body {
   readonly text: string;
@@ -154,7 +154,7 @@ export class HttpPort {
       }
       if (program === undefined) throw new CouldNotRun('target', `${this.url.origin} does not answer`);
       if (program.exit !== undefined)
-        throw new CouldNotRun('target', `the server ${program.exit.text} before it was ready: ${program.said}`);
+        throw new CouldNotRun('target', `the server ${program.exit.text} before it was ready: ${program.lastOutput}`);
       await context.until(context.pause(POLL_MS));
       context.signal.throwIfAborted();
     }
@@ -167,7 +167,7 @@ export class HttpPort {
     ownHeaders: Record<string, string>,
     payload?: unknown,
     onData?: (soFar: string) => void,
-  ): Promise<() => Sending<HttpReply>> {
+  ): Promise<() => SentRequest<HttpReply>> {
     const { context, url } = this;
     /** `holding` keeps the virtual clock still while the harness connects. */
     const socket = await context.scheduler.holding(() => this.socket());
@@ -266,13 +266,16 @@ export class HttpPort {
 }
 
 /** The route's path with its placeholders filled. `:id` and `:order` are other spellings of `{id}` and `{order}`. */
-export function pathOf({ route, values }: Pick<Message, 'route' | 'values'>): string {
+export function pathOf({ route, values }: Pick<ClientRequestData, 'route' | 'values'>): string {
   const encoded: Values = (name) => (values(name) === undefined ? undefined : encodeURIComponent(String(values(name))));
   return filledText(route.path.replace(/(?<=[/=]):(id|order)\b/g, '{$1}'), encoded);
 }
 
 /** The whole path as the server sees it, which begins with the path of the server's URL. A tool or a command has none. */
-export function sentPathOf({ url }: ServerSpec, message: Pick<Message, 'route' | 'values'>): string | undefined {
+export function sentPathOf(
+  { url }: ServerSpec,
+  message: Pick<ClientRequestData, 'route' | 'values'>,
+): string | undefined {
   const base = url === undefined ? '' : new URL(url).pathname.replace(/\/$/, '');
   return message.route.call === undefined ? undefined : `${base}${pathOf(message)}`;
 }
@@ -288,7 +291,7 @@ export function httpClient(context: RunContext, first: ServerSpec): Client {
     isMcp: false,
     open: () => new HttpPort(context, first).ready(context.target),
     prepare(message) {
-      const [payload, headers] = keyed(context.spec.key, message);
+      const [payload, headers] = withIdempotencyKey(context.spec.key, message);
       const { route, receiver = context.supervisor.replicaOf(route.at) } = message;
       const server = route.at === undefined ? first : serverAt(route.at, context.spec);
       const port = new HttpPort(context, server, receiver);

@@ -4,20 +4,26 @@
  */
 import { jsonIn } from '../../../conformance/io/values.ts';
 import { watchJob } from '../clock/jobs.ts';
-import { type Answer, type ClientOf, type Message, NO_ANSWER, type Sending } from './client.ts';
+import {
+  type ClientFactory,
+  type ClientRequestData,
+  NO_RESPONSE,
+  type SentRequest,
+  type ServerResponseData,
+} from './client.ts';
 import type { RunContext } from './run-context.ts';
 
-function startCommand(context: RunContext, command: string, { route, values }: Message): Sending {
+function startCommand(context: RunContext, command: string, { route, values }: ClientRequestData): SentRequest {
   /** If the command is a scheduled job, the report warns when it never changes anything. */
   const stopWatchingJob = watchJob(context, command);
   const instance = context.supervisor.replicaOf(route.at);
   const program = context.start(command, instance.service.env, values, { instance });
   instance.commands.push(program);
   program.process.child.stdin?.end();
-  const answer = program.exited.then(({ code }): Answer => {
+  const answer = program.exited.then(({ code }): ServerResponseData => {
     stopWatchingJob();
-    if (code === null) return NO_ANSWER;
-    const text = code === 0 ? program.process.output.stdout : program.said;
+    if (code === null) return NO_RESPONSE;
+    const text = code === 0 ? program.process.output.stdout : program.lastOutput;
     return { status: code === 0 ? 200 : 500, text, json: jsonIn(text) };
   });
   return { answer, hangUp: () => void program.kill() };
@@ -25,7 +31,7 @@ function startCommand(context: RunContext, command: string, { route, values }: M
 
 /** Wraps a client, so that it starts the routes that have `run`, and sends all others as before. */
 export const withCommands =
-  (clientOf: ClientOf): ClientOf =>
+  (clientOf: ClientFactory): ClientFactory =>
   (context, server) => {
     const client = clientOf(context, server);
     return {

@@ -32,7 +32,7 @@ export interface ConcurrentRequest {
 }
 
 /** The request is sent after the tested action (`followed`), while one of its calls is held (`rival`), or at the same moment. */
-export const MEETINGS: readonly FlowFaultName[] = ['followed', 'rival', 'together'];
+export const RACE_FAULTS: readonly FlowFaultName[] = ['followed', 'rival', 'together'];
 
 /** The name of the very same request, sent again. */
 export const COPY = 'its copy';
@@ -57,7 +57,7 @@ export function needsPreparation({ kind, isLate, action }: ConcurrentRequest, te
 
 /** `root` is the run without faults. Until that is known, every action counts as one that may cause webhooks. */
 export function concurrentRequestsFor(tested: Action, spec: Spec, root?: Baseline): readonly ConcurrentRequest[] {
-  const allWays = allowed(MEETINGS, spec, tested);
+  const allWays = allowed(RACE_FAULTS, spec, tested);
   const onlyRival = allWays.filter((way) => way === 'rival');
   const exceptTogether = allWays.filter((way) => way !== 'together');
   const requestOf = (

@@ -17,7 +17,7 @@ import { DELIVERY_FAULT_NAMES, type DeliveryFaultName } from '../../../conforman
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { excerpt } from '../../../model/excerpt.ts';
-import type { Wait } from '../clock/time.ts';
+import type { DelayKind } from '../clock/time.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
 import type { Outbox } from '../provider/provider.ts';
 import type { Instance } from '../sandbox/instance.ts';
@@ -39,7 +39,7 @@ interface Webhook extends WebhookEvent {
   receiver?: Instance;
   lastDelivery?: CallEvent;
   /** The fault `time-passes`: time passes before its delivery (`a slow delivery`), or before a second one (`a late repeat`). */
-  wait: Wait | undefined;
+  wait: DelayKind | undefined;
 }
 
 /** For so long providers try to deliver an event. */
@@ -51,7 +51,7 @@ export const WEBHOOK = 'a webhook';
 /** If each delivery causes another event, the run would never end. So no more events than this are queued. */
 const MAX_DELIVERIES = 200;
 
-export class Deliveries implements Outbox {
+export class WebhookDeliveries implements Outbox {
   private readonly context: RunContext;
   private readonly ensureServerRunning: () => Promise<void>;
   /** The webhooks that are still to be delivered. */

@@ -18,20 +18,20 @@ import { killFound, pidsFrom } from '../../../conformance/io/launch/tree.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { Database } from '../database/database.ts';
 import type { InstalledServer } from '../database/store.ts';
-import type { Host } from '../edges/host.ts';
+import type { EdgeContext } from '../edges/context.ts';
 import { ServiceEdge } from '../edges/service-edge.ts';
 import { CAN_TELL_CALLERS, hasConnection } from '../sandbox/callers.ts';
 import { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
 import { Credentials } from './credentials.ts';
-import type { Machine } from './shared-power.ts';
+import type { SimulatedMachine } from './shared-power.ts';
 import type { SqliteWatch } from './sqlite-watch.ts';
 
 /** Every run under the clock moves it further ahead. Beyond this, a new deployment is started. */
 const MAX_CLOCK_OFFSET_MS = 100 * DAY;
 
-export type OpenableServer = InstalledServer & { open(host: Host): Promise<void> };
+export type OpenableServer = InstalledServer & { open(host: EdgeContext): Promise<void> };
 
 export class Deployment {
   readonly site: Site;
@@ -51,9 +51,9 @@ export class Deployment {
   /** Every command that was started here. */
   readonly programs: Program[] = [];
   /** The servers and workers among them, which should run until the harness ends them, each with its name in a warning. */
-  readonly lasting = new Map<Program, string>();
+  readonly longRunning = new Map<Program, string>();
   /** The commands that are not under test, such as a query or a provider's test server. */
-  readonly bystanders: Program[] = [];
+  readonly untestedPrograms: Program[] = [];
   readonly instances: readonly Instance[];
   /** The instance that the client drives. */
   readonly front: Instance;
@@ -64,9 +64,9 @@ export class Deployment {
   readonly routine = new Set<string>();
 
   /** The program has worked for one run after that run's end. Its runs may be mixed up, so it must not be reused. */
-  isMixed = false;
+  isContaminated = false;
   /** Only with `--power-loss`: the simulated machine, which can cut the power of this folder and these programs. */
-  machine: Machine | undefined;
+  machine: SimulatedMachine | undefined;
   /** Only if the program is known to use SQLite: it shows the transactions in this folder. */
   sqlite: SqliteWatch | undefined;
   /** The server is starting. Its syncs get no faults meanwhile, since the harness could not restart it from there. */
@@ -106,7 +106,7 @@ export class Deployment {
   /** Whether it can serve another run: its instances are up, and no earlier run has left a mark. */
   get isServing(): boolean {
     if (this.offset - this.firstOffset > MAX_CLOCK_OFFSET_MS) return false;
-    return !this.isMixed && this.instances.every(({ isRunning }) => isRunning);
+    return !this.isContaminated && this.instances.every(({ isRunning }) => isRunning);
   }
 
   get workers(): readonly Instance[] {
@@ -129,7 +129,7 @@ export class Deployment {
   }
 
   /** From now on, the calls between the services of a system belong to this run. */
-  openEdges(host: Host): void {
+  openEdges(host: EdgeContext): void {
     const callees = host.spec.ownServices.filter(({ kind, run }) => kind === 'server' && run !== undefined);
     this.edges ??= callees.map((service) => new ServiceEdge(service, host));
     for (const edge of this.edges) edge.serve(host);
@@ -149,9 +149,9 @@ export class Deployment {
     return caller;
   }
 
-  isOfBystander(socket: Socket): boolean {
+  isOfUntestedProgram(socket: Socket): boolean {
     const isCaller = ({ isRunning, process }: Program) => isRunning && hasConnection(process.tree(), socket);
-    const isOfBystander = this.untestedConnections.get(socket) ?? this.bystanders.some(isCaller);
+    const isOfBystander = this.untestedConnections.get(socket) ?? this.untestedPrograms.some(isCaller);
     this.untestedConnections.set(socket, isOfBystander);
     return isOfBystander;
   }
@@ -163,10 +163,10 @@ export class Deployment {
   }
 
   /** Returns a warning for each server or worker that has ended by itself since the last call. */
-  takeDeaths(): readonly Remark[] {
-    const dead = [...this.lasting].filter(([{ isKilled, process }]) => !isKilled && process.exit !== undefined);
-    for (const [program] of dead) this.lasting.delete(program);
-    return dead.map(([{ process, said }, name]) =>
+  takeExitWarnings(): readonly Remark[] {
+    const dead = [...this.longRunning].filter(([{ isKilled, process }]) => !isKilled && process.exit !== undefined);
+    for (const [program] of dead) this.longRunning.delete(program);
+    return dead.map(([{ process, lastOutput: said }, name]) =>
       remark(
         'process-died',
         `${name} died by itself, which ends all its open work: it ${process.exit?.text} (${said || 'it printed nothing'})`,
@@ -191,13 +191,13 @@ export class Deployment {
 
   /** Is called with each call to a provider or to another service. One that names an order or an id of an earlier run is late work of that run. */
   notice({ url, body }: RawRequest): void {
-    this.isMixed ||= this.nonces.some((nonce) => url.includes(nonce) || body.includes(nonce));
+    this.isContaminated ||= this.nonces.some((nonce) => url.includes(nonce) || body.includes(nonce));
   }
 
   /** Called at the end of a run. Until the next one, every call to a provider is cut off, and all but a GET count as late work. */
   leave(nonce: string): void {
     const markAsContaminated = () => {
-      this.isMixed = true;
+      this.isContaminated = true;
     };
     for (const instance of this.instances) instance.incarnation = 1;
     this.nonces.push(nonce, nonce.toUpperCase());

@@ -7,8 +7,8 @@ import type { Effect } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Sighting } from '../../../conformance/harness/events/records.ts';
 import type { Call } from '../../../conformance/harness/mocks/request.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
-import type { History } from '../history/history.ts';
-import type { Arrival } from '../messages/message.ts';
+import type { RunHistory } from '../history/history.ts';
+import type { PendingMessage } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 
 export interface Driver {
@@ -16,13 +16,13 @@ export interface Driver {
   /** The order that a call to a provider is for; undefined if the call does not say. */
   subjectOf(call: Call, caller?: Instance): string | undefined;
   /** Called before a call of the program is carried out. The driver may hold it while a concurrent request runs. */
-  meet?(arrival: Arrival): Promise<void> | undefined;
+  meet?(arrival: PendingMessage): Promise<void> | undefined;
   /** Reads a book, a list or an invariant at this moment, for each order. Only the replay of a failure asks for that. */
   sight?(record: Effect): Promise<Sighting['values']>;
 }
 
 /** The part of a history that only the driver knows. */
-export type ClientHistory = Pick<History, 'orders' | 'operations' | 'snapshots' | 'clientFault'>;
+export type ClientHistory = Pick<RunHistory, 'orders' | 'operations' | 'snapshots' | 'clientFault'>;
 
 export interface Recording extends ClientHistory {
   /**

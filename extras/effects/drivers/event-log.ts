@@ -6,7 +6,7 @@
 import { CLIENT, type Event, type Phase, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { isInternal } from '../history/calls.ts';
-import type { Aside } from '../history/history.ts';
+import type { HarnessSpan } from '../history/history.ts';
 import type { Instance } from '../sandbox/instance.ts';
 
 const THE_PROGRAM = { name: PROGRAM, title: 'the program', isWorker: false };
@@ -21,7 +21,7 @@ export class EventLog {
    * to `events`, so a question that is asked at each step of time reads this list.
    */
   readonly landmarks: Event[] = [];
-  readonly asides: Aside[] = [];
+  readonly asides: HarnessSpan[] = [];
   /** Each call of the program is marked with this phase, `background` or `recover`. It is undefined while a request or a script is under way. */
   phase: Phase | undefined;
   /**
@@ -62,7 +62,7 @@ export class EventLog {
   }
 
   /** Records an aside from now until the work ends. */
-  aside<T>(kind: Aside['kind'], work: Promise<T>): Promise<T> {
+  aside<T>(kind: HarnessSpan['kind'], work: Promise<T>): Promise<T> {
     const aside = { kind, from: preciseTime(), to: Number.MAX_VALUE };
     this.asides.push(aside);
     return work.finally(() => Object.assign(aside, { to: preciseTime() }));

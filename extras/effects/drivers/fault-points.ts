@@ -10,7 +10,7 @@ import type { FaultName, FaultSchedule } from '../../../conformance/harness/sear
 import { Injector } from '../../../conformance/harness/search/injector.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { exchangeAt, inScope, isProviderWrite, parsePoint } from '../history/points.ts';
-import type { Arrival } from '../messages/message.ts';
+import type { PendingMessage } from '../messages/message.ts';
 
 export interface Scope {
   /** The first part of the ids of its points: an action, or a resource with a verb. It is empty for a script. */
@@ -91,7 +91,7 @@ export class FaultPoints {
   }
 
   /** Notes who has made a call. It is called before the call's place is offered. */
-  noticeCaller({ place, caller }: Arrival): void {
+  noticeCaller({ place, caller }: PendingMessage): void {
     if (caller.isWorker) this.placesOfWorker.add(place);
     else this.placesOfWorker.delete(place);
   }

@@ -22,7 +22,10 @@ export class IdleResponses {
   /** The fingerprints with responses that most rounds of a poll have had in this run. */
   get usual(): readonly string[] {
     const roundsOf = (fingerprint: string) =>
-      withSameStatements(fingerprint, [...this.counts.keys()]).reduce((sum, each) => sum + (this.counts.get(each) ?? 0), 0);
+      withSameStatements(fingerprint, [...this.counts.keys()]).reduce(
+        (sum, each) => sum + (this.counts.get(each) ?? 0),
+        0,
+      );
     return [...this.counts].flatMap(([each, count]) => (count > 1 && count > roundsOf(each) / 2 ? each : []));
   }
 

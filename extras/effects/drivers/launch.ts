@@ -17,7 +17,7 @@ import type { Deployment } from './deployment.ts';
 export type Variables = Readonly<Record<string, string>>;
 
 /** What all commands of one run have in common. */
-export interface Setting {
+export interface CommandContext {
   readonly spec: Spec;
   /** The folder of the effects file. */
   readonly here: string;
@@ -31,7 +31,7 @@ export interface Setting {
  * an `instance` runs in the network of that instance, and any other in the network that all share.
  */
 export function launchOf(
-  setting: Setting,
+  setting: CommandContext,
   command: string,
   extraVariables: Variables,
   commandValues: Values,

@@ -26,11 +26,18 @@ import { MAX_OUTPUT } from '../../../conformance/io/launch/process.ts';
 import { LineReader, lineOfJson } from '../../../conformance/io/lines.ts';
 import { asText, fieldOf, isObject, jsonIn } from '../../../conformance/io/values.ts';
 import type { Program } from '../sandbox/program.ts';
-import { type Client, HttpPort, keyed, type Message, NO_ANSWER, type Sending } from './client.ts';
+import {
+  type Client,
+  type ClientRequestData,
+  HttpPort,
+  NO_RESPONSE,
+  type SentRequest,
+  withIdempotencyKey,
+} from './client.ts';
 import type { RunContext } from './run-context.ts';
 
 /** Prepares a JSON-RPC message, as `Client.prepare` does. Its answer is the JSON-RPC response, or undefined if none came. */
-type Transport = (message: object, headers?: Record<string, string>) => Promise<() => Sending<unknown>>;
+type Transport = (message: object, headers?: Record<string, string>) => Promise<() => SentRequest<unknown>>;
 
 const CLIENT_INFO = { name: 'composite-finality', version: '1' };
 const STATELESS_META = {
@@ -155,16 +162,16 @@ class McpClient implements Client {
     if (this.hints.size === 0) await this.learnTools();
   }
 
-  async prepare(message: Message): Promise<() => Sending> {
+  async prepare(message: ClientRequestData): Promise<() => SentRequest> {
     const id = ++this.lastId;
-    const [payload, headers] = keyed(this.context.spec.key, message);
+    const [payload, headers] = withIdempotencyKey(this.context.spec.key, message);
     const params = { name: message.route.path, arguments: payload ?? {} };
     const send = await this.prepareRpc(id, 'tools/call', params, headers);
     return () => {
       const { answer, hangUp } = send();
       const cancelAndHangUp = () => void this.notify('notifications/cancelled', { requestId: id }).then(hangUp);
       return {
-        answer: answer.then((response) => (response === undefined ? NO_ANSWER : toolResult(response))),
+        answer: answer.then((response) => (response === undefined ? NO_RESPONSE : toolResult(response))),
         /** Without a session, closing the connection is what cancels. */
         hangUp: this.isHttp && this.isStateless ? hangUp : cancelAndHangUp,
       };
@@ -220,7 +227,7 @@ class McpClient implements Client {
   private requireResult(response: unknown, method: string): unknown {
     const result = fieldOf(response, 'result');
     if (result !== undefined) return result;
-    const why = asText(fieldOf(response, 'error.message')) ?? this.context.target?.said ?? '';
+    const why = asText(fieldOf(response, 'error.message')) ?? this.context.target?.lastOutput ?? '';
     throw new CouldNotRun('target', `the server did not answer ${method}: ${why}`);
   }
 

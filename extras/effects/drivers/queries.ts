@@ -21,11 +21,11 @@ import { filledText, jsonIn, placeholdersIn, pointedAt, type Values } from '../.
 import { excerpt } from '../../../model/excerpt.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
 import type { RecordReading } from '../history/history.ts';
-import { type Answer, httpClient, type Receiver } from './client.ts';
+import { httpClient, type Receiver, type ServerResponseData } from './client.ts';
 import type { ClientOrder } from './client-order.ts';
-import { answerText, isLoggedOut, meaningOf } from './response-meanings.ts';
+import { describeResponse, isLoggedOut, meaningOf } from './response-meanings.ts';
 import type { RunContext } from './run-context.ts';
-import type { Session } from './session.ts';
+import type { ClientSession } from './session.ts';
 
 /** The file does not mark its login, so that step is recognized by its path. */
 const LOGIN = /log.?in|sign.?in/i;
@@ -36,7 +36,7 @@ const OF_SESSION = /[cx]srf|authenticity|nonce|token/i;
 const REGISTRATION = /regist|sign.?up/i;
 
 /** A step of `given` has failed. */
-export class Unprepared extends CouldNotRun {
+export class SetupStepFailed extends CouldNotRun {
   /** What happened to its request: "got no reply". */
   readonly how: string;
 
@@ -47,17 +47,20 @@ export class Unprepared extends CouldNotRun {
 }
 
 /** Waits for work that takes steps of `given`. Returns false if one of them fails, or if the work itself returns false. */
-export async function isPossible(work: Promise<unknown>): Promise<boolean> {
+export async function succeedsWithSetup(work: Promise<unknown>): Promise<boolean> {
   try {
     return (await work) !== false;
   } catch (error) {
-    if (error instanceof Unprepared) return false;
+    if (error instanceof SetupStepFailed) return false;
     throw error;
   }
 }
 
 /** Returns what the server lists for the order, or undefined if the file has no `list`, or the list needs an id that is not known. */
-export async function readRecord(session: Session, order: ClientOrder): Promise<(RecordReading & Listed) | undefined> {
+export async function readRecord(
+  session: ClientSession,
+  order: ClientOrder,
+): Promise<(RecordReading & Listed) | undefined> {
   const { effect, customer, ids } = order;
   const list = routeOf(effect, 'list');
   if (list === undefined) return undefined;
@@ -66,7 +69,7 @@ export async function readRecord(session: Session, order: ClientOrder): Promise<
   const { values } = session.requests.message(order, 'list');
   /** An empty `where` selects every item. */
   const selection = isAboutOwnOrder(session, order, list) ? { where: {}, ...list } : list;
-  const answer = await read(session, order);
+  const answer = await runQuery(session, order);
   const found = listed(effect, selection, answer, values, session.context.lookups);
   return { ...found, effect: effect.name, order: order.name };
 }
@@ -75,7 +78,7 @@ export async function readRecord(session: Session, order: ClientOrder): Promise<
  * If a query carries the customer's cookie, or a value that the customer has kept, its whole response is about that customer's
  * order.
  */
-function isAboutOwnOrder({ server }: Session, { customer }: ClientOrder, list: Route): boolean {
+function isAboutOwnOrder({ server }: ClientSession, { customer }: ClientOrder, list: Route): boolean {
   if (customer === undefined) return false;
   const sendsCookie = list.call !== undefined && customer.hasCookie;
   const placeholders = placeholdersIn(JSON.stringify([list, list.call && server.headers]));
@@ -83,7 +86,7 @@ function isAboutOwnOrder({ server }: Session, { customer }: ClientOrder, list: R
 }
 
 /** Reads the list for each of the orders that it can be asked about, for the tracer of a replayed failure. */
-export async function sightOf(session: Session, orders: readonly ClientOrder[]): Promise<Sighting['values']> {
+export async function sightOf(session: ClientSession, orders: readonly ClientOrder[]): Promise<Sighting['values']> {
   const values = new Map<string, SightedValue>();
   for (const order of orders) {
     const found = await readRecord(session, order);
@@ -98,7 +101,7 @@ export async function askLocally(
   name: string,
   { run = '', sql, at }: Route,
   values: Values,
-): Promise<Pick<Answer, 'text' | 'json'>> {
+): Promise<Pick<ServerResponseData, 'text' | 'json'>> {
   const database = context.deployment.databaseAt(at);
   if (sql !== undefined && database !== undefined) {
     context.watchdog.watch(`the query of ${name}`, false);
@@ -110,7 +113,11 @@ export async function askLocally(
 }
 
 /** Sends a step (`do`) or a query (`list`). The log may note when that happened, as an aside, but gets no event. */
-async function sendStepOrQuery(session: Session, order: ClientOrder, verb: 'do' | 'list'): Promise<Answer> {
+async function sendStepOrQuery(
+  session: ClientSession,
+  order: ClientOrder,
+  verb: 'do' | 'list',
+): Promise<ServerResponseData> {
   const { context } = session;
   const message = session.requests.message(order, verb);
   const { at, place } = order.effect;
@@ -135,7 +142,7 @@ function mockAt(name: string, { site }: RunContext): Receiver {
 }
 
 /** Takes a step that must succeed, and returns its answer. */
-export async function take(session: Session, order: ClientOrder): Promise<Answer> {
+export async function takeSetupStep(session: ClientSession, order: ClientOrder): Promise<ServerResponseData> {
   const { effect, customer } = order;
   const { route, values } = session.requests.message(order, 'do');
   const answer = await sendStepOrQuery(session, order, 'do');
@@ -144,8 +151,8 @@ export async function take(session: Session, order: ClientOrder): Promise<Answer
   const meaning = meaningOf(reply, isOfProgram ? session.responses.meaningsOf(route) : [route], values);
   const doesStatusDecide = meaning === undefined && route.done === undefined;
   const isDone = meaning === 'done' || (doesStatusDecide && reply.status < 400);
-  const how = answer.status === null ? 'got no reply' : `was answered ${answerText(reply)}`;
-  if (!isDone) throw new Unprepared(placeOf(session.context.spec, effect.place ?? []), how);
+  const how = answer.status === null ? 'got no reply' : `was answered ${describeResponse(reply)}`;
+  if (!isDone) throw new SetupStepFailed(placeOf(session.context.spec, effect.place ?? []), how);
   if (isOfProgram) customer?.takeCookies(ownServiceAt(route.at, session.context.spec).name, answer);
   session.responses.keep(order, route, answer);
   for (const name of Object.keys(route.keep ?? {})) session.context.keptBySteps.push([name, customer?.value(name)]);
@@ -156,7 +163,7 @@ export async function take(session: Session, order: ClientOrder): Promise<Answer
  * Takes the steps of `given` again that look like a login, since a login may expire while time passes. So it does with the pages from
  * which a token of the session is kept. Returns false if the file has no such login.
  */
-export async function logInAgain(session: Session, order: ClientOrder, loginPattern = LOGIN): Promise<boolean> {
+export async function logInAgain(session: ClientSession, order: ClientOrder, loginPattern = LOGIN): Promise<boolean> {
   const steps = session.context.spec.given.filter(({ at }) => at === undefined);
   const isLogin = ({ routes }: Step) => {
     const text = routes.map(({ path, graphql = '' }) => `${path} ${graphql}`).join();
@@ -170,13 +177,21 @@ export async function logInAgain(session: Session, order: ClientOrder, loginPatt
     if (!session.requests.canSend({ ...order, effect: step })) continue;
     /** A step with `once` was taken by the shared pseudo-customer (`staff`), and not by this customer. */
     const staff = step.once ? order.customer?.staff : undefined;
-    await take(session, { ...order, effect: step, ...(staff && { customer: staff }), keyName: `${step.name}-again` });
+    await takeSetupStep(session, {
+      ...order,
+      effect: step,
+      ...(staff && { customer: staff }),
+      keyName: `${step.name}-again`,
+    });
   }
   return true;
 }
 
 /** Sends a query, and returns its response. A 404 means that the order has no items, but for an invariant it is an error. */
-export async function read(session: Session, order: ClientOrder): Promise<Pick<Answer, 'status' | 'text' | 'json'>> {
+export async function runQuery(
+  session: ClientSession,
+  order: ClientOrder,
+): Promise<Pick<ServerResponseData, 'status' | 'text' | 'json'>> {
   const list = session.requests.message(order, 'list').route;
   const first = await sendStepOrQuery(session, order, 'list');
   const needsLogin = session.context.scheduler.isVirtual && isLoggedOut(first.status);
@@ -193,9 +208,9 @@ export async function read(session: Session, order: ClientOrder): Promise<Pick<A
 }
 
 /** What the query of an invariant finds. `order.effect` is the invariant. */
-export async function invariantValue(session: Session, order: ClientOrder): Promise<unknown> {
+export async function invariantValue(session: ClientSession, order: ClientOrder): Promise<unknown> {
   const { effect: invariant } = order;
-  const { text, json } = await read(session, order);
+  const { text, json } = await runQuery(session, order);
   const pointer = routeOf(invariant, 'list')?.each;
   if (pointer === undefined) return json === undefined ? text.trim() : json;
   const value = pointedAt(json, pointer);

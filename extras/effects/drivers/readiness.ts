@@ -62,7 +62,8 @@ function statusOf(call: string, socket: Socket): Promise<number | undefined> {
   });
 }
 
-export const lastOutputOf = ({ said }: Program): string => (said ? `Its last output: ${said}` : 'It printed nothing');
+export const lastOutputOf = ({ lastOutput: said }: Program): string =>
+  said ? `Its last output: ${said}` : 'It printed nothing';
 
 /** Explains why a program that is still running is not ready. */
 export function whyNotReady({ name, host, service, pids, readyStatus }: Instance, program: Program): string {

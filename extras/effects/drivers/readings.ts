@@ -7,18 +7,18 @@ import { isLocal, queriesOf } from '../../../conformance/harness/effects-file/sp
 import { isSql } from '../../../conformance/harness/events/records.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { check, type Verdict, type Violation } from '../check/check.ts';
-import type { Operation, Snapshot } from '../history/history.ts';
+import type { ClientOperation, RecordsSnapshot } from '../history/history.ts';
 import { countedEffectsOf } from '../history/writers.ts';
 import type { ClientHistory } from './driver.ts';
 import type { RunParts } from './run-parts.ts';
 
 /** What the waits need of a driver. */
-export interface Observer {
+export interface DriverObserver {
   /** Returns all that the driver has recorded so far. */
   recorded(): ClientHistory;
-  read(moment: Snapshot['moment']): Promise<Snapshot>;
+  read(moment: RecordsSnapshot['moment']): Promise<RecordsSnapshot>;
   /** Adds a reading to the history. */
-  keep(snapshot: Snapshot): void;
+  keep(snapshot: RecordsSnapshot): void;
   /** Restarts the server if it has ended, and delivers the webhooks that are due. */
   tend(): Promise<void>;
   /** The program cannot go on, because the harness keeps something back: a payment, a buyer's return, or a webhook. */
@@ -37,9 +37,9 @@ export const recordsOf = ({ spec }: Pick<RunParts, 'spec'>) => [
  */
 export async function readMidway(
   context: RunParts,
-  observer: Observer,
+  observer: DriverObserver,
   moment: 'idle' | 'end' = 'idle',
-): Promise<Snapshot | CouldNotRun> {
+): Promise<RecordsSnapshot | CouldNotRun> {
   const { faults, log, watchdog } = context;
   const read = () => observer.read(moment);
   const records = recordsOf(context).flatMap(queriesOf);
@@ -55,7 +55,7 @@ export async function readMidway(
   }
 }
 
-const asSuccess = (operation: Operation): Operation =>
+const asSuccess = (operation: ClientOperation): ClientOperation =>
   operation.isPending === true ? { ...operation, outcome: 'ok', isPending: false } : operation;
 
 /**
@@ -63,9 +63,9 @@ const asSuccess = (operation: Operation): Operation =>
  * `hasPrepared` says that a database has an undecided prepared transaction.
  */
 export function verdictAt(
-  reading: Snapshot,
+  reading: RecordsSnapshot,
   context: RunParts,
-  observer: Observer,
+  observer: DriverObserver,
   { countsPendingAsDone = false, hasPrepared = false } = {},
 ): Verdict {
   const soFar = observer.recorded();
@@ -81,7 +81,7 @@ export function violationsAt(...moment: Parameters<typeof verdictAt>): readonly 
 }
 
 /** What the responses and the providers show by themselves, for a moment at which the records cannot be read. */
-export function violationsWithoutRecords(context: RunParts, observer: Observer): readonly Violation[] {
-  const empty: Snapshot = { moment: 'end', eventCount: context.events.length, records: [], invariants: [] };
+export function violationsWithoutRecords(context: RunParts, observer: DriverObserver): readonly Violation[] {
+  const empty: RecordsSnapshot = { moment: 'end', eventCount: context.events.length, records: [], invariants: [] };
   return violationsAt(empty, context, observer);
 }

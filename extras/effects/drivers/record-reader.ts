@@ -8,23 +8,23 @@
 import type { Action, Effect, Invariant } from '../../../conformance/harness/effects-file/spec.ts';
 import { isNothing, oneLine, type Sighting } from '../../../conformance/harness/events/records.ts';
 import { stateOf } from '../history/counts.ts';
-import type { InvariantReading, RecordReading, Snapshot } from '../history/history.ts';
+import type { InvariantReading, RecordReading, RecordsSnapshot } from '../history/history.ts';
 import { isComplete, movesOf } from '../history/sums.ts';
 import { unseen } from '../history/unseen.ts';
-import { orderOf } from './client-order.ts';
+import { newClientOrder } from './client-order.ts';
 import type { Customer } from './customer.ts';
 import { invariantValue, readRecord, sightOf } from './queries.ts';
 import type { RunContext } from './run-context.ts';
-import type { Session } from './session.ts';
+import type { ClientSession } from './session.ts';
 import { readSum } from './sums.ts';
 
 export class RecordReader {
   /** What the steps of `given` have left. It is undefined until they are taken. */
-  start: Snapshot | undefined;
+  start: RecordsSnapshot | undefined;
   private readonly context: RunContext;
-  private readonly session: Session;
+  private readonly session: ClientSession;
 
-  constructor(session: Session) {
+  constructor(session: ClientSession) {
     this.context = session.context;
     this.session = session;
   }
@@ -39,7 +39,7 @@ export class RecordReader {
     this.start = { moment: 'start', eventCount, records, invariants };
   }
 
-  async snapshot(moment: Snapshot['moment'], customers: readonly Customer[]): Promise<Snapshot> {
+  async snapshot(moment: RecordsSnapshot['moment'], customers: readonly Customer[]): Promise<RecordsSnapshot> {
     const { spec, events, lookups } = this.context;
     const eventCount = events.length;
     const records = await this.readBooks(customers);
@@ -54,7 +54,7 @@ export class RecordReader {
   }
 
   /** Checks the sums in the last reading of a run. A sum whose terms never change would hold whatever the program does. */
-  lookUpSums({ invariants }: Snapshot): void {
+  lookUpSums({ invariants }: RecordsSnapshot): void {
     const { lookups, isFaultless } = this.context;
     for (const last of invariants.filter(({ terms }) => terms !== undefined)) {
       const { name } = last;
@@ -78,7 +78,7 @@ export class RecordReader {
   async sight(record: Effect, customers: readonly Customer[]): Promise<Sighting['values']> {
     const invariant = this.context.spec.always.find((each) => each === record);
     if (invariant === undefined) {
-      const orders = customers.map((customer) => orderOf(customer, record));
+      const orders = customers.map((customer) => newClientOrder(customer, record));
       return sightOf(this.session, orders);
     }
     const values = (await this.readInvariants([invariant], customers)).map(({ value }) => value);
@@ -94,7 +94,7 @@ export class RecordReader {
     for (const customer of customers)
       for (const book of this.context.spec.books) {
         const reading = this.canRead(book, customer)
-          ? await readRecord(this.session, orderOf(customer, book))
+          ? await readRecord(this.session, newClientOrder(customer, book))
           : undefined;
         if (reading !== undefined) readings.push(reading);
       }
@@ -111,7 +111,7 @@ export class RecordReader {
         if (this.canRead(invariant, customer))
           readings.push({
             name: invariant.name,
-            value: await invariantValue(this.session, orderOf(customer, invariant)),
+            value: await invariantValue(this.session, newClientOrder(customer, invariant)),
           });
     return readings;
   }
@@ -120,7 +120,7 @@ export class RecordReader {
   private canRead(query: Effect, customer: Customer): boolean {
     const { lookups } = this.context;
     const { name, place = [] } = query;
-    const canSend = this.session.requests.canSend(orderOf(customer, query));
+    const canSend = this.session.requests.canSend(newClientOrder(customer, query));
     if (canSend) lookups.find(place);
     else lookups.miss(place, `${name} was never read: it needs a value that no answer had`, true);
     return canSend;

@@ -10,13 +10,13 @@ import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Violation } from '../check/check.ts';
-import type { Stretch } from '../clock/stretch.ts';
 import { Turns } from '../clock/turns.ts';
+import type { WaitProgress } from '../clock/wait-progress.ts';
 import { repairTimeOf } from '../file/queries.ts';
-import type { Snapshot } from '../history/history.ts';
+import type { RecordsSnapshot } from '../history/history.ts';
 import { hasPolledInVain } from '../history/jobs.ts';
-import { stopFollowingIfLost } from './early-loss.ts';
-import { type Observer, readMidway, recordsOf, violationsAt } from './readings.ts';
+import { skipSleepsIfFailed } from './permanent-failure.ts';
+import { type DriverObserver, readMidway, recordsOf, violationsAt } from './readings.ts';
 import type { RunContext } from './run-context.ts';
 import { deliverLateCalls, recover } from './settling.ts';
 
@@ -30,7 +30,7 @@ export class RecordWatch {
   /** When the records are read next, if no turn ends before. */
   dueAtMs = 0;
   private readonly context: RunContext;
-  private readonly observer: Observer;
+  private readonly observer: DriverObserver;
   private readonly turns: Turns | undefined;
   /** The invariants that every reading has found false. */
   private alwaysFalse: readonly (string | null)[] | undefined;
@@ -39,14 +39,14 @@ export class RecordWatch {
   private falseSinceMs: number | undefined;
   private isDone = false;
 
-  constructor(context: RunContext, observer: Observer) {
+  constructor(context: RunContext, observer: DriverObserver) {
     this.context = context;
     this.observer = observer;
     this.turns = recordsOf(context).length > 0 ? new Turns(context.deployment.dir) : undefined;
   }
 
   /** The scheduler calls this whenever the program is idle. */
-  async atRest(progress: Stretch): Promise<void> {
+  async atRest(progress: WaitProgress): Promise<void> {
     const { context, observer, turns } = this;
     const { passedMs } = progress;
     /** After the fault `time-passes`, whatever is false may be waiting for a timer that has missed its turn. */
@@ -72,11 +72,12 @@ export class RecordWatch {
     const broken = violations.filter(isBrokenInvariant).map(({ name }) => name);
     this.alwaysFalse = broken.filter((name) => this.alwaysFalse?.includes(name) ?? true);
     /** The reading may have caught a job halfway, and large steps would keep it there. */
-    if (broken.length > 0 && this.falseSinceMs === undefined) progress.stir();
+    if (broken.length > 0 && this.falseSinceMs === undefined) progress.noteActivity();
     this.falseSinceMs = broken.length === 0 ? undefined : (this.falseSinceMs ?? passedMs);
     const suspectSinceMs = Math.max(this.lastTurnAtMs, this.falseSinceMs ?? passedMs);
     const countsAtMs = suspectSinceMs + repairMs;
-    if (violations.some(isDoubleInRecord)) return this.confirmAndKeep(reading, broken.length > 0 && passedMs >= countsAtMs);
+    if (violations.some(isDoubleInRecord))
+      return this.confirmAndKeep(reading, broken.length > 0 && passedMs >= countsAtMs);
     if (broken.length === 0) return;
     if (passedMs < countsAtMs) this.dueAtMs = Math.min(countsAtMs, passedMs + 2 * (passedMs - suspectSinceMs) + SECOND);
     else if (broken.every((name) => this.awaitsFirstPoll(name))) this.dueAtMs = 2 * passedMs + 1;
@@ -89,7 +90,7 @@ export class RecordWatch {
   }
 
   /** Late calls and `recover` may still repair what the reading shows. What is wrong after them goes into the history. */
-  private async confirmAndKeep(reading: Snapshot, areInvariantsDue: boolean): Promise<void> {
+  private async confirmAndKeep(reading: RecordsSnapshot, areInvariantsDue: boolean): Promise<void> {
     const { context, observer } = this;
     const { faults, log, spec } = context;
     const [{ phase }, eventCount] = [log, context.events.length];
@@ -105,7 +106,7 @@ export class RecordWatch {
     const isStillWrong = (violation: Violation) => isDoubleInRecord(violation) || isBrokenInvariant(violation);
     if (!violationsAt(counted, context, observer).some(isStillWrong)) return;
     observer.keep(counted);
-    stopFollowingIfLost(counted, context, observer, isStillWrong);
+    skipSleepsIfFailed(counted, context, observer, isStillWrong);
     this.stop();
   }
 

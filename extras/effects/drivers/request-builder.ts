@@ -15,7 +15,7 @@ import {
   type WritingVerb,
 } from '../../../conformance/harness/effects-file/spec.ts';
 import { filledText, placeholdersIn, type Values } from '../../../conformance/io/values.ts';
-import { type Message, payloadOf, sentPathOf } from './client.ts';
+import { type ClientRequestData, payloadOf, sentPathOf } from './client.ts';
 import type { ClientOrder, Variation } from './client-order.ts';
 import { keyIn } from './keys.ts';
 import type { RunContext } from './run-context.ts';
@@ -51,7 +51,7 @@ export class RequestBuilder {
   }
 
   /** Builds the request for one verb of an order. A `variation` replaces its key or its payload. */
-  message(order: ClientOrder, verb: WritingVerb | 'list', variation: Variation = {}): Message {
+  message(order: ClientOrder, verb: WritingVerb | 'list', variation: Variation = {}): ClientRequestData {
     const { spec, deployment } = this.context;
     const route = requiredRoute(order.effect, verb);
     const usualKey = spec.key === undefined || verb === 'list' ? null : `${order.name}-${order.keyName ?? verb}`;

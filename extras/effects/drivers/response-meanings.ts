@@ -15,7 +15,7 @@ import { filled, filledText, isObject, pointedAt, type Values } from '../../../c
 import { excerpt } from '../../../model/excerpt.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
 
-export interface Reply {
+export interface CompleteResponse {
   readonly status: number;
   readonly text: string;
   readonly json: unknown;
@@ -36,7 +36,12 @@ function mayMean(meaning: Meaning, status: number): boolean {
   return meaning !== 'done' && outcomeOfStatus(status) === 'refused';
 }
 
-function fits(meaning: Meaning, { status, text, location, ...pointers }: Sign, reply: Reply, values: Values): boolean {
+function fits(
+  meaning: Meaning,
+  { status, text, location, ...pointers }: Sign,
+  reply: CompleteResponse,
+  values: Values,
+): boolean {
   /** `wanted` is one value, or a list of alternatives. */
   const hasValue = ([pointer, wanted]: readonly [string, unknown]) => {
     const found = pointedAt(reply.json, pointer);
@@ -54,7 +59,11 @@ function fits(meaning: Meaning, { status, text, location, ...pointers }: Sign, r
 type MatcherSource = Meanings & { readonly graphql?: string | undefined };
 
 /** The most cautious meaning of which a matcher fits; undefined if none does. */
-export function meaningOf(reply: Reply, sources: readonly MatcherSource[], values: Values): Meaning | undefined {
+export function meaningOf(
+  reply: CompleteResponse,
+  sources: readonly MatcherSource[],
+  values: Values,
+): Meaning | undefined {
   const matchersFor = (meaning: Meaning) => sources.flatMap((source) => source[meaning] ?? []);
   const matched = MEANING_NAMES.find((meaning) =>
     matchersFor(meaning).some((matcher) => fits(meaning, matcher, reply, values)),
@@ -70,7 +79,7 @@ export function meaningOf(reply: Reply, sources: readonly MatcherSource[], value
 const MAY_DEMAND = [400, 401, 403, 422, 428];
 
 /** Returns what an error says the request lacks, a signature or an idempotency key, since a field of the file can put that right. */
-export function demandOf({ status, text }: Reply): CallEvent['demands'] {
+export function demandOf({ status, text }: CompleteResponse): CallEvent['demands'] {
   if (!MAY_DEMAND.includes(status)) return undefined;
   if (/signature|hmac/i.test(text)) return 'signature';
   return /idempoten|key.*uuid|uuid.*key/is.test(text) ? 'key' : undefined;
@@ -83,7 +92,7 @@ export function askForMeaning(seen: string, matcher?: object): string {
 }
 
 /** For a message: the status, where a redirect leads, and the beginning of the body. */
-export function answerText({ status, text, location }: Reply): string {
+export function describeResponse({ status, text, location }: CompleteResponse): string {
   const destination = isRedirect(status) ? ` to ${excerpt(location ?? 'nowhere')}` : '';
   return `${status}${destination} ${excerpt(text.replace(/\s+/g, ' '))}`.trimEnd();
 }

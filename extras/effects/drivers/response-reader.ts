@@ -23,10 +23,17 @@ import { stateIn } from '../../../conformance/io/listing.ts';
 import { asText, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
-import type { Answer } from './client.ts';
+import type { ServerResponseData } from './client.ts';
 import type { ClientOrder } from './client-order.ts';
 import type { RequestBuilder } from './request-builder.ts';
-import { answerText, askForMeaning, demandOf, isRedirect, meaningOf, type Reply } from './response-meanings.ts';
+import {
+  askForMeaning,
+  type CompleteResponse,
+  demandOf,
+  describeResponse,
+  isRedirect,
+  meaningOf,
+} from './response-meanings.ts';
 import { shapeOf } from './response-shapes.ts';
 import type { RunContext } from './run-context.ts';
 
@@ -47,7 +54,7 @@ export class ResponseReader {
   }
 
   /** Returns the outcome of this one try. A variation, such as a try under another key, does not change the order's outcome. */
-  read(order: ClientOrder, verb: WritingVerb, request: CallEvent, answer: Answer): Outcome {
+  read(order: ClientOrder, verb: WritingVerb, request: CallEvent, answer: ServerResponseData): Outcome {
     const { status } = answer;
     const isPending = status !== null && this.interpret(order, verb, request, { ...answer, status });
     if (request.variation === undefined) this.updateOutcome(order, verb, request, isPending);
@@ -60,7 +67,7 @@ export class ResponseReader {
   }
 
   /** Gives the customer the values that the route is to `keep`. */
-  keep({ customer, effect }: ClientOrder, route: Route, answer: Answer): void {
+  keep({ customer, effect }: ClientOrder, route: Route, answer: ServerResponseData): void {
     const { lookups } = this.context;
     const missing = customer?.keep(route, answer) ?? [];
     for (const [name, source] of Object.entries(route.keep ?? {})) {
@@ -72,7 +79,12 @@ export class ResponseReader {
   }
 
   /** Completes the event. Returns whether the response leaves the outcome for later. */
-  private interpret(order: ClientOrder, verb: WritingVerb, request: CallEvent, reply: Answer & Reply): boolean {
+  private interpret(
+    order: ClientOrder,
+    verb: WritingVerb,
+    request: CallEvent,
+    reply: ServerResponseData & CompleteResponse,
+  ): boolean {
     const { route, values } = this.requests.message(order, verb);
     const meaning = meaningOf(reply, this.meaningsOf(route), values);
     const outcome = meaning === undefined ? this.outcomeByStatus(order.effect, verb, reply) : OUTCOME_OF[meaning];
@@ -115,7 +127,7 @@ export class ResponseReader {
   }
 
   /** The outcome if no matcher fits. */
-  private outcomeByStatus(effect: Effect, verb: WritingVerb, { status, json }: Reply): Outcome {
+  private outcomeByStatus(effect: Effect, verb: WritingVerb, { status, json }: CompleteResponse): Outcome {
     const outcome = isRedirect(status) ? 'ok' : outcomeOfStatus(status);
     /** The error of a tool does not prove that nothing happened. */
     if (this.isMcp && outcome === 'refused') return 'unknown';
@@ -127,18 +139,22 @@ export class ResponseReader {
   }
 
   /** Describes the response for a report: "answered 201, id charge_1". */
-  private wordsFor(reply: Reply, isSuccess: boolean, id: string | undefined): Pick<CallEvent, 'reply' | 'briefReply'> {
+  private wordsFor(
+    reply: CompleteResponse,
+    isSuccess: boolean,
+    id: string | undefined,
+  ): Pick<CallEvent, 'reply' | 'briefReply'> {
     const toolResult = reply.status === 200 ? 'ok' : 'with an error';
-    const briefReply = `answered ${this.isMcp ? toolResult : answerText({ ...reply, text: '' })}`;
+    const briefReply = `answered ${this.isMcp ? toolResult : describeResponse({ ...reply, text: '' })}`;
     if (!isSuccess) return { briefReply, reply: `${briefReply} ${excerpt(reply.text.replace(/\s+/g, ' '))}`.trimEnd() };
     return { briefReply, reply: id === undefined ? briefReply : `${briefReply}, id ${id}` };
   }
 
   /** Only the status says that this is a success. Where the file or the status casts doubt on that, the user must decide. */
-  private noteUnmatchedSuccess(request: CallEvent, route: Route, reply: Reply): void {
+  private noteUnmatchedSuccess(request: CallEvent, route: Route, reply: CompleteResponse): void {
     const { scrubbed, refuse } = this.context;
     request.shape = shapeOf(reply, scrubbed);
-    const seen = `${request.label} was answered ${answerText(reply)}`;
+    const seen = `${request.label} was answered ${describeResponse(reply)}`;
     const ask = (why: string) => refuse(new CouldNotRun('adapter', askForMeaning(`${seen}, ${why}`)));
     if (this.meaningsOf(route).some(({ done }) => done !== undefined)) ask('which does not fit "done"');
     else if (MOVED.includes(reply.status))

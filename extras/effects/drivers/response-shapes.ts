@@ -17,7 +17,7 @@ import {
 } from '../../../conformance/harness/events/events.ts';
 import { Digits } from '../../../conformance/io/exact-json.ts';
 import { jsonIn, leavesOf } from '../../../conformance/io/values.ts';
-import { isRedirect, type Reply } from './response-meanings.ts';
+import { type CompleteResponse, isRedirect } from './response-meanings.ts';
 
 /** Matches the name of a field whose last word is one of these. */
 const endsIn = (words: string): RegExp => new RegExp(`(^|[ ._-])(${words})$`, 'i');
@@ -63,7 +63,7 @@ const comparableName = (path: string): string =>
  * every run, such as its folder.
  */
 export function shapeOf(
-  { status, text, json, location = '' }: Reply,
+  { status, text, json, location = '' }: CompleteResponse,
   scrubbed: (text: string) => string,
 ): NonNullable<CallEvent['shape']> {
   const fields = leavesOf(json).map(([path, value]): ResponsePart => {

@@ -24,10 +24,10 @@ import { Time } from '../clock/time.ts';
 import { longOutageOf, type OutageLimits, usualOutageOf } from '../file/outages.ts';
 import { orderCountIn } from '../history/calls.ts';
 import type { Gaps } from '../history/gaps.ts';
-import type { History } from '../history/history.ts';
+import type { RunHistory } from '../history/history.ts';
 import type { Unseen } from '../history/unseen.ts';
 import { FaultPath } from '../messages/fault-path.ts';
-import type { Arrival } from '../messages/message.ts';
+import type { PendingMessage } from '../messages/message.ts';
 import { Provider } from '../provider/provider.ts';
 import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import type { Instance } from '../sandbox/instance.ts';
@@ -227,7 +227,7 @@ export class RunContext {
   }
 
   /** The history up to now. */
-  history({ orders, operations, snapshots, clientFault }: ClientHistory, hasPreparedTransaction = false): History {
+  history({ orders, operations, snapshots, clientFault }: ClientHistory, hasPreparedTransaction = false): RunHistory {
     return {
       events: [...this.log.events],
       orders,
@@ -263,7 +263,7 @@ export class RunContext {
    * Awaited before a call of the program is carried out. The call may be held here for three things, in this order: a reading
    * of the tracer; the end of open requests, if it is a delivery or the worker has made it; and a race.
    */
-  async meet(arrival: Arrival): Promise<void> {
+  async meet(arrival: PendingMessage): Promise<void> {
     const { scheduler, tracer, races } = this;
     const holdForRace = () =>
       scheduler.holding(() => {

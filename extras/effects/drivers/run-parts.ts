@@ -8,17 +8,17 @@ import type { Event } from '../../../conformance/harness/events/events.ts';
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
 import type { Time } from '../clock/time.ts';
-import type { History } from '../history/history.ts';
+import type { RunHistory } from '../history/history.ts';
 import type { Provider } from '../provider/provider.ts';
 import type { ClientHistory } from './driver.ts';
 import type { EventLog } from './event-log.ts';
 import type { FaultPoints } from './fault-points.ts';
-import type { Setting } from './launch.ts';
+import type { CommandContext } from './launch.ts';
 import type { Polls } from './polls.ts';
 import type { Baseline } from './run-options.ts';
 import type { Watchdog } from './watchdog.ts';
 
-export interface RunParts extends Setting, Pick<Watchdog, 'until' | 'pause' | 'disturbed' | 'signal'> {
+export interface RunParts extends CommandContext, Pick<Watchdog, 'until' | 'pause' | 'disturbed' | 'signal'> {
   readonly schedule: FaultSchedule;
   /** What the run without faults has found. It is undefined during that run itself. */
   readonly root: Baseline | undefined;
@@ -41,5 +41,5 @@ export interface RunParts extends Setting, Pick<Watchdog, 'until' | 'pause' | 'd
   now(): number;
   /** Marks the calls that come during the work as background work. */
   inBackground<T>(work: () => Promise<T>): Promise<T>;
-  history(recorded: ClientHistory, hasPreparedTransaction?: boolean): History;
+  history(recorded: ClientHistory, hasPreparedTransaction?: boolean): RunHistory;
 }

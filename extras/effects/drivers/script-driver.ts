@@ -15,7 +15,7 @@ import { accountsOf } from '../check/accounts.ts';
 import { retryDelaysOf } from '../file/queries.ts';
 import { hasStoredError, isPortCall } from '../history/calls.ts';
 import { countsOf } from '../history/counts.ts';
-import type { Operation, OperationOutcome, RecordReading, Snapshot } from '../history/history.ts';
+import type { ClientOperation, OperationOutcome, RecordReading, RecordsSnapshot } from '../history/history.ts';
 import { memoryHint, type Program } from '../sandbox/program.ts';
 import { BackgroundWork } from './background-work.ts';
 import type { ClientHistory, Driver, Recording } from './driver.ts';
@@ -51,7 +51,7 @@ export class ScriptDriver implements Driver {
   private readonly context: RunContext;
   /** What each start has claimed. The last one counts. */
   private readonly claims: ScriptClaim[] = [];
-  private readonly snapshots: Snapshot[] = [];
+  private readonly snapshots: RecordsSnapshot[] = [];
   private readonly background: BackgroundWork;
   private lastStart: Program | undefined;
   /** When the last start has ended. */
@@ -148,7 +148,7 @@ export class ScriptDriver implements Driver {
     const { code, text } = await context.until(context.awaiting(context.races.track(exited, PROGRAM), PROGRAM));
     await context.time?.downtime;
     await lingering;
-    if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.said}`);
+    if (NOT_STARTED.includes(code ?? 0)) throw new CouldNotRun('target', `the program ${text}: ${program.lastOutput}`);
     if (!hasWorker(context.spec)) {
       /** Calls that the script sent just before its end may still be on their way. */
       await context.site.drained();
@@ -216,7 +216,7 @@ export class ScriptDriver implements Driver {
   }
 
   /** Reads the effects that the script has in a store of its own. */
-  private async readLists(moment: Snapshot['moment']): Promise<Snapshot> {
+  private async readLists(moment: RecordsSnapshot['moment']): Promise<RecordsSnapshot> {
     const { context } = this;
     const eventCount = context.events.length;
     const records: RecordReading[] = [];
@@ -243,14 +243,14 @@ export class ScriptDriver implements Driver {
 
   /** How the last start has ended, with the end of its output. */
   private lastExit(): string {
-    const { exit, said = '' } = this.lastStart ?? {};
+    const { exit, lastOutput: said = '' } = this.lastStart ?? {};
     if (exit === undefined) return '';
     return said === '' ? exit.text : `${exit.text}: ${said}`;
   }
 
   /** All starts together are one operation, which is meant to apply every effect. */
   private recorded(): ClientHistory {
-    const operation: Operation = {
+    const operation: ClientOperation = {
       name: PROGRAM,
       verb: 'do',
       order: null,

@@ -7,7 +7,7 @@
  */
 import { isCreating } from '../../../conformance/harness/effects-file/spec.ts';
 import { callsIn } from '../../../conformance/harness/events/events.ts';
-import type { Order } from '../history/history.ts';
+import type { CountedOrder } from '../history/history.ts';
 import type { RunContext } from './run-context.ts';
 
 /** For each effect, the stable names of the orders for which this run has sent a `do` or a `prepare`. */
@@ -23,7 +23,7 @@ export function askedOrders({ spec, events, scrubbed }: RunContext): Record<stri
  * the order `null`, which stands for the whole script. All its calls then count together, so a second value of `same` is a
  * second effect.
  */
-export function ordersOfScript(context: RunContext): readonly Order[] {
+export function ordersOfScript(context: RunContext): readonly CountedOrder[] {
   const { spec, root, events, scrubbed } = context;
   const expected = root?.orders ?? askedOrders(context);
   const subjects = callsIn(events).map(({ subject }) => subject);

@@ -35,10 +35,17 @@ import { hasFaultAtWorker } from '../history/jobs.ts';
 import { hasWorkAfterFault } from '../history/news.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { BackgroundWork } from './background-work.ts';
-import { type Client, type ClientOf, httpClient, type Message, pathOf, type Sending } from './client.ts';
+import {
+  type Client,
+  type ClientFactory,
+  type ClientRequestData,
+  httpClient,
+  pathOf,
+  type SentRequest,
+} from './client.ts';
 import type { ClientOrder, Variation } from './client-order.ts';
-import { Deliveries } from './deliveries.ts';
-import type { Observer } from './readings.ts';
+import { WebhookDeliveries } from './deliveries.ts';
+import type { DriverObserver } from './readings.ts';
 import { RequestBuilder, requiredRoute } from './request-builder.ts';
 import { isLoggedOut } from './response-meanings.ts';
 import { ResponseReader } from './response-reader.ts';
@@ -49,25 +56,25 @@ import { pauseClient, settle } from './short-waits.ts';
 const RETRY_MS = [0, 20, 100, 300, 800];
 
 /** What the session needs of its driver. The session itself adds `tend`, which restarts the server and delivers webhooks. */
-export interface SessionObserver extends Omit<Observer, 'tend'> {
+export interface SessionObserver extends Omit<DriverObserver, 'tend'> {
   /** A login may have expired during a long pause. False if there is none. */
   logInAgain?(): Promise<boolean>;
 }
 
-export class Session {
+export class ClientSession {
   readonly context: RunContext;
   readonly server: ServerSpec;
   readonly client: Client;
   readonly requests: RequestBuilder;
   readonly responses: ResponseReader;
   /** The webhooks that the providers send to the server. */
-  readonly deliveries: Deliveries;
+  readonly deliveries: WebhookDeliveries;
   readonly background: BackgroundWork;
   private readonly driver: SessionObserver;
   /** When each request was first sent, as `passedMs` of the run's time. */
   private readonly firstTriesMs = new Map<ClientOrder, Partial<Record<WritingVerb, number>>>();
 
-  constructor(context: RunContext, clientOf: ClientOf, driver: SessionObserver) {
+  constructor(context: RunContext, clientOf: ClientFactory, driver: SessionObserver) {
     this.context = context;
     this.driver = driver;
     this.server = context.spec.server ?? {};
@@ -75,7 +82,7 @@ export class Session {
     context.supervisor.greet = () => this.client.open();
     this.requests = new RequestBuilder(context);
     this.responses = new ResponseReader(context, this.requests, this.client.isMcp);
-    this.deliveries = new Deliveries(context, () => context.supervisor.ensureRunning());
+    this.deliveries = new WebhookDeliveries(context, () => context.supervisor.ensureRunning());
     context.provider.outbox = this.deliveries;
     this.background = new BackgroundWork(context, {
       ...driver,
@@ -111,7 +118,7 @@ export class Session {
   }
 
   /** Connects, and returns a function that sends the request at once. So several requests can leave at the same moment. */
-  async prepare(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<() => Sending<Outcome>> {
+  async prepare(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<() => SentRequest<Outcome>> {
     const { context } = this;
     await context.supervisor.ensureRunning();
     await context.tracer?.step();
@@ -291,7 +298,7 @@ export class Session {
   private eventFor(
     order: ClientOrder,
     verb: WritingVerb,
-    message: Message,
+    message: ClientRequestData,
     receiver: Instance,
     variation?: Variation,
   ): CallEvent {

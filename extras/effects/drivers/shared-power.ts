@@ -21,7 +21,7 @@ export interface DueCut {
   readonly seed: string;
 }
 
-export class Machine {
+export class SimulatedMachine {
   readonly cuts: Cut[] = [];
   /** Asked at each sync. If it gives a fault, every program is killed. */
   atSync: (point: SyncPoint) => DueCut | undefined = () => undefined;

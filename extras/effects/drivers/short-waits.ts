@@ -35,7 +35,7 @@ export async function pauseClient({ scheduler, watchdog }: RunParts, ms: number)
  * Returns the time after which a request counts as blocked by something that the harness has paused: its duration in the run without faults, plus
  * `limits.rivalMs`. `name` is its action or resource.
  */
-export const patienceFor = (name: string | undefined, { root, spec }: RunParts): number =>
+export const blockedTimeoutFor = (name: string | undefined, { root, spec }: RunParts): number =>
   (root?.requestMs?.[name ?? ''] ?? 0) + spec.limits.rivalMs;
 
 /**
@@ -52,7 +52,7 @@ export async function holdForRival(
     hasEnded = true;
   };
   await context.scheduler.hold({
-    mostMs: Math.max(...names.map((name) => patienceFor(name, context))),
+    mostMs: Math.max(...names.map((name) => blockedTimeoutFor(name, context))),
     until: ended.then(noteEnd, noteEnd),
     isOver: () => isBlocked,
     async atRest() {

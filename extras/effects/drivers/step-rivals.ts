@@ -9,21 +9,21 @@ import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetim
 import { allowed, isAskedFor } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { BEFORE_COMMIT, isAtStore, withCompanion } from '../history/points.ts';
-import type { Arrival } from '../messages/message.ts';
+import type { PendingMessage } from '../messages/message.ts';
 import { waitWithinReservation } from './before-commit.ts';
-import { appliesTo, opposite, type ServiceFault, type Step, sendEarlyAbort } from './client-faults.ts';
+import { appliesTo, type OrderStep, opposite, type ServerClientFault, sendEarlyAbort } from './client-faults.ts';
 import { COPY } from './concurrent-requests.ts';
 import { RivalHold } from './rival-hold.ts';
 
 interface Rival {
   /** The client's fault that sends the same request. A file that leaves it out gets no such rival either. */
-  readonly fault: ServiceFault;
+  readonly fault: ServerClientFault;
   /** The name is part of the ids of fault points, which saved failures store. */
   readonly name: string;
   send(): Promise<unknown>;
 }
 
-function rivalsOf(step: Step): readonly Rival[] {
+function rivalsOf(step: OrderStep): readonly Rival[] {
   const { session, order, verb, first } = step;
   const { spec } = session.context;
   if (allowed(['rival'], spec, order.effect).length === 0) return [];
@@ -38,7 +38,7 @@ function rivalsOf(step: Step): readonly Rival[] {
 
 export class StepRivals {
   /** The step whose request is under way. */
-  private step: Step | undefined;
+  private step: OrderStep | undefined;
   /** True once a rival has been chosen. A run has at most one. */
   private hasRival = false;
   /** Resolves when the rival has its response. */
@@ -50,7 +50,7 @@ export class StepRivals {
   }
 
   /** Offers rivals while `send` sends the step's request, and then waits for the one that was sent. */
-  async during<T>(step: Step, send: () => Promise<T>): Promise<T> {
+  async during<T>(step: OrderStep, send: () => Promise<T>): Promise<T> {
     this.step = step;
     const outcome = await send().finally(() => {
       this.step = undefined;
@@ -63,7 +63,7 @@ export class StepRivals {
    * Lets time pass and sends another order before the commit, if the schedule says so. A program without a timer may drop an old reservation when
    * the next order comes.
    */
-  async sendBeforeCommitIfDue(step: Step): Promise<void> {
+  async sendBeforeCommitIfDue(step: OrderStep): Promise<void> {
     const { context } = step.session;
     const rival = rivalsOf(step).find(({ fault }) => fault === 'overlap-other');
     const delays = context.faults.injectedCount === 0 ? delaysFor(step) : [];
@@ -74,7 +74,7 @@ export class StepRivals {
   }
 
   /** Called before each call of the program. If a rival is due there, the call is held until the promise resolves. */
-  holdIfDue(arrival: Arrival): Promise<void> | undefined {
+  holdIfDue(arrival: PendingMessage): Promise<void> | undefined {
     const { step } = this;
     const { place, caller, holdsLock } = arrival;
     if (step === undefined || this.hasRival || caller.isWorker) return undefined;
@@ -88,7 +88,12 @@ export class StepRivals {
     return undefined;
   }
 
-  private async run(rival: Rival, step: Step, { label, isGone }: Arrival, isDelayed: boolean): Promise<void> {
+  private async run(
+    rival: Rival,
+    step: OrderStep,
+    { label, isGone }: PendingMessage,
+    isDelayed: boolean,
+  ): Promise<void> {
     const { context } = step.session;
     this.hasRival = true;
     if (isDelayed) await context.time?.hold(label, isGone, retryWindowOf(context.spec));
@@ -100,5 +105,5 @@ export class StepRivals {
   }
 }
 
-const delaysFor = ({ session: { context }, order }: Step): readonly 'time-passes'[] =>
+const delaysFor = ({ session: { context }, order }: OrderStep): readonly 'time-passes'[] =>
   context.time?.faults(order.effect) ?? [];

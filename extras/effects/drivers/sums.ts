@@ -23,14 +23,14 @@ import { excerpt } from '../../../model/excerpt.ts';
 import type { InvariantReading, TermReading } from '../history/history.ts';
 import { isDecimal, sumOf, totalOf } from '../history/sums.ts';
 import { pathOf } from './client.ts';
-import { orderOf } from './client-order.ts';
+import { newClientOrder } from './client-order.ts';
 import type { Customer } from './customer.ts';
-import { read } from './queries.ts';
+import { runQuery } from './queries.ts';
 import { requiredRoute } from './request-builder.ts';
-import type { Session } from './session.ts';
+import type { ClientSession } from './session.ts';
 
 export async function readSum(
-  session: Session,
+  session: ClientSession,
   { name, terms = [] }: Invariant,
   customers: readonly Customer[],
 ): Promise<InvariantReading> {
@@ -46,12 +46,12 @@ export async function readSum(
 }
 
 /** Returns the term's value for each distinct query. A value is undefined if the customer lacks something that the query needs. */
-async function valuesOf(session: Session, term: Term, customers: readonly Customer[]) {
+async function valuesOf(session: ClientSession, term: Term, customers: readonly Customer[]) {
   const { lookups } = session.context;
   const { place = [] } = term;
   const byQuery = new Map<string, string | undefined>();
   for (const customer of customers) {
-    const order = orderOf(customer, term);
+    const order = newClientOrder(customer, term);
     const canSend = session.requests.canSend(order);
     if (!canSend && wasOnlyRefused(customer, session)) continue;
     if (!canSend) {
@@ -69,7 +69,7 @@ async function valuesOf(session: Session, term: Term, customers: readonly Custom
       route.call === undefined ? undefined : headers,
     ]);
     if (byQuery.has(query)) continue;
-    const answer = await read(session, order);
+    const answer = await runQuery(session, order);
     if (answer.status !== 404) lookups.find([...place, 'call']);
     else
       lookups.miss([...place, 'call'], `this term of ${term.name} got only 404: correct its path, or its "at"`, true);
@@ -84,7 +84,7 @@ async function valuesOf(session: Session, term: Term, customers: readonly Custom
 }
 
 /** Whether each request that could have given the customer a further value was refused. What that value would name then does not exist. */
-function wasOnlyRefused({ name }: Customer, { context: { events, spec } }: Session): boolean {
+function wasOnlyRefused({ name }: Customer, { context: { events, spec } }: ClientSession): boolean {
   const keeping = spec.actions.filter(({ routes }) => routes.some(({ keep }) => keep !== undefined));
   const requests = callsIn(events).filter(
     ({ from, subject, effect }) => from === CLIENT && subject === name && keeping.some((each) => each.name === effect),

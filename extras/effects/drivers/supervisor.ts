@@ -75,7 +75,7 @@ export class Supervisor {
     const program = this.launch(command, env, values, { linger, instance, isObserver: !hasFaults });
     instance.program = program;
     if (kind !== 'script') {
-      deployment.lasting.set(program, instance.title);
+      deployment.longRunning.set(program, instance.title);
       this.restartAtItsEnd(instance, program);
     }
     for (const waiter of this.startWaiters.splice(0)) waiter();
@@ -93,7 +93,7 @@ export class Supervisor {
     watchdog.throwIfHalted();
     const machine = isObserver ? undefined : deployment.machine;
     const flooded = () => {
-      deployment.isMixed = true;
+      deployment.isContaminated = true;
       watchdog.halt(new CouldNotRun('target', 'the program printed more than 64 MiB, and was ended'));
     };
     const launch = { ...launchOf(this.run, command, variables, values, instance), ...(isObserver && { isObserver }) };
@@ -121,10 +121,10 @@ export class Supervisor {
     watchdog.watch(`"${name}"`, false, timesTheLimit);
     const instance = at === undefined ? undefined : this.replicaOf(at);
     const program = this.launch(command, instance?.service.env ?? {}, values, { instance });
-    deployment.bystanders.push(program);
+    deployment.untestedPrograms.push(program);
     program.process.child.stdin?.end();
     const { code, text } = await watchdog.until(program.exited);
-    if (code !== 0) throw new CouldNotRun('adapter', `"${name}" ${text}: ${program.said}`);
+    if (code !== 0) throw new CouldNotRun('adapter', `"${name}" ${text}: ${program.lastOutput}`);
     return program.process.output.stdout;
   }
 
@@ -174,10 +174,10 @@ export class Supervisor {
       const { network, port } = deployment.site.topology.hostOf(name);
       const withPort: Values = (placeholder) => (placeholder === 'port' ? port : values(placeholder));
       const program = this.launch(sandbox, {}, withPort, { isObserver: true });
-      deployment.bystanders.push(program);
+      deployment.untestedPrograms.push(program);
       const isListening = async () => (await network.connect(port).catch(() => undefined))?.destroy() !== undefined;
       if (!(await until(program.process.ready(isListening, spec.limits.runMs))))
-        throw new CouldNotRun('adapter', `the service ${name} did not listen on {port}: ${program.said}`);
+        throw new CouldNotRun('adapter', `the service ${name} did not listen on {port}: ${program.lastOutput}`);
       deployment.upstreams.set(name, () => scheduler.holding(() => network.connect(port)));
     }
   }
@@ -308,18 +308,18 @@ export class Supervisor {
     /** A process may also have a watchdog of its own, which takes a long step of the clock for a hang and ends the process. */
     const isBlameless = hasRetired || hasMetSkip;
     /** The report warns of each dead process that is still in `lasting`. */
-    if (isBlameless) deployment.lasting.delete(ended);
+    if (isBlameless) deployment.longRunning.delete(ended);
     else this.crashes.set(instance, (this.crashes.get(instance) ?? 0) + 1);
     const hasRestartsLeft = (this.crashes.get(instance) ?? 0) <= spec.limits.restarts;
     if (this.isOpeningSystem) {
-      deployment.lasting.delete(ended);
+      deployment.longRunning.delete(ended);
       const why = `${instance.name} did not start: it ${ended.exit?.text}. ${lastOutputOf(ended)}`;
       if (!hasRestartsLeft) watchdog.halt(new CouldNotRun('target', why));
       return;
     }
     const isWithoutCause = isFaultless && spec.server !== undefined;
     const isTolerated = isBlameless || (hasRestartsLeft && !isWithoutCause);
-    const how = `${ended.exit?.text}: ${ended.said}`;
+    const how = `${ended.exit?.text}: ${ended.lastOutput}`;
     if (hasRetired) log.noteAbout(instance, 'ends with 0');
     else if (isTolerated) log.noteCrash(how, how, instance);
     else watchdog.halt(new CouldNotRun('target', `${instance.title} ${how}`));

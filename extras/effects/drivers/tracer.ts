@@ -10,7 +10,7 @@ import { isSql, type Sighting } from '../../../conformance/harness/events/record
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
-import { openRequests } from '../history/lanes.ts';
+import { openRequests } from '../history/origins.ts';
 import type { Program } from '../sandbox/program.ts';
 
 /** What the tracer needs of the run. */

@@ -19,11 +19,11 @@ import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import { hasReplicas } from '../file/queries.ts';
 import { firstJobCallIn } from '../history/jobs.ts';
 import { withCompanion } from '../history/points.ts';
-import type { Arrival } from '../messages/message.ts';
+import type { PendingMessage } from '../messages/message.ts';
 import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { COPY } from './concurrent-requests.ts';
 import type { RunParts } from './run-parts.ts';
-import { holdForRival, patienceFor } from './short-waits.ts';
+import { blockedTimeoutFor, holdForRival } from './short-waits.ts';
 import type { Supervisor } from './supervisor.ts';
 
 interface WorkerRacesContext extends RunParts {
@@ -70,7 +70,7 @@ export class WorkerRaces {
     this.latestRequest = name;
     const resumeIfStuck = () => this.openRequests.has(ended) && this.resumeWorker();
     if (this.resume !== undefined)
-      void context.scheduler.advance({ mostMs: patienceFor(name, context), until: ended }).then(resumeIfStuck);
+      void context.scheduler.advance({ mostMs: blockedTimeoutFor(name, context), until: ended }).then(resumeIfStuck);
     return request;
   }
 
@@ -131,7 +131,7 @@ export class WorkerRaces {
    * Offers a fault point for each race that is possible at this call. If the schedule has one, the call is held until the
    * promise resolves.
    */
-  holdIfDue(arrival: Arrival): Promise<void> | undefined {
+  holdIfDue(arrival: PendingMessage): Promise<void> | undefined {
     const { spec, faults, time, action } = this.context;
     if (!(hasWorker(spec) || hasReplicas(spec)) || !CAN_TELL_CALLERS || this.state !== 'before race') return undefined;
     if (faults.isRetry('worker', arrival.place)) return undefined;
@@ -156,7 +156,7 @@ export class WorkerRaces {
     return sendCopy !== undefined && offer(COPY, rival) ? this.raceWithCopy(arrival, sendCopy) : undefined;
   }
 
-  private mayHaveQueuedJob({ caller, isWrite }: Arrival): boolean {
+  private mayHaveQueuedJob({ caller, isWrite }: PendingMessage): boolean {
     if (!isWrite || !hasWorker(this.context.spec)) return false;
     const isPublication = ({ from, sort, isRoutine }: CallEvent) =>
       from === caller.name && sort === 'publish' && !isRoutine;
@@ -165,13 +165,13 @@ export class WorkerRaces {
   }
 
   /** The call may come from a timer, and another replica has the same one. */
-  private mayMeetReplica({ caller: { service, hasOpenCall }, isDelivery }: Arrival): boolean {
+  private mayMeetReplica({ caller: { service, hasOpenCall }, isDelivery }: PendingMessage): boolean {
     const { polls } = this.context;
     return service.replicas > 1 && !hasOpenCall && !isDelivery && polls.hasRoutine(service.name);
   }
 
   /** Holds the call until another replica has sent the poll by which the caller has found its work, and has done its own. */
-  private raceWithReplica({ caller, label }: Arrival): Promise<void> {
+  private raceWithReplica({ caller, label }: PendingMessage): Promise<void> {
     const { log, events, scheduler, spec, deployment } = this.context;
     log.noteInjection('rival', `it lets the other replicas of ${caller.service.name} go on while it holds ${label}`);
     const others = deployment.replicasOf(caller.service.name).flatMap((each) => (each === caller ? [] : each.name));
@@ -200,7 +200,7 @@ export class WorkerRaces {
     });
   }
 
-  private letWorkerOvertake({ label }: Arrival): Promise<void> {
+  private letWorkerOvertake({ label }: PendingMessage): Promise<void> {
     this.context.log.noteInjection('rival', `it lets the worker go on while it holds ${label}`);
     return this.racing(async () => {
       /** A quick worker has begun its job before this write came, and is held for the response. */
@@ -209,7 +209,7 @@ export class WorkerRaces {
     });
   }
 
-  private raceWithConsumer({ label, isGone }: Arrival, isAfterDelay: boolean): Promise<void> {
+  private raceWithConsumer({ label, isGone }: PendingMessage, isAfterDelay: boolean): Promise<void> {
     const { log, time } = this.context;
     return this.racing(async () => {
       if (isAfterDelay) {
@@ -219,7 +219,7 @@ export class WorkerRaces {
     });
   }
 
-  private raceWithCopy({ label }: Arrival, sendCopy: () => Promise<unknown>): Promise<void> {
+  private raceWithCopy({ label }: PendingMessage, sendCopy: () => Promise<unknown>): Promise<void> {
     const { log } = this.context;
     log.noteInjection('rival', `it sends ${COPY} while it holds ${label}`);
     return this.racing(async () => {

@@ -14,8 +14,8 @@ import type { Broker, BrokerMessage } from '../brokers/broker.ts';
 import type { InstalledServer } from '../database/store.ts';
 import { fieldsIn } from '../history/content.ts';
 import type { Transport } from '../messages/message.ts';
+import type { EdgeContext } from './context.ts';
 import { passOnEdge, shapeOfName } from './edge-messages.ts';
-import type { Host } from './host.ts';
 
 /** A restart of the broker may take this long without counting against the run's time limit. */
 const RESTART_MS = 60_000;
@@ -29,7 +29,7 @@ export class BrokerEdge implements InstalledServer {
   private readonly broker: Broker;
   private readonly sockets = new Set<Socket>();
   /** The run that it serves, or has served last. */
-  private host: Host | undefined;
+  private host: EdgeContext | undefined;
   private opening: Promise<void> | undefined;
 
   constructor(service: InstalledService, broker: Broker) {
@@ -42,7 +42,7 @@ export class BrokerEdge implements InstalledServer {
     return this.broker.pids.flatMap(withDescendants).flatMap(threadIdsOf);
   }
 
-  open(host: Host): Promise<void> {
+  open(host: EdgeContext): Promise<void> {
     this.host = host;
     this.opening ??= this.begin(host);
     return this.opening;
@@ -72,7 +72,7 @@ export class BrokerEdge implements InstalledServer {
     for (const socket of this.sockets) socket.destroy();
   }
 
-  private async begin(host: Host): Promise<void> {
+  private async begin(host: EdgeContext): Promise<void> {
     const { broker, service } = this;
     await broker.start();
     await broker.clear();
@@ -80,7 +80,9 @@ export class BrokerEdge implements InstalledServer {
     host.lookups.miss(service.place, `no message passed ${service.name} while it was tested`, false);
     host.site.topology.accept(service.name, (near) => {
       this.sockets.add(near.on('close', () => this.sockets.delete(near)));
-      broker.pass(near, (message) => this.passMessage(message, near)).catch((error: unknown) => this.refuseIfGone(error));
+      broker
+        .pass(near, (message) => this.passMessage(message, near))
+        .catch((error: unknown) => this.refuseIfGone(error));
     });
   }
 
@@ -106,7 +108,7 @@ export class BrokerEdge implements InstalledServer {
     });
   }
 
-  private transportOf(message: BrokerMessage, event: CallEvent, host: Host): Transport {
+  private transportOf(message: BrokerMessage, event: CallEvent, host: EdgeContext): Transport {
     if (message.sort === 'ack') Object.assign(event, { hasDeadLetterRoute: this.broker.hasDeadLetterRoute });
     if (message.isRedelivery) event.reply = 'as a redelivery';
     return {
@@ -124,7 +126,7 @@ export class BrokerEdge implements InstalledServer {
   }
 
   /** The publisher first gets its confirmation. No time passes while the broker is down, since an outage is a fault of its own. */
-  private async restart({ scheduler, disturbed, refuse }: Host): Promise<void> {
+  private async restart({ scheduler, disturbed, refuse }: EdgeContext): Promise<void> {
     await scheduler.hold({ mostMs: 0 });
     disturbed(RESTART_MS);
     await scheduler.holding(() => this.broker.restart().catch(refuse));

@@ -8,13 +8,13 @@
 import { hash } from 'node:crypto';
 import type { CallEvent, Field, MessageSort } from '../../../conformance/harness/events/events.ts';
 import type { MessageFault } from '../../../conformance/harness/search/faults.ts';
-import { WAITS, type Wait } from '../clock/time.ts';
+import { CALL_DELAYS, type DelayKind } from '../clock/time.ts';
 import { shapeOfKey } from '../database/commands.ts';
 import { onEdge } from '../history/points.ts';
 import { unseen } from '../history/unseen.ts';
 import type { Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
-import type { Host } from './host.ts';
+import type { EdgeContext } from './context.ts';
 
 export interface EdgeMessage {
   /** The instance that sends the message. For a delivery, it is the consumer. */
@@ -44,9 +44,9 @@ const FAULTS: Readonly<Record<MessageSort, readonly MessageFault[]>> = {
 };
 
 /** The fault `time-passes` can delay each sort of message in these ways. */
-const WAITS_AT: Readonly<Record<MessageSort, readonly Wait[]>> = {
-  read: WAITS,
-  call: WAITS,
+const WAITS_AT: Readonly<Record<MessageSort, readonly DelayKind[]>> = {
+  read: CALL_DELAYS,
+  call: CALL_DELAYS,
   publish: ['a slow request'],
   deliver: ['a slow delivery'],
   ack: [],
@@ -56,12 +56,12 @@ const WAITS_AT: Readonly<Record<MessageSort, readonly Wait[]>> = {
 const WORD_WITH_DIGIT = /^(v\d+|\d[g-z][a-z]*)$/;
 
 /** A path or a routing key without its ids, which differ from run to run: `/debit/{account}/?`. */
-export const shapeOfName = (name: string, { withNames }: Host): string =>
+export const shapeOfName = (name: string, { withNames }: EdgeContext): string =>
   withNames(name)
     .replace(/[()]/g, '')
     .replace(/[^/. ]+/g, (part) => (WORD_WITH_DIGIT.test(part) ? part : shapeOfKey(part)));
 
-export async function passOnEdge(context: Host, message: EdgeMessage): Promise<void> {
+export async function passOnEdge(context: EdgeContext, message: EdgeMessage): Promise<void> {
   const { caller, callee, sort, label, isGone, open } = message;
   const { polls, path } = context;
   const place = placeOf(message);

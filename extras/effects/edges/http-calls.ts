@@ -15,8 +15,8 @@ import { fieldsIn } from '../history/content.ts';
 import type { Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
+import type { EdgeContext } from './context.ts';
 import { passOnEdge, shapeOfName } from './edge-messages.ts';
-import type { Host } from './host.ts';
 
 /** These headers concern one connection, and are not passed on. */
 const HOP_BY_HOP = /^(connection|keep-alive|transfer-encoding|expect|upgrade|http2-settings)$/i;
@@ -27,7 +27,7 @@ const endToEnd = (rawHeaders: readonly string[]): string[] =>
   rawHeaders.filter((_, index) => !HOP_BY_HOP.test(rawHeaders[index - (index % 2)] ?? ''));
 
 export async function passHttpCall(
-  context: Host,
+  context: EdgeContext,
   callee: OwnService,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
@@ -62,14 +62,14 @@ interface HttpExchange {
 
 /** One call. `carryOut` sends it to the callee, and `answer` gives the caller whatever the fault leaves of the response. */
 class HttpCall implements Transport {
-  private readonly context: Host;
+  private readonly context: EdgeContext;
   private readonly event: CallEvent;
   private readonly exchange: HttpExchange;
   private receiver: Instance | undefined;
   /** A whole response that the caller has not got yet. */
   private kept: { readonly head: IncomingMessage; readonly body: Buffer } | undefined;
 
-  constructor(context: Host, event: CallEvent, exchange: HttpExchange) {
+  constructor(context: EdgeContext, event: CallEvent, exchange: HttpExchange) {
     this.context = context;
     this.event = event;
     this.exchange = exchange;

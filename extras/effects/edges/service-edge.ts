@@ -11,7 +11,7 @@ import { within } from '../../../conformance/io/clock.ts';
 import { unseen } from '../history/unseen.ts';
 import { Connection } from '../sandbox/exchanges.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
-import type { Host } from './host.ts';
+import type { EdgeContext } from './context.ts';
 import { passHttpCall } from './http-calls.ts';
 
 const REQUEST_LINE = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) \/(?!.* RTSP)/;
@@ -39,10 +39,10 @@ export class ServiceEdge {
     maxHeaderSize: MAX_HEADER_BYTES,
   });
   private readonly sockets = new Set<Socket>();
-  private context: Host;
+  private context: EdgeContext;
   private readonly httpPorts = new Set<number | undefined>();
 
-  constructor(service: OwnService, context: Host) {
+  constructor(service: OwnService, context: EdgeContext) {
     this.service = service;
     this.context = context;
     this.http.on('request', (incoming, outgoing) => {
@@ -57,7 +57,7 @@ export class ServiceEdge {
   }
 
   /** From now on, the calls belong to this run. */
-  serve(context: Host): void {
+  serve(context: EdgeContext): void {
     this.context = context;
   }
 
@@ -70,7 +70,8 @@ export class ServiceEdge {
   private async enter(near: Socket): Promise<void> {
     const hasBytes = readable(near);
     const isSilent =
-      !this.httpPorts.has(near.localPort) && !(await this.context.scheduler.holding(() => within(hasBytes, SILENCE_MS)));
+      !this.httpPorts.has(near.localPort) &&
+      !(await this.context.scheduler.holding(() => within(hasBytes, SILENCE_MS)));
     if (isSilent) {
       const far = await this.connect(near);
       const hasGreeted = await Promise.race([hasBytes.then(() => false), readable(far)]);

@@ -8,7 +8,8 @@ import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetim
 import type { Effect, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 
 /** Whether a matcher under `outcome` is a text such as "1", which was likely meant as an exit code. "402" is likely a printed HTTP status. */
-export const isQuotedCode = (matcher: string | number): boolean => typeof matcher === 'string' && /^\d\d?$/.test(matcher);
+export const isQuotedCode = (matcher: string | number): boolean =>
+  typeof matcher === 'string' && /^\d\d?$/.test(matcher);
 
 export const hasRedis = ({ installed }: Spec): boolean => installed.some(({ kind }) => kind === 'redis');
 

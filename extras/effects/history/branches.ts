@@ -7,7 +7,7 @@ import { type CallEvent, callsIn, type Event, isCrash } from '../../../conforman
 import { decidesBranch, hasFailed, mayHaveWritten } from './statements.ts';
 
 /** One try at a branch, and what followed. */
-export interface Fate {
+export interface BranchAttempt {
   /** `XA START`, or in PostgreSQL `PREPARE TRANSACTION`. */
   readonly start: CallEvent;
   /** The statements between the start and the prepare that may have changed rows. They are known only in XA. */
@@ -22,8 +22,8 @@ export interface Fate {
 
 /** Two branches of one transaction with different outcomes. */
 export interface Split {
-  readonly committed: Fate;
-  readonly rolledBack: Fate;
+  readonly committed: BranchAttempt;
+  readonly rolledBack: BranchAttempt;
 }
 
 const stepOf = (call: CallEvent | undefined) => call?.access?.branch?.step;
@@ -34,7 +34,7 @@ function isStart(call: CallEvent): boolean {
 }
 
 /** `later` has the calls after the start. A program may use an xid again, which begins another branch. */
-function attemptOf(start: CallEvent, later: readonly CallEvent[]): Fate {
+function attemptOf(start: CallEvent, later: readonly CallEvent[]): BranchAttempt {
   const isOwn = ({ access }: CallEvent) => access?.branch?.id === start.access?.branch?.id;
   const until = (calls: readonly CallEvent[], isEnd: (call: CallEvent) => boolean) =>
     calls.some(isEnd) ? calls.slice(0, calls.findIndex(isEnd)) : calls;
@@ -55,23 +55,23 @@ function attemptOf(start: CallEvent, later: readonly CallEvent[]): Fate {
   };
 }
 
-export function fatesIn(events: readonly Event[]): readonly Fate[] {
+export function branchAttemptsIn(events: readonly Event[]): readonly BranchAttempt[] {
   const calls = callsIn(events);
   return calls.flatMap((call, index) => (isStart(call) ? attemptOf(call, calls.slice(index + 1)) : []));
 }
 
 /** Each pair of a committed branch and one that was rolled back, if each had begun before the other ended. */
 export function differingPairsIn(events: readonly Event[]): readonly Split[] {
-  const attempts = fatesIn(events);
-  const startOf = ({ start }: Fate) => events.indexOf(start);
+  const attempts = branchAttemptsIn(events);
+  const startOf = ({ start }: BranchAttempt) => events.indexOf(start);
   /** Without a decision, a branch ends at the latest when the program does. */
-  const endOf = (attempt: Fate) => {
+  const endOf = (attempt: BranchAttempt) => {
     const crash = events.slice(startOf(attempt)).find(isCrash);
     const end = attempt.decision ?? (stepOf(attempt.start) === 'prepare' ? attempt.start : crash);
     return end === undefined ? Infinity : events.indexOf(end);
   };
   /** Returns the index of the first call on the branch's connection that got a fault, failed or decided the branch. */
-  const firstTroubleIndexOf = (attempt: Fate) => {
+  const firstTroubleIndexOf = (attempt: BranchAttempt) => {
     const isOnItsConnection = ({ access }: CallEvent) => access?.connection === attempt.start.access?.connection;
     const ownCalls = callsIn(events.slice(startOf(attempt))).filter(isOnItsConnection);
     const trouble = ownCalls.find((call) => call.fault !== null || hasFailed(call) || call === attempt.decision);
@@ -84,7 +84,7 @@ export function differingPairsIn(events: readonly Event[]): readonly Split[] {
       const hasSameWork = other.writes.length > 0 && other.writes[0]?.label === rolledBack.writes[0]?.label;
       return other.outcome === 'committed' && isInTime && hasSameWork;
     });
-  const having = (wanted: Fate['outcome']) => attempts.filter(({ outcome }) => outcome === wanted);
+  const having = (wanted: BranchAttempt['outcome']) => attempts.filter(({ outcome }) => outcome === wanted);
   return having('committed')
     .flatMap((committed) => having('rolled back').map((rolledBack) => ({ committed, rolledBack })))
     .filter(({ committed: one, rolledBack: other }) => startOf(one) < endOf(other) && startOf(other) < endOf(one))
@@ -96,9 +96,9 @@ export function differingPairsIn(events: readonly Event[]): readonly Split[] {
  * names of PostgreSQL's prepared transactions have no common part.
  */
 export function splitOfXaIn(events: readonly Event[]): Split | undefined {
-  const transactionOf = ({ start }: Fate) => start.access?.branch?.transaction;
+  const transactionOf = ({ start }: BranchAttempt) => start.access?.branch?.transaction;
   /** A branch that is done again under its own xid is no other branch. */
-  const idOf = ({ start }: Fate) => start.access?.branch?.id;
+  const idOf = ({ start }: BranchAttempt) => start.access?.branch?.id;
   return differingPairsIn(events).find(({ committed, rolledBack }) => {
     const areSiblings = transactionOf(committed) === transactionOf(rolledBack) && idOf(committed) !== idOf(rolledBack);
     return areSiblings && committed.writes.length > 0 && rolledBack.writes.length > 0;

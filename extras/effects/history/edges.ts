@@ -8,7 +8,7 @@ import { isBroker, type Spec } from '../../../conformance/harness/effects-file/s
 import { type CallEvent, callsIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { isOwnCall } from './calls.ts';
 import { meaningOf } from './content.ts';
-import type { Lane } from './lanes.ts';
+import type { CallOrigin } from './origins.ts';
 import { edgeAt } from './points.ts';
 import { hasFoundNothing, hasWritten, quotedWithStates, shareTable } from './statements.ts';
 import { sentAt, timeOf } from './time.ts';
@@ -23,9 +23,9 @@ export const hasSeveralServices = ({ ownServices, installed }: Spec): boolean =>
   ownServices[0].replicas > 1;
 
 /** Gives each call the instance that made it as its origin. A request from outside gets the instance that received it. */
-export function lanesByInstance(events: readonly Event[]): ReadonlyMap<CallEvent, Lane> {
-  const byName = new Map<string, Lane>();
-  const origins = new Map<CallEvent, Lane>();
+export function originsByInstance(events: readonly Event[]): ReadonlyMap<CallEvent, CallOrigin> {
+  const byName = new Map<string, CallOrigin>();
+  const origins = new Map<CallEvent, CallOrigin>();
   for (const call of callsIn(events)) {
     const name = isOwnCall(call) ? call.from : (call.receiver ?? PROGRAM);
     const origin = byName.get(name) ?? { name, calls: [] };
@@ -49,7 +49,7 @@ export function isLastingWrite(call: CallEvent, events: readonly Event[]): boole
 }
 
 /** Whether two calls are tries of one message. The route is not enough to tell, since a step and its compensation may share one. */
-export const saySame = (one: CallEvent, other: CallEvent): boolean =>
+export const areTriesOfOneMessage = (one: CallEvent, other: CallEvent): boolean =>
   one.place === other.place && meaningOf(one.fields) === meaningOf(other.fields);
 
 /**

@@ -27,7 +27,7 @@ export const isJobCall = (call: CallEvent): boolean =>
  * Whether a call that is no statement shows real work: it makes or reads an effect (`verb`), got a fault, has the order's id in its bytes
  * (`exchange`), or goes to another service or a broker (`sort`). Any other may be a ping or a poll.
  */
-export const isTellingProviderCall = ({ isStatement, verb, fault, exchange, sort }: CallEvent): boolean =>
+export const isSignificantOutsideCall = ({ isStatement, verb, fault, exchange, sort }: CallEvent): boolean =>
   isStatement !== true && (verb !== null || fault !== null || exchange === 'order' || sort !== undefined);
 
 export const isWorkerCrash = (event: Event): boolean =>
@@ -67,7 +67,7 @@ function queueIn(events: readonly Event[]): Queue {
   const touchesQueue = (call: CallEvent) => producerWrites.some((write) => shareTable(write, call));
   /** A slow timer of the library also sends statements that are no routine. Only a job comes from the queue, or calls a provider. */
   const isSignOfJob = (call: CallEvent) => {
-    if (call.isStatement !== true) return isJobCall(call) && isTellingProviderCall(call);
+    if (call.isStatement !== true) return isJobCall(call) && isSignificantOutsideCall(call);
     // A worker may ask for the length of its queue when it starts. In Redis, no read takes a job.
     if (isToRedis(call) && call.access?.kind === 'read') return false;
     return isQueueSeen ? touchesQueue(call) && (isJobCall(call) || hasFoundItem(call)) : isJobCall(call);

@@ -7,7 +7,7 @@
 import { filledText, isObject, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
 import { oneForEachAction } from './body-actions.ts';
 import { AMOUNT } from './leaves.ts';
-import { has, type Node, type Operation, shapeOf } from './operations.ts';
+import { type ApiOperation, has, type Node, shapeOf } from './operations.ts';
 import { listOf, type Schemas } from './schemas.ts';
 import { HOLDS, LOGS_IN } from './words.ts';
 
@@ -20,9 +20,9 @@ function baseOf(document: Node, ...inner: readonly Node[]): string {
 }
 
 export class ApiDocument {
-  readonly operations: readonly Operation[];
+  readonly operations: readonly ApiOperation[];
   private readonly schemas: Schemas;
-  private readonly responseFields = new Map<Operation, ReturnType<typeof leavesOf>>();
+  private readonly responseFields = new Map<ApiOperation, ReturnType<typeof leavesOf>>();
 
   constructor(document: Node, schemas: Schemas) {
     this.schemas = schemas;
@@ -47,7 +47,7 @@ export class ApiDocument {
   }
 
   /** Whether the operation is a login. Its name is not enough: `/auth` may also authorize a card, and `/sessions` begin a checkout. */
-  logsIn(operation: Operation): boolean {
+  logsIn(operation: ApiOperation): boolean {
     if (!has(LOGS_IN)(operation)) return false;
     const fields = this.fieldsOf(operation)
       .map(([name]) => name)
@@ -56,14 +56,14 @@ export class ApiDocument {
   }
 
   /** Whether the operation is the `/authorize` of OAuth, which is named like a hold, and holds nothing. */
-  grantsAccess(operation: Operation): boolean {
+  grantsAccess(operation: ApiOperation): boolean {
     if (!has(HOLDS)(operation)) return false;
     const names = [operation.path, ...this.fieldsOf(operation).map(([name]) => name)].join();
     return /oauth|oidc|openid|(response|grant).?type|redirect.?uri|\bscope\b/i.test(names);
   }
 
   /** Returns the fields of the operation's body, form and query, with their examples. */
-  fieldsOf(operation: Operation): ReturnType<typeof leavesOf> {
+  fieldsOf(operation: ApiOperation): ReturnType<typeof leavesOf> {
     const named = operation.parameters.filter((each) => each.in === 'query' || each.in === 'formData');
     const examples = named.map(
       (each) => [String(each.name), this.schemas.sample(each, String(each.name), true)] as const,
@@ -72,22 +72,22 @@ export class ApiDocument {
   }
 
   // Finds an operation. The names of the parameters in the path do not matter.
-  at(method: string, path: string): Operation | undefined {
+  at(method: string, path: string): ApiOperation | undefined {
     return this.operations.find((each) => each.method === method && shapeOf(each.path) === shapeOf(path));
   }
 
-  responseFieldsOf(operation: Operation): ReturnType<typeof leavesOf> {
+  responseFieldsOf(operation: ApiOperation): ReturnType<typeof leavesOf> {
     const fields = this.responseFields.get(operation) ?? leavesOf(this.successOf(operation)[1]);
     this.responseFields.set(operation, fields);
     return fields;
   }
 
-  bodyOf({ node, parameters }: Operation): readonly [type: string, media: Node | undefined] {
+  bodyOf({ node, parameters }: ApiOperation): readonly [type: string, media: Node | undefined] {
     return this.schemas.mediaOf(node.requestBody ?? parameters.find((each) => each.in === 'body'));
   }
 
   // Returns the status code and an example of the operation's successful response.
-  successOf(operation: Operation): readonly [code: string, sample: unknown] {
+  successOf(operation: ApiOperation): readonly [code: string, sample: unknown] {
     const responses = this.schemas.node(operation.node.responses);
     const code = Object.keys(responses).find((each) => each.startsWith('2')) ?? 'default';
     const [, media] = this.schemas.mediaOf(responses[code]);

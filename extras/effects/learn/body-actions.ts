@@ -3,16 +3,16 @@
  * `api-document.ts` calls it. Each resulting operation has a `Choice`: the field and the value that ask for its action, which come from an `enum` or `const` of
  * the schema.
  */
-import type { Choice, Node, Operation } from './operations.ts';
+import type { ApiOperation, Choice, Node } from './operations.ts';
 import { listOf, type Schemas } from './schemas.ts';
-import { type Endpoint, isActionInBody, lastWord, MAKES, makesThing, NAMES_STATE } from './words.ts';
+import { type Endpoint, isActionInBody, lastWord, MAKES, makesResource, NAMES_STATE } from './words.ts';
 
 /** `media` describes the body. An operation without such actions is returned as it is. */
 export function oneForEachAction(
-  operation: Operation,
+  operation: ApiOperation,
   media: Node | undefined,
   schemas: Schemas,
-): readonly Operation[] {
+): readonly ApiOperation[] {
   const { method, path } = operation;
   /** A path that ends in a parameter updates a resource that exists. Its word is left empty, so that a new state counts as an action. */
   const endpoint = { method, last: path.endsWith('}') ? '' : lastWord(path), hasId: path.includes('{') };
@@ -27,7 +27,7 @@ export function oneForEachAction(
 function makerAmong(choices: readonly Choice[], { last }: Endpoint): readonly Choice[] {
   const verbs = choices.filter(({ field }) => !NAMES_STATE.test(field));
   const byValue = verbs.filter(({ value }) => MAKES.test(value));
-  const byPath = makesThing(last) ? verbs.map((choice) => ({ ...choice, word: last })) : [];
+  const byPath = makesResource(last) ? verbs.map((choice) => ({ ...choice, word: last })) : [];
   return [...byValue, ...byPath].slice(0, 1);
 }
 

@@ -6,14 +6,14 @@
 
 import type { WrittenList } from '../../../conformance/harness/effects-file/schema.ts';
 import { isObject, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
-import type { Claims, Part } from './flow.ts';
+import type { Claims, FlowRequest } from './flow.ts';
 import type { Template } from './templates.ts';
 import { STANDS } from './words.ts';
 
 /** The response to a read, after the actions in `done`. */
-export interface Sample {
+export interface ReadSample {
   readonly read: Template;
-  readonly done: readonly Part[];
+  readonly done: readonly FlowRequest[];
   /** The body of the response. It is undefined for a 404. */
   readonly json: unknown;
 }
@@ -53,10 +53,10 @@ function bookIn(applied: readonly unknown[], others: readonly unknown[]): Writte
 }
 
 /** Returns the first read that can serve as the effect's book, or undefined if none can. */
-export function bookOf(effect: string, claims: Claims, samples: readonly Sample[]): WrittenList | undefined {
-  const stands = ({ done }: Sample) =>
+export function bookOf(effect: string, claims: Claims, samples: readonly ReadSample[]): WrittenList | undefined {
+  const stands = ({ done }: ReadSample) =>
     done.flatMap((part) => claims.get(part.template)?.get(effect) ?? []).at(-1) === 'stands';
-  const idOf = ({ read }: Sample) => JSON.stringify(read.written);
+  const idOf = ({ read }: ReadSample) => JSON.stringify(read.written);
   for (const id of new Set(samples.map(idOf))) {
     const own = samples.filter((sample) => idOf(sample) === id);
     const [applied, others] = [own.filter(stands), own.filter((sample) => !stands(sample))];

@@ -2,7 +2,7 @@
  * Chooses for `openapi.ts` the few operations of an OpenAPI document that a first draft sends. A document may have hundreds, so those are preferred whose names
  * promise an effect, such as `POST /payments`. `has(PATTERN)` tests an operation's name against a pattern of `words.ts`.
  */
-import { has, type Operation, parentOf } from './operations.ts';
+import { type ApiOperation, has, parentOf } from './operations.ts';
 import { ABORTS, COMMITS, HOLDS, MAKES, UNDOES } from './words.ts';
 
 const MAX_ACTIONS = 6;
@@ -12,17 +12,17 @@ const MAX_ACTIONS = 6;
  * and its abort (its *ends*), so these are chosen or left out together.
  */
 export function chosenOperations(
-  writes: readonly Operation[],
-  makerOf: (later: Operation) => Operation | undefined,
-): readonly Operation[] {
+  writes: readonly ApiOperation[],
+  makerOf: (later: ApiOperation) => ApiOperation | undefined,
+): readonly ApiOperation[] {
   const ranked = rankedByWords(writes);
   const ends = ranked.filter((each) => has(COMMITS)(each) || has(ABORTS)(each) || each.method === 'DELETE');
   const makersOfEnds = new Map(ends.map((each) => [each, makerOf(each)]));
-  const endsOf = (maker: Operation): readonly Operation[] =>
+  const endsOf = (maker: ApiOperation): readonly ApiOperation[] =>
     ends.filter((each) => each !== maker && makersOfEnds.get(each) === maker);
   const groups = ranked.map((each) => [each, ...endsOf(each)].slice(0, MAX_ACTIONS));
   const firstHold = groups.find(([, ...itsEnds]) => itsEnds.some(has(COMMITS)));
-  const chosen = new Set<Operation>(firstHold);
+  const chosen = new Set<ApiOperation>(firstHold);
   for (const group of groups) {
     const [first] = group;
     const maker = first && makersOfEnds.get(first);
@@ -34,7 +34,7 @@ export function chosenOperations(
 }
 
 /** Returns the operations whose words promise an effect, the likeliest first. If there is none, it returns all. */
-function rankedByWords(writes: readonly Operation[]): readonly Operation[] {
+function rankedByWords(writes: readonly ApiOperation[]): readonly ApiOperation[] {
   const promising = [MAKES, HOLDS, COMMITS, UNDOES, ABORTS, /^orders?$/].flatMap((words) => writes.filter(has(words)));
   const posts = [...new Set(promising)].filter(({ method, choice }) => method === 'POST' || choice !== undefined);
   const deletes = writes.filter(

@@ -9,8 +9,8 @@ import { routeOf, type Spec } from '../../../conformance/harness/effects-file/sp
 import { type EffectsFile, isOwn } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts';
 import { type Claims, claimsBy, claimsByWords } from './flow.ts';
-import { type Place, played } from './learner.ts';
-import { membersOf, type Runner, rehearsed, type Sketch, watched } from './sketch.ts';
+import { type DraftRunPlace, runDraft } from './learner.ts';
+import { fileFieldsOf, type Runner, recordClient, rehearsed, type Sketch } from './sketch.ts';
 
 const REMEDY =
   'Name a fixed header under "headers" of the server, and a signature under its "sign". Or write "given" and "actions" in place of "client": finality learn --serve drafts them.';
@@ -34,7 +34,7 @@ function claimsOf({ flow, changes }: Sketch, { effects, books }: Spec): Claims {
 }
 
 /** Returns the completed file. The secrets that the client has sent are under `env` of the result. */
-export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed<Spec>> {
+export async function withClientPlayed(spec: Spec, place: DraftRunPlace): Promise<Parsed<Spec>> {
   const { written } = spec;
   if (written.client === undefined) return parsed(spec);
   const { client, actions: added = {}, ...file } = written;
@@ -42,13 +42,13 @@ export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed
   const writtenFront = file.services[front] ?? {};
   const serve = isOwn(writtenFront) ? writtenFront : {};
   const run: Runner = (members, open) =>
-    played(place, { ...file, ...members, env: { ...members.env, ...file.env } }, { open });
-  const recording = await watched(run, client);
+    runDraft(place, { ...file, ...members, env: { ...members.env, ...file.env } }, { open });
+  const recording = await recordClient(run, client);
   if (!recording.ok) return recording;
   const sketch = await rehearsed(run, recording.value, { serve, actions: added });
   const { templates, flow, doubts } = sketch;
-  if (doubts.length > 0) return refused('/client', withoutValues(doubts.join('; '), templates.secrets), REMEDY);
-  const { serve: server, ...members } = membersOf(sketch, claimsOf(sketch, spec), { ...file, serve });
+  if (doubts.length > 0) return refused('/client', withoutSecretValues(doubts.join('; '), templates.secrets), REMEDY);
+  const { serve: server, ...members } = fileFieldsOf(sketch, claimsOf(sketch, spec), { ...file, serve });
   /** Tests that run side by side send their requests in any order, and all shards must have the same plan. */
   const names = Object.keys(members.actions).sort();
   const [unknown] = Object.keys(added).filter((name) => !names.includes(name));
@@ -73,7 +73,7 @@ export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed
 }
 
 /** Replaces the secrets in a text by `***`, since a server's error may quote what it was sent. */
-export const withoutValues = (text: string, secrets: Readonly<Record<string, string>>): string =>
+export const withoutSecretValues = (text: string, secrets: Readonly<Record<string, string>>): string =>
   Object.values(secrets).reduce((now, secret) => now.replaceAll(placesOf(secret), '***'), text);
 
 /** A few letters are in every sentence, so they count only where a value stands: in quotes, in a path, or after `=` or `:`. */

@@ -4,13 +4,17 @@
  * has a verdict.
  */
 import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
-import { type Place, played, problemsIn } from './learner.ts';
+import { type DraftRunPlace, problemsIn, runDraft } from './learner.ts';
 
 /** `env` has the secrets that the draft leaves to its user. They are used for this run, and are not written into the result. */
-export async function withClock(place: Place, file: EffectsFile, env: EffectsFile['env'] = {}): Promise<EffectsFile> {
+export async function withClock(
+  place: DraftRunPlace,
+  file: EffectsFile,
+  env: EffectsFile['env'] = {},
+): Promise<EffectsFile> {
   const timed: EffectsFile = { ...file, clock: '2d' };
   if (problemsIn(timed).length > 0) return file;
-  const run = await played(place, { ...timed, env: { ...env, ...file.env } }, {});
+  const run = await runDraft(place, { ...timed, env: { ...env, ...file.env } }, {});
   if (run?.unclocked === undefined) return run?.unjudged === null ? timed : file;
   return {
     ...file,

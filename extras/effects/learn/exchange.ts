@@ -4,11 +4,11 @@
  */
 
 import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
-import type { Answer } from '../drivers/client.ts';
+import type { ServerResponseData } from '../drivers/client.ts';
 
-export interface Exchange {
+export interface RecordedExchange {
   readonly request: RawRequest;
-  readonly answer: Answer;
+  readonly answer: ServerResponseData;
   /** True if the request is known to begin another order. */
   readonly isFirst?: boolean;
   /** True if something changed at a provider while the request was open, perhaps by the work of an earlier request. */
@@ -16,7 +16,7 @@ export interface Exchange {
 }
 
 export interface Recording {
-  readonly exchanges: readonly Exchange[];
+  readonly exchanges: readonly RecordedExchange[];
   /** Lines for the draft's `guessed`, on what the source had and the exchanges do not. */
   readonly notes: readonly string[];
   /** The `{order}` that the client was given. */
@@ -28,7 +28,7 @@ export interface Recording {
 }
 
 /** Joins names for a message: the first eight distinct ones, and the number of the others. */
-export function someOf(all: readonly string[]): string {
+export function shortListOf(all: readonly string[]): string {
   const names = [...new Set(all)];
   return names.length > 8 ? `${names.slice(0, 8).join(', ')} and ${names.length - 8} more` : names.join(', ');
 }

@@ -6,21 +6,21 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { WrittenAction, WrittenStep } from '../../../conformance/harness/effects-file/flow-schema.ts';
 import type { Change, State } from '../../../conformance/harness/events/events.ts';
-import { someOf } from './exchange.ts';
+import { shortListOf } from './exchange.ts';
 import type { Template } from './templates.ts';
-import { file } from './text-index.ts';
+import { appendUnder } from './text-index.ts';
 import { Names, type Value } from './values.ts';
 import { ABORTS, COMMITS, HOLDS, LOGS_IN, MAKES, REGISTERS, UNDOES } from './words.ts';
 
 /** A request of the draft. It stands for all recorded requests with the same purpose, for whichever order. */
-export interface Part {
+export interface FlowRequest {
   readonly name: string;
   readonly template: Template;
   readonly kind: 'step' | 'action' | 'read';
   /** All actions that must be done first, in their order. */
-  readonly after: readonly Part[];
+  readonly after: readonly FlowRequest[];
   /** Only for an action: the steps that it needs, and that can be taken only after another action. */
-  readonly steps: readonly Part[];
+  readonly steps: readonly FlowRequest[];
   /** The values that later requests need from its response: for each name, where the response has the value. */
   readonly keep: Record<string, string>;
 }
@@ -29,16 +29,16 @@ export interface Part {
 export type Changes = ReadonlyMap<Template, readonly Change[]>;
 
 export interface Flow {
-  readonly parts: readonly Part[];
-  readonly actions: readonly Part[];
+  readonly parts: readonly FlowRequest[];
+  readonly actions: readonly FlowRequest[];
   /** The steps at the start. */
-  readonly given: readonly Part[];
+  readonly given: readonly FlowRequest[];
   readonly notes: readonly string[];
 }
 
-const resourcesOf = ({ uses }: Template) => [...uses].filter(({ isThing }) => isThing);
+const resourcesOf = ({ uses }: Template) => [...uses].filter(({ namesResource: isThing }) => isThing);
 const namedBy = (template: Template) => [...template.gives, ...resourcesOf(template)];
-export const isAboutThing = ({ template }: Part): boolean => resourcesOf(template).length > 0;
+export const isAboutResource = ({ template }: FlowRequest): boolean => resourcesOf(template).length > 0;
 
 /** Returns, for each value, the index of the last write that sends it. */
 function lastWritesOf(templates: readonly Template[]): ReadonlyMap<Value, number> {
@@ -51,12 +51,12 @@ function lastWritesOf(templates: readonly Template[]): ReadonlyMap<Value, number
  * of its session.
  */
 class Predecessors {
-  private readonly byValue = new Map<Value, Set<Part>>();
+  private readonly byValue = new Map<Value, Set<FlowRequest>>();
   private session: number | undefined;
-  private readonly actionsOfSession = new Set<Part>();
-  private readonly namelessActionsOfSession = new Set<Part>();
+  private readonly actionsOfSession = new Set<FlowRequest>();
+  private readonly namelessActionsOfSession = new Set<FlowRequest>();
 
-  of(template: Template, bySession: boolean): ReadonlySet<Part> {
+  of(template: Template, bySession: boolean): ReadonlySet<FlowRequest> {
     const naming = [...template.uses].flatMap((value) => [...(this.byValue.get(value) ?? [])]);
     if (!bySession || template.session !== this.session) return new Set(naming);
     const ofSession = resourcesOf(template).length === 0 ? this.actionsOfSession : this.namelessActionsOfSession;
@@ -64,11 +64,11 @@ class Predecessors {
   }
 
   /** A request that names the same resource as a read comes after the actions that this read came after. */
-  addRead(template: Template, earlierAction: Part): void {
+  addRead(template: Template, earlierAction: FlowRequest): void {
     for (const value of namedBy(template)) this.link(value, earlierAction);
   }
 
-  add(template: Template, part: Part): void {
+  add(template: Template, part: FlowRequest): void {
     if (template.session !== this.session) {
       this.session = template.session;
       this.actionsOfSession.clear();
@@ -81,14 +81,14 @@ class Predecessors {
     if (named.length === 0) this.namelessActionsOfSession.add(part);
   }
 
-  private link(value: Value, part: Part): void {
+  private link(value: Value, part: FlowRequest): void {
     this.byValue.set(value, (this.byValue.get(value) ?? new Set()).add(part));
   }
 }
 
 /** Returns those of the actions that no other one of them comes after. The actions must be in their order. */
-function lastOf(actions: readonly Part[]): readonly Part[] {
-  const covered = new Set<Part>();
+function lastOf(actions: readonly FlowRequest[]): readonly FlowRequest[] {
+  const covered = new Set<FlowRequest>();
   for (const part of actions.toReversed()) if (!covered.has(part)) for (const each of part.after) covered.add(each);
   return actions.filter((part) => !covered.has(part));
 }
@@ -99,7 +99,7 @@ const isHold = ({ word, isWrite, isLogin }: Template): boolean => isWrite && !is
  * A write is a step only if it logs in, or if it makes something that later requests name and changes nothing at a provider. Any other write is an action, so
  * that it gets faults.
  */
-function kindOf(template: Template, changes: Changes, isNeeded: boolean): Part['kind'] {
+function kindOf(template: Template, changes: Changes, isNeeded: boolean): FlowRequest['kind'] {
   const { word, isWrite, gives, answer } = template;
   if (template.isNamed || (changes.get(template)?.length ?? Number(template.hasEffect)) > 0) return 'action';
   if (LOGS_IN.test(word) || (isWrite && REGISTERS.test(word))) return isWrite || gives.length > 0 ? 'step' : 'read';
@@ -112,11 +112,11 @@ function kindOf(template: Template, changes: Changes, isNeeded: boolean): Part['
 const routeOf = ({ written, word }: Template): string => `${written.call} ${word}`;
 
 export function flowOf(templates: readonly Template[], changes: Changes): Flow {
-  const parts: Part[] = [];
-  const places = new Map<Part, number>();
-  const inOrder = (some: Iterable<Part>) =>
+  const parts: FlowRequest[] = [];
+  const places = new Map<FlowRequest, number>();
+  const inOrder = (some: Iterable<FlowRequest>) =>
     [...new Set(some)].sort((a, b) => (places.get(a) ?? 0) - (places.get(b) ?? 0));
-  const partsByRoute = new Map<string, Part[]>();
+  const partsByRoute = new Map<string, FlowRequest[]>();
   const predecessors = new Predecessors();
   const lastWrites = lastWritesOf(templates);
   const actionNames = new Names();
@@ -133,9 +133,9 @@ export function flowOf(templates: readonly Template[], changes: Changes): Flow {
       lastOf(earlier).flatMap((part) => (part.kind === 'action' ? [...part.after, part] : part.after)),
     );
     const keep = Object.assign({}, ...template.gives.map((each) => each.keep));
-    const isSame = (part: Part) => isDeepStrictEqual(part.template.written, template.written);
-    const keepsSame = (part: Part) => Object.keys(keep).some((name) => name in part.keep);
-    const keepsOther = (part: Part) =>
+    const isSame = (part: FlowRequest) => isDeepStrictEqual(part.template.written, template.written);
+    const keepsSame = (part: FlowRequest) => Object.keys(keep).some((name) => name in part.keep);
+    const keepsOther = (part: FlowRequest) =>
       Object.values(keep).some((source) => Object.values(part.keep).includes(String(source)));
     const sameRoute = kind === 'read' ? [] : (partsByRoute.get(routeOf(template)) ?? []);
     const sameAs = sameRoute.find((part) => {
@@ -150,7 +150,7 @@ export function flowOf(templates: readonly Template[], changes: Changes): Flow {
     const part = sameAs ?? { name, template, kind, after, steps, keep };
     if (sameAs === undefined) {
       places.set(part, parts.push(part));
-      if (kind !== 'read') file(partsByRoute, routeOf(template), part);
+      if (kind !== 'read') appendUnder(partsByRoute, routeOf(template), part);
     }
     Object.assign(part.keep, keep);
     if (part.kind !== 'read') predecessors.add(template, part);
@@ -162,14 +162,14 @@ export function flowOf(templates: readonly Template[], changes: Changes): Flow {
     actions: parts.filter(({ kind }) => kind === 'action'),
     given: parts.filter(({ kind, after }) => kind === 'step' && after.length === 0),
     notes: [
-      ...(merged.length === 0 ? [] : [`left out: further requests with other values for ${someOf(merged)}`]),
-      ...(lookUps.length === 0 ? [] : [`taken for look-ups, which get no faults: ${someOf(lookUps)}`]),
+      ...(merged.length === 0 ? [] : [`left out: further requests with other values for ${shortListOf(merged)}`]),
+      ...(lookUps.length === 0 ? [] : [`taken for look-ups, which get no faults: ${shortListOf(lookUps)}`]),
     ],
   };
 }
 
 /** Returns the requests that lead from the start to an action's end. */
-export const pathTo = ({ given }: Flow, action: Part): readonly Part[] => [
+export const pathTo = ({ given }: Flow, action: FlowRequest): readonly FlowRequest[] => [
   ...given,
   ...[...action.after, action].flatMap((each) => [...each.steps, each]),
 ];
@@ -187,13 +187,13 @@ export const claimsBy = ({ actions }: Flow, changes: Changes): Claims =>
 
 /** Guesses the claims from the words of the routes. There is then one effect, by default with the name of the action that makes it. */
 export function claimsByWords({ actions }: Flow, effect: string | undefined): Claims {
-  const undoes = ({ name }: Part) => UNDOES.test(name) || ABORTS.test(name);
+  const undoes = ({ name }: FlowRequest) => UNDOES.test(name) || ABORTS.test(name);
   /** A hold begins the effect only if something decides it, and if it does not follow a payment as its confirmation. */
-  const isFirstHold = (part: Part) =>
+  const isFirstHold = (part: FlowRequest) =>
     isHold(part.template) &&
     !part.after.some(({ name }) => MAKES.test(name)) &&
     actions.some((each) => each.after.includes(part) && (COMMITS.test(each.name) || undoes(each)));
-  const isMaker = (part: Part) => (MAKES.test(part.name) || isFirstHold(part)) && !undoes(part);
+  const isMaker = (part: FlowRequest) => (MAKES.test(part.name) || isFirstHold(part)) && !undoes(part);
   const makers = actions.filter(
     (part) =>
       isMaker(part) && !actions.some((each) => isMaker(each) && each.after.includes(part) && !COMMITS.test(each.name)),
@@ -206,7 +206,7 @@ export function claimsByWords({ actions }: Flow, effect: string | undefined): Cl
     commits.find(({ name }) => /capture/i.test(name)) ??
     commits.find(({ name }) => !/confirm/i.test(name)) ??
     commits[0];
-  const stateAfter = (part: Part): State | undefined => {
+  const stateAfter = (part: FlowRequest): State | undefined => {
     if (part === maker || part === commit) return part === (commit ?? maker) ? 'stands' : 'held';
     if (commits.includes(part) && commit?.after.includes(part)) return 'held';
     return later.includes(part) && undoes(part) ? 'gone' : undefined;
@@ -219,7 +219,7 @@ export function claimsByWords({ actions }: Flow, effect: string | undefined): Cl
   );
 }
 
-export const stepOf = ({ template, keep }: Part): WrittenStep => ({
+export const stepOf = ({ template, keep }: FlowRequest): WrittenStep => ({
   ...template.written,
   ...(Object.keys(keep).length > 0 && { keep }),
 });
@@ -227,7 +227,7 @@ export const stepOf = ({ template, keep }: Part): WrittenStep => ({
 const oneOrMore = (member: string, names: readonly string[]) =>
   names.length === 0 ? {} : { [member]: names.length === 1 ? names[0] : names };
 
-function actionOf(part: Part, claims: ReadonlyMap<string, State>, hasKeys: boolean): WrittenAction {
+function actionOf(part: FlowRequest, claims: ReadonlyMap<string, State>, hasKeys: boolean): WrittenAction {
   const { after, template } = part;
   const named = (state: State) => [...claims].flatMap(([effect, to]) => (to === state ? effect : []));
   const direct = lastOf(after);

@@ -20,7 +20,7 @@ import type { Quirk } from '../../../conformance/harness/search/faults.ts';
 import { leavesOf } from '../../../conformance/io/values.ts';
 import { ABORTS, COMMITS, freeName, lastWord, PAYS, READS, UNDOES } from './words.ts';
 
-export interface Seen {
+export interface SeenRequest {
   readonly service: string;
   readonly raw: RawRequest;
   /** The `{order}` of its run. */
@@ -56,7 +56,7 @@ function presetFor(at: string, request: Request): PresetName | undefined {
 /** A server needs no `same`, since the request that causes a call says which order it is for. It needs amounts, for partial refunds. */
 export function guessFrom(
   given: Readonly<Record<string, WrittenService>>,
-  seen: readonly Seen[],
+  seen: readonly SeenRequest[],
   isServer: boolean,
 ): Guessed {
   const draft = new Draft(given, isServer);
@@ -91,7 +91,7 @@ class Draft {
     this.services = structuredClone(services);
   }
 
-  add({ service: at, raw, order }: Seen): void {
+  add({ service: at, raw, order }: SeenRequest): void {
     const service = this.services[at];
     const plain = httpRequest(raw);
     if (service === undefined) return;

@@ -7,7 +7,7 @@ import * as z from 'zod';
 import { isObject, jsonIn } from '../../../conformance/io/values.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { formOf } from '../drivers/client.ts';
-import { type Exchange, type Recording, someOf } from './exchange.ts';
+import { type RecordedExchange, type Recording, shortListOf } from './exchange.ts';
 
 /** Recorders leave out much that the format demands, so only a request's method and URL are needed. An entry without a response counts as a success. */
 const text = z.string().catch('');
@@ -98,7 +98,7 @@ function missingBodiesNote(entries: readonly Entry[]): readonly string[] {
   ];
 }
 
-function exchangeOf(entry: Entry): Exchange {
+function exchangeOf(entry: Entry): RecordedExchange {
   const [{ request, response }, { host, pathname, search }] = [entry, urlOf(entry)];
   const headers = { 'content-type': request.postData?.mimeType, ...headersOf(request.headers), host };
   const [body, text] = [Buffer.from(textOf(request.postData)), textOf(response.content)];
@@ -126,11 +126,11 @@ export function harRecording(all: readonly unknown[], wanted: string | undefined
     return refused(
       '',
       `None of its ${all.length} entries is a request that writes${wanted === undefined ? '' : ` to ${wanted}`}.`,
-      `Record a whole order, from the login to the payment.${others.length === 0 ? '' : ` Its hosts: ${someOf(others)}.`}`,
+      `Record a whole order, from the login to the payment.${others.length === 0 ? '' : ` Its hosts: ${shortListOf(others)}.`}`,
     );
   const odd = own.filter(({ request }) => !/^(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)$/i.test(request.method));
   const notes: readonly (readonly [number, string])[] = [
-    [others.length, `requests to other hosts than ${host} (--host names another): ${someOf(others)}`],
+    [others.length, `requests to other hosts than ${host} (--host names another): ${shortListOf(others)}`],
     [own.length - exchanges.length - odd.length, 'static assets, preflights and beacons'],
     [odd.length, 'requests whose method is damaged, or none of GET, POST, PUT, PATCH and DELETE'],
     [all.length - entries.length, 'entries that are no HTTP requests'],

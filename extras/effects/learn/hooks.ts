@@ -5,7 +5,7 @@
 
 import { PRESETS } from '../../../conformance/harness/mocks/presets/index.ts';
 import { HttpPort } from '../drivers/client.ts';
-import type { Session } from '../drivers/session.ts';
+import type { ClientSession } from '../drivers/session.ts';
 import type { Recording } from './exchange.ts';
 import type { Guessed } from './guess.ts';
 import type { LearnOptions } from './learner.ts';
@@ -35,7 +35,7 @@ export function foldersOf({ exchanges }: Recording): readonly string[] {
 
 /** Returns the first path to which the server responds differently than to a made-up path in the same folder. No response counts as different too. */
 export async function probe(
-  session: Session,
+  session: ClientSession,
   folders: readonly string[],
   ends: readonly string[],
 ): Promise<string | undefined> {

@@ -8,10 +8,10 @@ import { leavesOf } from '../../../conformance/io/values.ts';
 import type { ApiDocument } from './api-document.ts';
 import { fieldNamed, fieldOfNewId, type IdFields, idFieldsIn, namesOneKindOfId } from './id-fields.ts';
 import {
+  type ApiOperation,
   actionOf,
   has,
   isLater,
-  type Operation,
   parametersInPath,
   parentOf,
   shapeOf,
@@ -21,13 +21,13 @@ import { HOLDS, lastWord, MAKES, nounOf, objectOf, REGISTERS, WEBHOOK } from './
 
 /** The `later` request names, in a field outside its path, what the `earlier` one has made. */
 export interface Link extends IdFields {
-  readonly earlier: Operation;
-  readonly later: Operation;
+  readonly earlier: ApiOperation;
+  readonly later: ApiOperation;
 }
 
 /** An operation that makes an id, and the field of its response that has the id. */
 interface IdSource {
-  readonly maker: Operation;
+  readonly maker: ApiOperation;
   readonly field: string;
 }
 
@@ -41,14 +41,14 @@ export class IdMakers {
   }
 
   /** Returns the operation that makes the resource which `later` commits, aborts or deletes. */
-  makerOfSubject(later: Operation): Operation | undefined {
+  makerOfSubject(later: ApiOperation): ApiOperation | undefined {
     const [name, pathBefore] = parametersInPath(later.path).at(-1) ?? [];
     if (name === undefined || pathBefore === undefined) return this.chainTo(later).find((each) => each !== later);
     return this.makerAt(pathBefore) ?? this.sourceOf(name)?.maker;
   }
 
   /** Returns the operation, after those that it must follow although its path does not say so. */
-  chainTo(operation: Operation): readonly Operation[] {
+  chainTo(operation: ApiOperation): readonly ApiOperation[] {
     const steps = stepsBefore(
       operation,
       this.api.operations.filter((each) => !this.api.grantsAccess(each)),
@@ -60,7 +60,7 @@ export class IdMakers {
   }
 
   /** Returns at most one link: to the last of the steps whose response shows the id, or else to the first. */
-  linkOf(later: Operation, steps: readonly Operation[]): readonly Link[] {
+  linkOf(later: ApiOperation, steps: readonly ApiOperation[]): readonly Link[] {
     const clientsOwn = steps.slice(0, 1).flatMap((first) => this.api.fieldsOf(first));
     const links = steps.flatMap((earlier) => {
       const fields = idFieldsIn(this.api.fieldsOf(later), clientsOwn, leavesOf(this.api.successOf(earlier)[1]));
@@ -70,7 +70,7 @@ export class IdMakers {
   }
 
   /** Returns the operation that makes the resources of a collection. If the path is a verb, as `/capture_intent` is, that is an operation beside it. */
-  makerAt(path: string): Operation | undefined {
+  makerAt(path: string): ApiOperation | undefined {
     const beside = this.api.operations.filter(
       (each) => each.method === 'POST' && parentOf(each.path) === parentOf(path) && !isLater(lastWord(each.path)),
     );
@@ -83,7 +83,7 @@ export class IdMakers {
   }
 
   /** A collection without a POST of its own may have a verb for that, as `/deposits` has `/deposits/authorize`. */
-  private makerBelow(path: string): Operation | undefined {
+  private makerBelow(path: string): ApiOperation | undefined {
     const verbs = this.api.operations
       .filter((each) => each.method === 'POST' && shapeOf(parentOf(each.path)) === shapeOf(path))
       .filter((each) => !each.path.endsWith('}') && !isLater(lastWord(each.path)) && !this.api.grantsAccess(each));
@@ -97,7 +97,7 @@ export class IdMakers {
   sourceOf(name: string): IdSource | undefined {
     if (!namesOneKindOfId(name)) return undefined;
     if (this.sources.has(name)) return this.sources.get(name);
-    const isGivenTheId = (each: Operation): boolean =>
+    const isGivenTheId = (each: ApiOperation): boolean =>
       each.path.includes(`{${name}}`) || fieldNamed(name, this.api.fieldsOf(each)) !== undefined;
     const sources = this.api.operations
       .filter((each) => each.method === 'POST' && !isLater(actionOf(each)) && !WEBHOOK.test(each.path))
@@ -111,7 +111,7 @@ export class IdMakers {
   }
 
   /** Returns the fields of an operation's response from which the paths or the bodies of other operations take an id. */
-  fieldsTakenFrom(maker: Operation): readonly string[] {
+  fieldsTakenFrom(maker: ApiOperation): readonly string[] {
     this.idNames ??= this.namesOfAllIds();
     return this.idNames
       .filter((name) => fieldOfNewId(name, actionOf(maker), () => this.api.responseFieldsOf(maker)) !== undefined)
@@ -130,7 +130,7 @@ export class IdMakers {
   }
 
   // Finds the maker by the name of a field: `cartId` comes from `POST /carts`.
-  makerOfField(name: string, operation: Operation): Operation | undefined {
+  makerOfField(name: string, operation: ApiOperation): ApiOperation | undefined {
     const posts = this.api.operations.filter((each) => each !== operation && each.method === 'POST');
     const namesakes = posts.filter(({ path }) => !path.includes('{') && nounOf(lastWord(path)) === nounOf(name));
     /** A response without content gives no id. */

@@ -11,14 +11,14 @@ import type { WrittenService } from '../../../conformance/harness/effects-file/s
 import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { shellWord } from '../../../conformance/io/launch/shell.ts';
-import { EffectsPlayer, type PlayerOptions } from '../search/player.ts';
-import type { Run } from '../search/run.ts';
-import { type Guessed, guessFrom, type Seen } from './guess.ts';
+import type { RunSummary } from '../search/run.ts';
+import { ScheduleRunner, type ScheduleRunnerOptions } from '../search/runner.ts';
+import { type Guessed, guessFrom, type SeenRequest } from './guess.ts';
 import { freeName } from './words.ts';
 
-export type Place = Pick<PlayerOptions, 'here' | 'isContained' | 'signal'>;
+export type DraftRunPlace = Pick<ScheduleRunnerOptions, 'here' | 'isContained' | 'signal'>;
 
-export interface LearnOptions extends Place, Pick<EffectsFile, 'env' | 'passEnv' | 'allow'> {
+export interface LearnOptions extends DraftRunPlace, Pick<EffectsFile, 'env' | 'passEnv' | 'allow'> {
   readonly command: readonly string[];
   /** Variables that get the base URL of a service. */
   readonly variables: readonly string[];
@@ -26,9 +26,9 @@ export interface LearnOptions extends Place, Pick<EffectsFile, 'env' | 'passEnv'
   readonly upstreams: Readonly<Record<string, string>>;
 }
 
-export interface Playing extends Pick<PlayerOptions, 'open' | 'watcher'> {
+export interface DraftRunOptions extends Pick<ScheduleRunnerOptions, 'open' | 'watcher'> {
   readonly schedule?: FaultSchedule;
-  readonly root?: Run | undefined;
+  readonly root?: RunSummary | undefined;
 }
 
 /** The names of the user's own service in a draft. */
@@ -53,14 +53,14 @@ export function problemsIn(file: EffectsFile): readonly string[] {
 }
 
 /** Runs the program once under a draft. The result is undefined if the run was interrupted. */
-export function played(
-  place: Place,
+export function runDraft(
+  place: DraftRunPlace,
   file: EffectsFile,
-  { schedule = [], root, ...rest }: Playing,
-): Promise<Run | undefined> {
+  { schedule = [], root, ...rest }: DraftRunOptions,
+): Promise<RunSummary | undefined> {
   /** A draft is run to watch the program, and that must not happen twice because a run is tried again in real time. */
   const whyRealTime = file.clock === undefined ? 'a file is being drafted' : undefined;
-  const runner = new EffectsPlayer({ ...place, ...rest, whyRealTime, spec: { ...specOf(file), isDraft: true } });
+  const runner = new ScheduleRunner({ ...place, ...rest, whyRealTime, spec: { ...specOf(file), isDraft: true } });
   return runner.play(schedule, root).finally(() => runner.close());
 }
 
@@ -68,7 +68,7 @@ export class Learner {
   private readonly options: LearnOptions;
   private readonly isServer: boolean;
   private readonly services: Record<string, WrittenService> = {};
-  private readonly seen: Seen[] = [];
+  private readonly seen: SeenRequest[] = [];
   private runs = 0;
 
   constructor(options: LearnOptions, isServer: boolean) {
@@ -83,8 +83,8 @@ export class Learner {
   }
 
   /** Runs the draft until the providers no longer change, and returns the last run. */
-  async settled(draft: () => EffectsFile, runOptions: Playing = {}): Promise<Run | undefined> {
-    const watcher: Playing['watcher'] = {
+  async runUntilStable(draft: () => EffectsFile, runOptions: DraftRunOptions = {}): Promise<RunSummary | undefined> {
+    const watcher: DraftRunOptions['watcher'] = {
       request: (service, raw, order) => this.seen.push({ service, raw, order }),
       unknownHost: (host) => {
         const isKnown = Object.values(this.services).some((each) => each.host === host);
@@ -93,23 +93,23 @@ export class Learner {
     };
     for (;;) {
       const before = JSON.stringify(this.providers);
-      const run = await played(this.options, draft(), { ...runOptions, watcher });
+      const run = await runDraft(this.options, draft(), { ...runOptions, watcher });
       if (run === undefined || ++this.runs >= MAX_RUNS || JSON.stringify(this.providers) === before) return run;
     }
   }
 
   /** Runs the draft, and then declines each call once, because undos show only after a refusal. The `notes` of the result say what went wrong. */
-  async declined(
+  async runWithRefusals(
     draft: () => EffectsFile,
-  ): Promise<{ readonly root: Run | undefined; readonly notes: readonly string[] }> {
-    const root = await this.settled(draft);
+  ): Promise<{ readonly root: RunSummary | undefined; readonly notes: readonly string[] }> {
+    const root = await this.runUntilStable(draft);
     if (root?.unjudged !== null || root.harms.length > 0) {
       const why = root?.unjudged ?? `${root?.harms[0]?.harm}: ${root?.harms[0]?.cause}`;
       return { root, notes: [`the program does not succeed against this draft yet: ${why}`] };
     }
     const notes: string[] = [];
     for (const { id } of root.points.filter(({ faults }) => faults.includes('refused'))) {
-      const run = await this.settled(draft, { schedule: [{ at: id, fault: 'refused' }], root });
+      const run = await this.runUntilStable(draft, { schedule: [{ at: id, fault: 'refused' }], root });
       notes.push(...(run?.harms.map(({ harm }) => `after a refusal of ${id}, ${harm}`) ?? []));
     }
     return { root, notes };

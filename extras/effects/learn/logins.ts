@@ -3,7 +3,7 @@
  * cookies and the tokens must not get into a draft. A request's *word* says what it does, and is usually the last word of its path.
  */
 import { decoded } from '../../../model/lenient.ts';
-import type { Exchange } from './exchange.ts';
+import type { RecordedExchange } from './exchange.ts';
 import { LOGS_IN, MAKES } from './words.ts';
 
 export const PASSWORD = /pass(w|phrase|code|\d*$)|pwd|(^|[_-])pw\d*$/i;
@@ -17,12 +17,12 @@ const SHOPPING = new RegExp(`${MAKES.source}|cart|basket|order|item`, 'i');
 export const isHarmless = (field: string, text: string): boolean =>
   HARMLESS_FIELD.test(field) || /^(true|false|on|off|[01])$/.test(text);
 
-const tokenOf = ({ request }: Exchange) => request.headers.authorization?.replace(/^\w+ +/, '') ?? [];
-const cookiesSetBy = ({ answer }: Exchange): readonly string[] =>
+const tokenOf = ({ request }: RecordedExchange) => request.headers.authorization?.replace(/^\w+ +/, '') ?? [];
+const cookiesSetBy = ({ answer }: RecordedExchange): readonly string[] =>
   [answer.headers?.['set-cookie'] ?? []].flat().map((line) => line.replace(/;.*/s, ''));
 
 /** Returns the values of all cookies and of `Authorization`. Short ones are left out, since they would be in other values by chance. */
-export function credentialsIn(exchanges: readonly Exchange[]): readonly string[] {
+export function credentialsIn(exchanges: readonly RecordedExchange[]): readonly string[] {
   const pairs = exchanges.flatMap((each) => [
     ...(each.request.headers.cookie?.split(';') ?? []),
     ...cookiesSetBy(each),
@@ -36,7 +36,7 @@ export function credentialsIn(exchanges: readonly Exchange[]): readonly string[]
  * too, so a request with a word of shopping is none. A cookie that is renewed counts only at the first write, since some servers renew it at each.
  */
 export function isLogin(
-  exchange: Exchange,
+  exchange: RecordedExchange,
   word: string,
   isWrite: boolean,
   tokens: readonly string[],

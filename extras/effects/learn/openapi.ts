@@ -9,10 +9,10 @@ import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { formOf } from '../drivers/client.ts';
 import { ApiDocument } from './api-document.ts';
 import { chosenOperations } from './chosen-operations.ts';
-import { type Exchange, type Recording, someOf } from './exchange.ts';
+import { type RecordedExchange, type Recording, shortListOf } from './exchange.ts';
 import { IdMakers, type Link } from './id-makers.ts';
 import { AMOUNT } from './leaves.ts';
-import { actionOf, has, isLater, type Node, type Operation, parentOf, shapeOf } from './operations.ts';
+import { type ApiOperation, actionOf, has, isLater, type Node, parentOf, shapeOf } from './operations.ts';
 import { listOf, Schemas } from './schemas.ts';
 import { ABORTS, COMMITS, ENVELOPE, HOLDS, MAKES, REGISTERS, UNDOES, WEBHOOK } from './words.ts';
 
@@ -42,10 +42,10 @@ export function openApiRecording(document: Node): Parsed<Recording> {
     hooks: api.operations.filter(({ path }) => WEBHOOK.test(path)).map(({ base, path }) => `${base}${path}`),
     notes: [
       "the values and the order of the requests are made up from the document's examples and schemas",
-      ...(left.length === 0 ? [] : [`left out (${left.length}): ${someOf(left)}`]),
+      ...(left.length === 0 ? [] : [`left out (${left.length}): ${shortListOf(left)}`]),
       ...(client.schemas.unresolved.length === 0
         ? []
-        : [`these references were not followed: ${someOf(client.schemas.unresolved)}`]),
+        : [`these references were not followed: ${shortListOf(client.schemas.unresolved)}`]),
     ],
   });
 }
@@ -54,15 +54,15 @@ export function openApiRecording(document: Node): Parsed<Recording> {
 class MadeUpClient {
   readonly api: ApiDocument;
   readonly makers: IdMakers;
-  readonly exchanges: Exchange[] = [];
-  readonly sent = new Set<Operation>();
+  readonly exchanges: RecordedExchange[] = [];
+  readonly sent = new Set<ApiOperation>();
   readonly schemas: Schemas;
   private readonly document: Node;
   /** The ids of the present order, by the operation that has made each. */
-  private readonly ids = new Map<Operation, string>();
+  private readonly ids = new Map<ApiOperation, string>();
   private readonly pathValues = new Map<string, string>();
   /** The made-up responses of the present order. */
-  private readonly responses = new Map<Operation, unknown>();
+  private readonly responses = new Map<ApiOperation, unknown>();
   private links: readonly Link[] = [];
   private isLoggingIn = false;
   private isLoggedIn = false;
@@ -92,13 +92,13 @@ class MadeUpClient {
    * Makes up one order that ends with this operation. What the operation undoes or commits is made first, by an operation on the same resource. Then that
    * resource is read.
    */
-  order(operation: Operation): void {
+  order(operation: ApiOperation): void {
     this.ids.clear();
     this.responses.clear();
     this.amount = Infinity;
     this.orderBegins = this.exchanges.length;
     const needsMaker = (has(UNDOES)(operation) || has(COMMITS)(operation)) && operation.path.includes('{');
-    const resourceOf = ({ path }: Operation) =>
+    const resourceOf = ({ path }: ApiOperation) =>
       (path.endsWith('}') ? this.makers.makerAt(parentOf(path))?.path : undefined) ?? parentOf(path);
     const siblings = this.api.operations.filter(
       (each) => each !== operation && each.method === 'POST' && resourceOf(each) === resourceOf(operation),
@@ -136,7 +136,7 @@ class MadeUpClient {
   }
 
   /** Makes up the request and the response of an operation, and returns the id of what it makes. */
-  private send(operation: Operation): string {
+  private send(operation: ApiOperation): string {
     const { method, base, path, node, parameters } = operation;
     const id = `made-up-${this.exchanges.length}-${this.ids.size}`;
     this.ids.set(operation, id);
@@ -172,7 +172,8 @@ class MadeUpClient {
     const json =
       fields.length > 0
         ? Object.fromEntries(fields)
-        : media && this.withBoundedAmount(withLinkedId(this.withIds(this.sampleOfBody(operation, media), operation)), operation);
+        : media &&
+          this.withBoundedAmount(withLinkedId(this.withIds(this.sampleOfBody(operation, media), operation)), operation);
     const isForm = fields.length > 0 || /form/.test(type);
     const body = json === undefined ? '' : isForm ? String(formOf(json)) : JSON.stringify(json);
     const sentIn = (place: string) => [
@@ -212,7 +213,7 @@ class MadeUpClient {
   }
 
   /** Lowers the amount of a capture or a refund to what was paid, since the examples of two operations know nothing of each other. */
-  private withBoundedAmount(json: unknown, operation: Operation): unknown {
+  private withBoundedAmount(json: unknown, operation: ApiOperation): unknown {
     const [name, value] =
       leavesOf(json).find(
         ([each, is]) => AMOUNT.test(each) && !/\b\d+\b/.test(each) && is !== true && Number(is) > 0,
@@ -224,13 +225,13 @@ class MadeUpClient {
     return json;
   }
 
-  private sampleOfBody({ choice }: Operation, media: Node): unknown {
+  private sampleOfBody({ choice }: ApiOperation, media: Node): unknown {
     const sample = this.schemas.sample(choice?.body ?? media, '', true);
     return choice === undefined ? sample : withField(sample, [choice.field], choice.value);
   }
 
   /** Fills in the ids of a body. A field such as `cartId` names a resource that another operation makes. Nothing can be made before the login. */
-  private withIds(json: unknown, operation: Operation): unknown {
+  private withIds(json: unknown, operation: ApiOperation): unknown {
     if (!isObject(json) || Array.isArray(json) || this.isLoggingIn) return json;
     const isLinkedToEarlierStep = this.links.some(({ later }) => later === operation);
     return Object.fromEntries(
@@ -244,7 +245,7 @@ class MadeUpClient {
   }
 
   /** Makes up the response. For a write it has only ids, of which the main one is `id`, in the field from which a later request most likely takes it. */
-  private answerOf(operation: Operation, id: string): Exchange['answer'] {
+  private answerOf(operation: ApiOperation, id: string): RecordedExchange['answer'] {
     const [code, sample] = this.api.successOf(operation);
     const below = this.api.operations
       .find(({ path }) => path.startsWith(`${operation.path}/{`))

@@ -6,7 +6,7 @@ import { ABORTS, COMMITS, HOLDS, lastWord, MAKES, UNDOES } from './words.ts';
 
 export type Node = Readonly<Record<string, unknown>>;
 
-export interface Operation {
+export interface ApiOperation {
   readonly method: string;
   readonly path: string;
   /** The path of the operation's server, such as `/api/v1`. */
@@ -35,18 +35,18 @@ export const parametersInPath = (path: string): readonly (readonly [name: string
   [...path.matchAll(/\{([^}]*)\}/g)].map((match) => [match[1] ?? '', path.slice(0, match.index)]);
 
 /** Returns the word that says what an operation does. */
-export const actionOf = ({ choice, path }: Operation): string => choice?.word ?? lastWord(path);
+export const actionOf = ({ choice, path }: ApiOperation): string => choice?.word ?? lastWord(path);
 
 export const has =
   (words: RegExp) =>
-  (operation: Operation): boolean =>
+  (operation: ApiOperation): boolean =>
     words.test(actionOf(operation));
 
 /** Whether the word is that of a request which commits, aborts or undoes an earlier one. */
 export const isLater = (word: string): boolean => [COMMITS, UNDOES, ABORTS].some((words) => words.test(word));
 
 /** Returns what must be sent before an operation such as `POST /capture`, whose path has no parameter. Those operations lie beside it, or above it. */
-export function stepsBefore(operation: Operation, all: readonly Operation[]): readonly Operation[] {
+export function stepsBefore(operation: ApiOperation, all: readonly ApiOperation[]): readonly ApiOperation[] {
   if (!isLater(actionOf(operation)) || operation.path.includes('{')) return [];
   const folder = parentOf(operation.path);
   const near = all.filter(({ method, path }) => method === 'POST' && [path, parentOf(path)].includes(folder));

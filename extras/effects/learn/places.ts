@@ -5,7 +5,7 @@
 
 import { SOURCE } from '../../../conformance/harness/effects-file/flow-schema.ts';
 import { leavesOf } from '../../../conformance/io/values.ts';
-import type { Answer } from '../drivers/client.ts';
+import type { ServerResponseData } from '../drivers/client.ts';
 import { valueAt } from '../drivers/customer.ts';
 import { Substrings } from './text-index.ts';
 
@@ -21,13 +21,13 @@ function patternsIn(whole: string, text: string, secrets: Substrings): readonly 
 
 /** The places of one response. Every value of every later request is looked up here, so the response is read only once. */
 export class Places {
-  private readonly answer: Answer;
+  private readonly answer: ServerResponseData;
   private readonly secrets: Substrings;
   private readonly leaves = new Map<string, string[]>();
   private readonly headers: readonly (readonly [name: string, lines: string])[];
 
   /** No pattern will have a part of the `secrets` in it. */
-  constructor(answer: Answer, secrets = new Substrings()) {
+  constructor(answer: ServerResponseData, secrets = new Substrings()) {
     this.secrets = secrets;
     this.answer = answer;
     for (const [name, value] of leavesOf(answer.json))

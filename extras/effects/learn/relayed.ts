@@ -10,13 +10,17 @@ import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { PRESETS } from '../../../conformance/harness/mocks/presets/index.ts';
 import { fieldOf, jsonIn, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
 
-export type Signs = Pick<WrittenAction, 'failed' | 'pending'>;
+export type RelayedMatchers = Pick<WrittenAction, 'failed' | 'pending'>;
 
 /**
  * Returns the matchers for the response `json`, given the `calls` that the server made meanwhile. There are none if the response has any value of the server's
  * own, since that may claim more.
  */
-export function relayedSigns(json: unknown, calls: readonly CallEvent[], services: readonly Service[]): Signs {
+export function relayedMatchers(
+  json: unknown,
+  calls: readonly CallEvent[],
+  services: readonly Service[],
+): RelayedMatchers {
   const source = calls.findLast(({ text = '' }) => {
     const given = jsonIn(text);
     return leavesOf(json).every(([name, value]) => fieldOf(given, name) === value);

@@ -6,7 +6,7 @@
 import { FORMAT } from '../../../conformance/harness/effects-file/schema.ts';
 import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import type { Run } from '../search/run.ts';
+import type { RunSummary } from '../search/run.ts';
 import { withClock } from './clock.ts';
 import { commandOf, Learner, type LearnOptions, problemsIn, SCRIPT, settingsOf } from './learner.ts';
 
@@ -24,8 +24,8 @@ export async function learnScript(options: LearnOptions): Promise<Parsed<Effects
       effects,
     };
   };
-  const { root, notes } = await learner.declined(draft);
-  const again = await learner.settled(draft);
+  const { root, notes } = await learner.runWithRefusals(draft);
+  const again = await learner.runUntilStable(draft);
   const file = draft();
   if (Object.keys(file.effects).length === 0)
     return refused(
@@ -33,7 +33,7 @@ export async function learnScript(options: LearnOptions): Promise<Parsed<Effects
       `${root?.unjudged ?? 'the program made no call that writes'}`,
       'If it takes the URL of a service from a variable, name that: --url SEATS_URL. Other variables: --env, --pass-env. If it is a server, give it as --serve COMMAND.',
     );
-  const callsOf = (run: Run | undefined) => String(run?.points.map(({ call }) => call).sort());
+  const callsOf = (run: RunSummary | undefined) => String(run?.points.map(({ call }) => call).sort());
   const guessed = [
     ...(file.guessed ?? []),
     'exit code 0 means done and 1 failed with nothing left; after any other the program is run again',

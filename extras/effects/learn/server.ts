@@ -9,14 +9,14 @@ import { FORMAT } from '../../../conformance/harness/effects-file/schema.ts';
 import type { EffectsFile, WrittenOwnService } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { bookOf } from './books.ts';
-import { withoutValues } from './client.ts';
+import { withoutSecretValues } from './client.ts';
 import { withClock } from './clock.ts';
 import type { Recording } from './exchange.ts';
 import { claimsBy, claimsByWords } from './flow.ts';
 import type { Guessed } from './guess.ts';
 import { foldersOf, probe, usualHooks, withWebhook } from './hooks.ts';
-import { commandOf, Learner, type LearnOptions, played, problemsIn, SERVER, settingsOf } from './learner.ts';
-import { membersOf, type Runner, rehearsed, type Sketch, sketchOf, tried, watched } from './sketch.ts';
+import { commandOf, Learner, type LearnOptions, problemsIn, runDraft, SERVER, settingsOf } from './learner.ts';
+import { fileFieldsOf, type Runner, recordClient, rehearsed, type Sketch, sketchOf, tryWork } from './sketch.ts';
 import { MAILS } from './words.ts';
 
 export interface ServerOptions extends LearnOptions {
@@ -36,7 +36,7 @@ const NO_BOOKS = {
 
 /** Writes the file. What the actions claim comes from their changes at providers if there were any, and otherwise from their words. */
 function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: WrittenOwnService): EffectsFile {
-  const { templates, flow, changes, samples, signs } = sketch;
+  const { templates, flow, changes, samples, matchers: signs } = sketch;
   const hasProviderChanges = [...changes.values()].flat().length > 0;
   const claims = hasProviderChanges ? claimsBy(flow, changes) : claimsByWords(flow, Object.keys(effects)[0]);
   const claimed = [...new Set([...claims.values()].flatMap((each) => [...each.keys()]))];
@@ -50,7 +50,7 @@ function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: 
   const optionalEffects = Object.keys(effects).filter(
     (name) => !claimed.includes(name) || (MAILS.test(name) && claimed.length > 1),
   );
-  const { serve: server, ...members } = membersOf(sketch, claims, {
+  const { serve: server, ...members } = fileFieldsOf(sketch, claims, {
     serve,
     ...(Object.keys(books).length > 0 && { books }),
   });
@@ -122,12 +122,12 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
       env: { ...Object.fromEntries(secrets), ...env },
     };
   };
-  const run: Runner = (members, open) => learner.settled(() => withSettings(members), { open });
+  const run: Runner = (members, open) => learner.runUntilStable(() => withSettings(members), { open });
   let isUp = false;
   /** The probes bypass the learner, since what such requests make the server call says nothing about its providers. */
   const lookForHook = (folders: readonly string[], ends: readonly string[]) =>
-    tried(
-      (members, open) => played(options, withSettings(members), { open }),
+    tryWork(
+      (members, open) => runDraft(options, withSettings(members), { open }),
       {},
       async (session) => {
         isUp = true;
@@ -145,7 +145,7 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
       );
   }
   const recording =
-    options.recording === undefined ? await watched(run, commandOf(options)) : parsed(options.recording);
+    options.recording === undefined ? await recordClient(run, commandOf(options)) : parsed(options.recording);
   if (!recording.ok) return recording;
   if (isRun && hook === undefined)
     await lookForHook(foldersOf(recording.value), usualHooks(Object.keys(learner.providers.services)));
@@ -158,7 +158,7 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
   const draft = () => fileOf(sketch, providers(), serve);
   const { notes } =
     isRun && sketch.doubts.length === 0
-      ? await learner.declined(() => withSettings({ ...draft(), env: secrets }))
+      ? await learner.runWithRefusals(() => withSettings({ ...draft(), env: secrets }))
       : { notes: [] };
   const unfound = isRun
     ? ['the server called no provider; if it takes the URL of one from a variable, name that with --url']
@@ -175,6 +175,6 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
     ...notes,
     ...problemsIn(file),
   ];
-  const whole = { ...file, guessed: guessed.map((line) => withoutValues(line, secrets)) };
+  const whole = { ...file, guessed: guessed.map((line) => withoutSecretValues(line, secrets)) };
   return parsed(isRun ? await withClock(options, whole, secrets) : whole);
 }

@@ -6,10 +6,10 @@ import { isDeepStrictEqual } from 'node:util';
 import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { isObject, leavesOf, placeholdersIn } from '../../../conformance/io/values.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import type { Run } from '../search/run.ts';
+import type { RunSummary } from '../search/run.ts';
+import { driverOfWork, type Rehearsal, rehearse, type Work, watch } from './draft-runs.ts';
 import type { Recording } from './exchange.ts';
-import { type Claims, type Flow, flowOf, isAboutThing, pathTo, stepOf, writtenFlow } from './flow.ts';
-import { playOf, type Rehearsal, rehearse, type Work, watch } from './plays.ts';
+import { type Claims, type Flow, flowOf, isAboutResource, pathTo, stepOf, writtenFlow } from './flow.ts';
 import { type Given, OWN_NAMES, type OwnNames, type Templates, templatesOf } from './templates.ts';
 
 export interface Sketch extends Rehearsal {
@@ -20,15 +20,18 @@ export interface Sketch extends Rehearsal {
 }
 
 /** Runs the server once, under a file that has these fields too. `open` makes the driver of the run. */
-export type Runner = (members: Partial<EffectsFile>, open: ReturnType<typeof playOf>) => Promise<Run | undefined>;
+export type Runner = (
+  members: Partial<EffectsFile>,
+  open: ReturnType<typeof driverOfWork>,
+) => Promise<RunSummary | undefined>;
 
 /** Does the work in one run. Returns why it could not be done, or null if it could. */
-export const tried = async (run: Runner, members: Partial<EffectsFile>, work: Work): Promise<string | null> =>
-  ((await run(members, playOf(work))) ?? { unjudged: 'it was interrupted' }).unjudged;
+export const tryWork = async (run: Runner, members: Partial<EffectsFile>, work: Work): Promise<string | null> =>
+  ((await run(members, driverOfWork(work))) ?? { unjudged: 'it was interrupted' }).unjudged;
 
-export async function watched(run: Runner, command: string): Promise<Parsed<Recording>> {
+export async function recordClient(run: Runner, command: string): Promise<Parsed<Recording>> {
   let recording: Recording | undefined;
-  const why = await tried(run, {}, async (session) => {
+  const why = await tryWork(run, {}, async (session) => {
     recording = { exchanges: await watch(session, command), notes: [], order: session.context.order };
   });
   const remedy =
@@ -41,7 +44,7 @@ export async function watched(run: Runner, command: string): Promise<Parsed<Reco
 
 const MAX_READS = 8;
 
-export const readsOf = ({ parts }: Flow) => parts.filter((part) => part.kind === 'read' && isAboutThing(part));
+export const readsOf = ({ parts }: Flow) => parts.filter((part) => part.kind === 'read' && isAboutResource(part));
 
 function doubtsAbout(flow: Flow): readonly string[] {
   const sent = flow.parts.filter(({ kind }) => kind !== 'read');
@@ -71,7 +74,7 @@ export function sketchOf(recording: Recording, own: OwnNames, file: Given): Sket
     done: after,
     json: template.answer.json,
   }));
-  return { templates, flow, changes: new Map(), signs: new Map(), samples, doubts: doubtsAbout(flow) };
+  return { templates, flow, changes: new Map(), matchers: new Map(), samples, doubts: doubtsAbout(flow) };
 }
 
 /**
@@ -87,12 +90,12 @@ export async function rehearsed(run: Runner, recording: Recording, file: Given):
     const reads = [
       ...new Map(readsOf(flow).map(({ template }) => [JSON.stringify(template.written), template])).values(),
     ];
-    const found: Rehearsal = { changes: new Map(), signs: new Map(), samples: [] };
+    const found: Rehearsal = { changes: new Map(), matchers: new Map(), samples: [] };
     const failures = new Set<string>();
     for (const last of flow.actions.filter((action) => !flow.actions.some(({ after }) => after.includes(action)))) {
       const path = pathTo(flow, last);
       const members = { key, keyForm, env: secrets, given: path.map(stepOf) };
-      const why = await tried(run, members, (session) => rehearse(session, path, reads.slice(0, MAX_READS), found));
+      const why = await tryWork(run, members, (session) => rehearse(session, path, reads.slice(0, MAX_READS), found));
       if (why !== null) failures.add(`when the harness sent the requests by itself, ${why}`);
     }
     /** A step that has turned out to have an effect is an action. */
@@ -105,7 +108,7 @@ export async function rehearsed(run: Runner, recording: Recording, file: Given):
 }
 
 /** Returns the fields of the effects file. A header that all actions have moves to the server, `serve`, where books and invariants get it too. */
-export function membersOf(
+export function fileFieldsOf(
   { templates: { key, keyForm }, flow }: Sketch,
   claims: Claims,
   file: Pick<Given, 'serve'> & Pick<EffectsFile, 'books'>,

@@ -8,14 +8,14 @@ import type { WrittenAction } from '../../../conformance/harness/effects-file/fl
 import type { EffectsFile, WrittenOwnService } from '../../../conformance/harness/effects-file/system-schema.ts';
 import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
 import { isObject, jsonIn, pointedAt } from '../../../conformance/io/values.ts';
-import type { Answer } from '../drivers/client.ts';
-import { type Exchange, type Recording, someOf } from './exchange.ts';
+import type { ServerResponseData } from '../drivers/client.ts';
+import { type RecordedExchange, type Recording, shortListOf } from './exchange.ts';
 import { AUTOMATIC, DIGEST, HIDDEN, ID, ORDER, PERSON, SECRET, SIGNATURE, USUAL_TYPE, UUID } from './fields.ts';
 import { credentialsIn, isHarmless, isLogin, PASSWORD } from './logins.ts';
 import { madeUpFor } from './personal-data.ts';
 import { Places } from './places.ts';
 import { Substrings } from './text-index.ts';
-import { isTelling, Names, Responses, type Value, Values } from './values.ts';
+import { isDistinctive, Names, Responses, type Value, Values } from './values.ts';
 import { isLookUp, LOGS_IN, lastWord, nounOf, REGISTERS, RETURNS, ROW_ID, WARES, wordOf } from './words.ts';
 
 export interface Template {
@@ -30,7 +30,7 @@ export interface Template {
   /** True if the user's file has an action of this name. */
   readonly isNamed: boolean;
   readonly hasEffect: boolean;
-  readonly answer: Answer;
+  readonly answer: ServerResponseData;
   readonly places: Places;
   /** The number of the client's session in which the request was sent. */
   readonly session: number;
@@ -76,7 +76,7 @@ export function templatesOf(recording: Recording, own: OwnNames, file: Given): T
   const needed = new Set<Value>();
   for (const { isWrite, hasEffect, uses, gives } of all.toReversed()) {
     gives.splice(0, gives.length, ...gives.filter((value) => needed.has(value)));
-    if (isWrite || hasEffect || gives.length > 0 || [...uses].some(({ isThing }) => isThing))
+    if (isWrite || hasEffect || gives.length > 0 || [...uses].some(({ namesResource: isThing }) => isThing))
       for (const value of uses) needed.add(value);
   }
   return { all, secrets, notes, ...(key && { key }), ...(keyForm && { keyForm }) };
@@ -125,13 +125,13 @@ class Generalizer {
     this.credentialIndex = new Substrings(credentialsIn(exchanges));
     const failed = exchanges.map((exchange) => this.add(exchange)).filter((word) => word !== undefined);
     if (failed.length > 0)
-      this.notes.push(`left out (${failed.length}): writes that got no success: ${someOf(failed)}`);
+      this.notes.push(`left out (${failed.length}): writes that got no success: ${shortListOf(failed)}`);
     if (this.personalFields?.length)
-      this.notes.push(`personal data was replaced by made-up values: ${someOf(this.personalFields)}`);
+      this.notes.push(`personal data was replaced by made-up values: ${shortListOf(this.personalFields)}`);
   }
 
   /** Adds the template of an exchange that has succeeded. Returns the word of a write that has failed. */
-  private add(exchange: Exchange): string | undefined {
+  private add(exchange: RecordedExchange): string | undefined {
     const { request, answer, isFirst, hasEffect = false } = exchange;
     const { method, url, headers } = request;
     const [path = '', search = ''] = url.split(/\?(.*)/s);
@@ -142,7 +142,7 @@ class Generalizer {
     const isTaken = (text: string) =>
       this.values.withText(text).length > 0 || this.credentialIndex.within(text).includes(text);
     const parts = path.split(/;[^/]*|\//);
-    const plain = parts.filter((each) => !isTelling(each) && !isTaken(each));
+    const plain = parts.filter((each) => !isDistinctive(each) && !isTaken(each));
     const last = lastWord(plain.join('/').replace(/\.\w+$/, ''));
     const hasId = parts.some((each) => each !== '' && (!plain.includes(each) || /^\d+$/.test(each)));
     const word = field ?? wordOf({ method, last, hasId }, json);
@@ -247,7 +247,7 @@ class Generalizer {
     const [, scheme = '', rest = ''] = /^((?:Bearer|Basic|Token) )?(.*)$/is.exec(value) ?? [];
     const plain = String(this.scalar(rest, name, this.current.isLogin && !/version|agent|requested-with/.test(name)));
     const template =
-      plain === rest && isTelling(rest) && !/version|agent/.test(name) ? this.use(this.secret(rest, name)) : plain;
+      plain === rest && isDistinctive(rest) && !/version|agent/.test(name) ? this.use(this.secret(rest, name)) : plain;
     const before = this.all.findLast(({ written }) => written.headers?.[name])?.written.headers?.[name];
     const isComputed =
       (before?.startsWith('{env.') === true && before !== template) || (DIGEST.test(rest) && !name.endsWith('key'));
@@ -290,12 +290,17 @@ class Generalizer {
   }
 
   /** Returns a value, or the placeholder that replaces it. The `field` of a segment of the path is a slash and the segment before it. */
-  private scalar(value: string | number, field: string, isOfLogin = this.current.isLogin, path = field): string | number {
+  private scalar(
+    value: string | number,
+    field: string,
+    isOfLogin = this.current.isLogin,
+    path = field,
+  ): string | number {
     const text = String(value);
     if (text === '') return text;
     const isName = field.startsWith('/') || ID.test(field) || ORDER.test(nounOf(field));
-    const isClear = isTelling(text) || isName || /\D../.test(text);
-    const known = this.values.withText(text).find((each) => (each.keep === undefined ? isClear : isTelling(text)));
+    const isClear = isDistinctive(text) || isName || /\D../.test(text);
+    const known = this.values.withText(text).find((each) => (each.keep === undefined ? isClear : isDistinctive(text)));
     const found = known ?? this.kept(text, field, isName) ?? this.own(value, field) ?? this.personal(text, field, path);
     const keepsType = typeof value === 'number' && found?.origin.startsWith('personal') === true;
     if (found !== undefined) return keepsType ? Number(found.placeholder) || 0 : this.use(found);
@@ -322,8 +327,8 @@ class Generalizer {
    * speak of the same kind of resource.
    */
   private kept(text: string, field: string, isName: boolean): Value | undefined {
-    const isSure = isTelling(text) ? !this.literals.has(text) : SECRET.test(field) && text.length > 3;
-    if (!isSure && (!isName || isTelling(text))) return undefined;
+    const isSure = isDistinctive(text) ? !this.literals.has(text) : SECRET.test(field) && text.length > 3;
+    if (!isSure && (!isName || isDistinctive(text))) return undefined;
     const noun = nounOf(field.replace(/^\/|^x-/, '')).replace(/^id$/, '');
     for (const template of this.responses.mayHave(text)) {
       const { word, written, places, isWrite, gives } = template;
@@ -338,7 +343,7 @@ class Generalizer {
       const origin = JSON.stringify([written.call, word, source, isThing ? null : written]);
       const value = this.values.add(text, origin, () => {
         const name = this.values.takeName(wanted).replace(/^(order|id)-2$/, '$1Id');
-        return { placeholder: `{${name}}`, isThing, keep: { [name]: source } };
+        return { placeholder: `{${name}}`, namesResource: isThing, keep: { [name]: source } };
       });
       if (!gives.includes(value)) gives.push(value);
       return value;
@@ -351,7 +356,7 @@ class Generalizer {
     const [text, noun, { word }] = [String(value), nounOf(field.replace('/', '')), this.current];
     const isRegistering = REGISTERS.test(word);
     if (PASSWORD.test(field) && isRegistering)
-      return this.values.add(text, 'password', () => ({ placeholder: MADE_UP_PASSWORD, isThing: false }));
+      return this.values.add(text, 'password', () => ({ placeholder: MADE_UP_PASSWORD, namesResource: false }));
     const isGiven = this.order !== undefined && text.includes(this.order);
     const isOrder = ORDER.test(noun) && (UUID.test(text) || (this.ownNames !== 'none' && /\d/.test(text)));
     const isPerson =
@@ -369,7 +374,7 @@ class Generalizer {
         : text.includes('@')
           ? `${name}@example.test`
           : name;
-    return this.values.add(text, origin, () => ({ placeholder, isThing: !isPerson }));
+    return this.values.add(text, origin, () => ({ placeholder, namesResource: !isPerson }));
   }
 
   /** Replaces personal data by a made-up value. A login needs the real value, so there it becomes a variable. */
@@ -379,7 +384,7 @@ class Generalizer {
     if (this.current.isLogin && !REGISTERS.test(this.current.word)) return this.secret(text, field);
     if (placeholder.length > 20 && HIDDEN.test(text)) return this.secret(text, field);
     this.personalFields?.push(field.replace(/^\//, ''));
-    return this.values.add(text, `personal ${placeholder}`, () => ({ placeholder, isThing: false }));
+    return this.values.add(text, `personal ${placeholder}`, () => ({ placeholder, namesResource: false }));
   }
 
   private secret(text: string, field: string): Value {
@@ -388,6 +393,6 @@ class Generalizer {
     const name = this.variables.get(text) ?? this.variableNames.take(base.replace(/\W/g, '_')).replace('-', '_');
     this.variables.set(text, name);
     this.secrets[name] = text;
-    return this.values.add(text, `secret ${name}`, () => ({ placeholder: `{env.${name}}`, isThing: false }));
+    return this.values.add(text, `secret ${name}`, () => ({ placeholder: `{env.${name}}`, namesResource: false }));
   }
 }

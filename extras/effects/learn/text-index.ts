@@ -4,7 +4,7 @@
  */
 
 /** Adds the item to the list under the key. */
-export function file<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+export function appendUnder<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
   const list = lists.get(key);
   if (list === undefined) lists.set(key, [item]);
   else list.push(item);
@@ -48,7 +48,7 @@ export class WordIndex<Item> {
   private readonly itemsByWord = new Map<string, Item[]>();
 
   add(item: Item, text: string): void {
-    for (const word of new Set(wordsIn(text))) file(this.itemsByWord, word, item);
+    for (const word of new Set(wordsIn(text))) appendUnder(this.itemsByWord, word, item);
   }
 
   /** Returns the items that have the rarest word of the text, in the order in which they were added. */

@@ -4,7 +4,7 @@
  */
 import { BUILT_IN } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Places } from './places.ts';
-import { file, Substrings, WordIndex } from './text-index.ts';
+import { appendUnder, Substrings, WordIndex } from './text-index.ts';
 import { freeName } from './words.ts';
 
 export interface Value {
@@ -16,7 +16,7 @@ export interface Value {
    */
   readonly origin: string;
   /** True if the value names an order or a part of one, unlike a token or a product. */
-  readonly isThing: boolean;
+  readonly namesResource: boolean;
   /** If the value is kept from a response: its name, and its place there. */
   readonly keep?: Readonly<Record<string, string>>;
 }
@@ -27,12 +27,12 @@ export type Meaning = Omit<Value, 'text' | 'origin'>;
  * Whether the text is unlikely to be in two places by chance: a mix of six or more letters and digits, a long number, or a long string that is no plain word. A
  * date never counts.
  */
-export const isTelling = (text: string): boolean =>
+export const isDistinctive = (text: string): boolean =>
   /^(?=.*\d)(?=.*[A-Za-z])[^\s]{6,}$|^\d{9,}$|^(?![a-z_-]+$)\S{20,}$/.test(text) && !/^\d{4}-\d\d-\d\d/.test(text);
 
 /** Whether the value is replaced also where it is only a part of a text. */
 const isReplacedInTexts = ({ text, origin }: Value): boolean =>
-  text.length >= 6 && (isTelling(text) || /^(secret|personal) /.test(origin));
+  text.length >= 6 && (isDistinctive(text) || /^(secret|personal) /.test(origin));
 
 export class Values {
   private readonly byText = new Map<string, Value[]>();
@@ -69,8 +69,8 @@ export class Values {
     if (same !== undefined) return same;
     const twin = this.apart.has(origin) ? undefined : this.byOrigin.get(origin)?.[0];
     const value = { ...(twin ?? meaning()), text, origin };
-    file(this.byText, text, value);
-    file(this.byOrigin, origin, value);
+    appendUnder(this.byText, text, value);
+    appendUnder(this.byOrigin, origin, value);
     if (isReplacedInTexts(value)) this.replacedInTexts.add(text);
     return value;
   }

@@ -98,7 +98,7 @@ export interface Endpoint {
 }
 
 /** Whether the last word of a path says that a request makes an order, a payment or the like. */
-export const makesThing = (last: string): boolean => MAKES.test(last) || /^orders?$/.test(last);
+export const makesResource = (last: string): boolean => MAKES.test(last) || /^orders?$/.test(last);
 
 /** `POST /appointments` adds a resource, whereas `POST /events` and `POST /status` are about one that exists. */
 function addsToCollection({ method, last, hasId }: Endpoint): boolean {
@@ -114,8 +114,8 @@ export function isActionInBody(endpoint: Endpoint, field: string, value: unknown
   const isWord = typeof value === 'string' && /^[a-z][a-z_-]{2,29}$/i.test(value);
   /** A new order may begin in the state `confirmed`, and a new booking may be of the type `refundable`. */
   const describesNewResource = NAMES_STATE.test(field)
-    ? makesThing(last) || addsToCollection(endpoint)
-    : makesThing(last) && /type$/i.test(field);
+    ? makesResource(last) || addsToCollection(endpoint)
+    : makesResource(last) && /type$/i.test(field);
   return isWord && decides(value) && NAMES_ACTION.test(field) && !describesNewResource;
 }
 

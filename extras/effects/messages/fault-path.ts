@@ -19,10 +19,10 @@ import {
 } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
-import type { Time, Wait } from '../clock/time.ts';
+import type { DelayKind, Time } from '../clock/time.ts';
 import type { OutageLimits } from '../file/outages.ts';
 import type { Instance } from '../sandbox/instance.ts';
-import type { Arrival, Message, Transport } from './message.ts';
+import type { InterceptedMessage, PendingMessage, Transport } from './message.ts';
 
 /** `FaultPath` needs these parts of the current run. `time` injects the fault `time-passes`, and is undefined without a virtual clock. */
 interface FaultPathContext {
@@ -34,13 +34,13 @@ interface FaultPathContext {
   readonly faults: {
     /** True while the harness reads the program's records. */
     readonly isQuerying: boolean;
-    noticeCaller(arrival: Arrival): void;
+    noticeCaller(arrival: PendingMessage): void;
     /** Notes that these faults are possible here, and returns the one that the schedule has at this point. */
     offer(place: string, faults: readonly MessageFault[]): MessageFault | undefined;
     latestId(place: string): string | undefined;
   };
   /** Pauses the message while a rival runs, if the schedule has one here. */
-  meet(arrival: Arrival): Promise<void>;
+  meet(arrival: PendingMessage): Promise<void>;
   record(event: CallEvent): void;
   /** Tells the run that a fault lasts for this long from now, so that the wait is not taken for a hang. */
   disturbed(ms: number): void;
@@ -77,7 +77,7 @@ export class FaultPath {
   }
 
   /** The event of a message that is being sent now. */
-  eventOf({ caller, callee, label }: Pick<Message, 'caller' | 'callee' | 'label'>): CallEvent {
+  eventOf({ caller, callee, label }: Pick<InterceptedMessage, 'caller' | 'callee' | 'label'>): CallEvent {
     const { name: from, incarnation } = caller;
     const { phase, faults } = this.run;
     /** Any service may do the work that follows a response. */
@@ -95,7 +95,7 @@ export class FaultPath {
   }
 
   /** Resolves with the message's event once the caller has its response or its error, or with undefined if the message was dropped. */
-  async pass(message: Message): Promise<CallEvent | undefined> {
+  async pass(message: InterceptedMessage): Promise<CallEvent | undefined> {
     const { run } = this;
     const { place, label, waits, effect, isGone } = message;
     const sent = this.eventOf(message);
@@ -140,7 +140,7 @@ export class FaultPath {
 
   /** Returns the fault of this try: that of an outage which still lasts for this place and order, or else that of the schedule. */
   private faultFor(
-    message: Message,
+    message: InterceptedMessage,
     { subject: order, isOfWorker }: CallEvent,
     faults: readonly MessageFault[],
   ): MessageFault | null {
@@ -159,8 +159,8 @@ export class FaultPath {
 
   private inject(
     faultSteps: CallFault,
-    wait: Wait | undefined,
-    { caller, label, isGone }: Message,
+    wait: DelayKind | undefined,
+    { caller, label, isGone }: InterceptedMessage,
     event: CallEvent,
     transport: Transport,
   ): Promise<void> {
@@ -176,7 +176,9 @@ export class FaultPath {
     return execute(faultSteps, {
       wait: () =>
         run.scheduler.hold(
-          isSlow(faultSteps) ? { mostMs: run.spec.limits.slowMs, until: transport.closed?.() } : { mostMs: KILL_LATER_MS },
+          isSlow(faultSteps)
+            ? { mostMs: run.spec.limits.slowMs, until: transport.closed?.() }
+            : { mostMs: KILL_LATER_MS },
         ),
       carryOut: () => (faultSteps.effect === 'late' ? this.postpone(carryOut) : carryOut()),
       /** A kill hits only the start that has sent the message. */

@@ -7,11 +7,11 @@
 import type { Effect } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import type { CallFault, MessageFault } from '../../../conformance/harness/search/faults.ts';
-import type { Wait } from '../clock/time.ts';
+import type { DelayKind } from '../clock/time.ts';
 import type { Instance } from '../sandbox/instance.ts';
 
 /** What a race needs to know of a message that has not been let through yet. */
-export interface Arrival {
+export interface PendingMessage {
   readonly caller: Instance;
   /** The message's name in the ids of fault points, such as `charge.do` or `sql(COMMIT)`. */
   readonly place: string;
@@ -29,21 +29,21 @@ export interface Arrival {
   readonly holdsLock?: true;
 }
 
-export interface Message extends Arrival {
+export interface InterceptedMessage extends PendingMessage {
   readonly callee: string;
   /** True for a request to a provider or to another service. */
   readonly isCall?: boolean;
   /** True if the message may be paused for a rival. */
   readonly mayBeHeld: boolean;
   /** The ways in which the fault `time-passes` may delay this message, such as `a slow reply`. */
-  readonly waits?: readonly Wait[];
+  readonly waits?: readonly DelayKind[];
   /** The effect that the message is for. The effects file may exclude some faults for that effect. */
   readonly effect?: Effect | undefined;
   /**
    * Says which faults the message can get. It is called after any pause, since a rival may have changed what the message means. Undefined drops the
    * message.
    */
-  admit(wait: Wait | undefined): Admitted | undefined;
+  admit(wait: DelayKind | undefined): Admitted | undefined;
 }
 
 export interface Admitted {

@@ -28,7 +28,9 @@ export function reportBatches(spec: Spec, resources: readonly Resource[], lookup
 
 /** Returns the values of `same`, if each names the order and no two are equal. Otherwise the copies are plain duplicates, and it returns none. */
 function partsOf(order: string, applied: readonly Resource[]): readonly string[] {
-  const values = applied.filter(({ subject }) => subject === order).map((resource) => sameIn(resource.call, resource) ?? '');
+  const values = applied
+    .filter(({ subject }) => subject === order)
+    .map((resource) => sameIn(resource.call, resource) ?? '');
   const allNameTheOrder = order !== '' && values.every((value) => value.includes(order));
   const areDistinct = new Set(values).size === values.length;
   return allNameTheOrder && areDistinct

@@ -18,7 +18,7 @@ export const errorOf = (status: number, message: string): Reply => ({
   json: { error: { type: 'api_error', message } },
 });
 
-export interface Wire {
+export interface ProviderRequest {
   /** The mock of the provider. */
   readonly backend: Backend;
   readonly raw: RawRequest;
@@ -26,8 +26,8 @@ export interface Wire {
   readonly caller: Instance;
 }
 
-export function httpExchange(
-  { backend, raw, response }: Wire,
+export function httpTransport(
+  { backend, raw, response }: ProviderRequest,
   event: CallEvent,
   carryOut: (how: CallFault['effect']) => Promise<Reply>,
 ): Transport {
@@ -45,7 +45,8 @@ export function httpExchange(
         event.reply = HUNG_UP;
         return;
       }
-      const reply = typeof what === 'number' ? errorOf(what, what === 429 ? 'too many requests' : 'try again') : realReply;
+      const reply =
+        typeof what === 'number' ? errorOf(what, what === 429 ? 'too many requests' : 'try again') : realReply;
       const { status } = reply;
       if (what === 'cut') return cut(response, backend.encoded(raw, reply));
       const isToolResult = backend.service.mcp === true && status < 500;

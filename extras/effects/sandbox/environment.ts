@@ -70,7 +70,8 @@ export function environmentOf(
     ];
   });
   const preload = `--require ${JSON.stringify(writeOnce(site, 'preload.cjs', PRELOAD))}`;
-  const pythonPath = () => [dirname(writeOnce(site, 'sitecustomize.py', PYTHON_PRELOAD)), given.PYTHONPATH ?? []].flat();
+  const pythonPath = () =>
+    [dirname(writeOnce(site, 'sitecustomize.py', PYTHON_PRELOAD)), given.PYTHONPATH ?? []].flat();
   return {
     PATH: `${join(here, 'node_modules', '.bin')}${delimiter}${process.env.PATH ?? ''}`,
     HOME: dir,

@@ -60,7 +60,9 @@ export class Connection {
     near.on('data', (part: Buffer) => this.gather(part)).on('drain', this.applyBackpressure);
     /** What a program has written just before it ended must still arrive. */
     near.on('end', () => this.afterAll(() => far.end())).on('close', () => this.afterAll(() => far.destroySoon()));
-    far.on('data', (part: Buffer) => this.enqueueToProgram(() => this.receive(part))).on('drain', this.applyBackpressure);
+    far
+      .on('data', (part: Buffer) => this.enqueueToProgram(() => this.receive(part)))
+      .on('drain', this.applyBackpressure);
     far.on('end', () => this.enqueueToProgram(() => this.isMuted || near.end())).on('error', () => near.destroy());
   }
 

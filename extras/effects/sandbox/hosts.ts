@@ -12,7 +12,7 @@ import { promisify } from 'node:util';
 import { type ContainedNetwork, networkBeside, toolsEnvironment, writeNames } from './network.ts';
 
 /** An instance that needs a host. */
-export interface Tenant {
+export interface HostedInstance {
   readonly instance: string;
   readonly hostname: string;
   /** The names of its service, if it is the only instance of that. It may then listen under those. */
@@ -22,7 +22,7 @@ export interface Tenant {
 export interface HostsSetting {
   readonly hub: ContainedNetwork;
   readonly folder: string;
-  readonly tenants: readonly Tenant[];
+  readonly tenants: readonly HostedInstance[];
   /** For each service that can be called, its names. */
   readonly callees: readonly (readonly string[])[];
   /** The host names of mocks, which resolve to each host's own loopback. */
@@ -47,7 +47,7 @@ echo 1 > /proc/sys/net/ipv4/conf/all/route_localnet`;
 
 const subnetOf = (index: number): string => `127.1.${index + 1}`;
 
-const hostSideOf = ({ hostname }: Tenant, index: number, hubPid: number): string => `${narrowLoopback(24)}
+const hostSideOf = ({ hostname }: HostedInstance, index: number, hubPid: number): string => `${narrowLoopback(24)}
 printf %s ${hostname} > /proc/sys/kernel/hostname 2> /dev/null || hostname ${hostname}
 ip link add eth0 type veth peer name link${index} netns ${hubPid}
 ip addr add ${subnetOf(index)}.2/24 dev eth0 scope global
@@ -78,7 +78,11 @@ export async function openHosts(setting: HostsSetting): Promise<ReadonlyMap<stri
 const linesOfCallees = (callees: HostsSetting['callees'], except?: string): readonly string[] =>
   callees.flatMap((names, index) => (names[0] === except ? [] : `${addressOfCallee(index)} ${names.join(' ')}`));
 
-async function openHost(hosted: Tenant, index: number, setting: HostsSetting): Promise<readonly [string, OwnHost]> {
+async function openHost(
+  hosted: HostedInstance,
+  index: number,
+  setting: HostsSetting,
+): Promise<readonly [string, OwnHost]> {
   const { hub, callees, mockHosts } = setting;
   const { instance, hostname, aliases } = hosted;
   const address = `${subnetOf(index)}.2`;

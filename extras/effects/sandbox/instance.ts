@@ -3,11 +3,11 @@ import type { Socket } from 'node:net';
 import type { OwnService } from '../../../conformance/harness/effects-file/spec.ts';
 import { PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { Program } from './program.ts';
-import type { Host } from './topology.ts';
+import type { InstanceHost } from './topology.ts';
 
 interface Placement {
   readonly name: string;
-  readonly host: Host;
+  readonly host: InstanceHost;
   readonly dir: string;
 }
 
@@ -16,7 +16,7 @@ export class Instance {
   readonly name: string;
   /** How a sentence names it: "the program", "the worker", "wallet-2". */
   readonly title: string;
-  readonly host: Host;
+  readonly host: InstanceHost;
   /** The instance's data folder, which the placeholder `{dir}` names. */
   readonly dir: string;
   readonly isWorker: boolean;

@@ -13,7 +13,7 @@ import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { attempt } from '../../../conformance/io/launch/tree.ts';
 import { KEEPER } from './scripts.ts';
 
-export interface Network {
+export interface SandboxNetwork {
   /** The words that, put before a command, make the command run in this network. */
   readonly prefix: readonly string[];
   /** Whether a process runs in its namespace, if it has one. */
@@ -24,13 +24,13 @@ export interface Network {
   close(): Promise<void>;
 }
 
-export interface ContainedNetwork extends Network {
+export interface ContainedNetwork extends SandboxNetwork {
   /** The id of the keeper. */
   readonly pid: number;
 }
 
 /** This machine's network. */
-export function openNetwork(): Network {
+export function openNetwork(): SandboxNetwork {
   return {
     prefix: [],
     has: () => false,
@@ -125,7 +125,7 @@ export interface Neighbour extends Pick<Containment, 'folder' | 'lookedUp'> {
  * have a file `hosts`.
  */
 export function networkBeside(
-  other: Network,
+  other: SandboxNetwork,
   { folder, setup, address, lookedUp }: Neighbour,
 ): Promise<ContainedNetwork> {
   const script = `ip link set lo up${setup}

@@ -92,7 +92,7 @@ export class Program {
   }
 
   /** The last error that the process printed, or else its last three lines, for a report. */
-  get said(): string {
+  get lastOutput(): string {
     const { stdout, stderr } = this.process.output;
     const all = linesOf(stderr).length > 0 ? linesOf(stderr) : linesOf(stdout);
     return errorIn(all) ?? excerpt(all.slice(-3).join(' | '));

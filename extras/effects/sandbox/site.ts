@@ -16,11 +16,11 @@ import { sleep, yieldToEventLoop } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { certificatesFor } from './certificates.ts';
 import { Connection, type ExchangeWatcher } from './exchanges.ts';
-import { containedNetwork, type Network, openNetwork } from './network.ts';
+import { containedNetwork, openNetwork, type SandboxNetwork } from './network.ts';
 import { Topology } from './topology.ts';
 
 /** The current run implements this interface, and sets itself as the site's `visitor`. */
-export interface Visitor {
+export interface SiteHandler {
   request(service: string, raw: RawRequest, response: ServerResponse): void;
   /** The program tried to reach a host that the file does not name. Only a host of its own tells which `instance` did. */
   unknownHost(name: string, instance?: string): void;
@@ -45,7 +45,7 @@ const nameIn = (authority: string): string => authority.replace(/:\d*$/, '').toL
 
 export class Site {
   readonly folder: string;
-  visitor: Visitor | undefined;
+  visitor: SiteHandler | undefined;
   topology: Topology;
   isContained = false;
   frontPort = 0;
@@ -80,7 +80,7 @@ export class Site {
     });
   }
 
-  get network(): Network {
+  get network(): SandboxNetwork {
     return this.topology.hub;
   }
 
@@ -123,7 +123,9 @@ export class Site {
 
   /** The host of a service that the program has left at every handshake, as a client does that distrusts a certificate. */
   get distrusted(): string | undefined {
-    return this.spec.services.find(({ name }) => this.servicesWithHandshake.has(name) && !this.servicesWithRequest.has(name))?.host;
+    return this.spec.services.find(
+      ({ name }) => this.servicesWithHandshake.has(name) && !this.servicesWithRequest.has(name),
+    )?.host;
   }
 
   /** Waits until what a program sent before it ended has been read. */

@@ -9,12 +9,12 @@ import type { AddressInfo, Server, Socket } from 'node:net';
 import { instanceNamesOf, type OwnService, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { USUAL_PORTS } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
-import { addressOfCallee, type HostsSetting, type OwnHost, openHosts, type Tenant } from './hosts.ts';
-import type { Network } from './network.ts';
+import { addressOfCallee, type HostedInstance, type HostsSetting, type OwnHost, openHosts } from './hosts.ts';
+import type { SandboxNetwork } from './network.ts';
 
 /** Where an instance runs. */
-export interface Host {
-  readonly network: Network;
+export interface InstanceHost {
+  readonly network: SandboxNetwork;
   /** The port at which the instance is to listen. */
   readonly port: number;
   /** The instance's host name, or undefined if it shares its host. */
@@ -58,7 +58,7 @@ function callsByName({ name, env, run }: OwnService, spec: Spec): boolean {
   return others.some(isHostIn) && !/localhost|127\.0\.0\.1/.test([...values, run].join(' '));
 }
 
-function hostedInstancesOf(service: OwnService): readonly Tenant[] {
+function hostedInstancesOf(service: OwnService): readonly HostedInstance[] {
   const aliases = service.replicas === 1 ? namesOf(service) : [];
   return instanceNamesOf(service).map((instance, index) => ({
     instance,
@@ -69,17 +69,17 @@ function hostedInstancesOf(service: OwnService): readonly Tenant[] {
 
 export class Topology {
   /** The network of the site. */
-  readonly hub: Network;
+  readonly hub: SandboxNetwork;
   private readonly spec: Spec;
   private ownHosts: ReadonlyMap<string, OwnHost> = new Map();
-  private readonly hosts = new Map<string, Host>();
+  private readonly hosts = new Map<string, InstanceHost>();
   private readonly entrances = new Map<string, Entrance>();
   private readonly acceptors = new Map<string, Accept>();
   private readonly servers: Server[] = [];
   /** The instance on whose own loopback a connection was accepted. */
   private readonly origins = new WeakMap<Socket, string>();
 
-  constructor(spec: Spec, hub: Network) {
+  constructor(spec: Spec, hub: SandboxNetwork) {
     this.spec = spec;
     this.hub = hub;
   }
@@ -108,7 +108,7 @@ export class Topology {
   }
 
   /** Returns where an instance runs. A provider's `sandbox` (a real test server in the place of its mock) goes by the provider's name. */
-  hostOf(instance: string): Host {
+  hostOf(instance: string): InstanceHost {
     const host = this.hosts.get(instance);
     if (host === undefined) throw new RangeError(`${instance} has no host`);
     return host;
@@ -210,7 +210,7 @@ export class Topology {
   private async handOutPorts(): Promise<void> {
     const { hub, spec } = this;
     const probes: Server[] = [];
-    const newHost = async (fixedPort?: number): Promise<Host> => {
+    const newHost = async (fixedPort?: number): Promise<InstanceHost> => {
       const probe = await hub.listen(0);
       probes.push(probe);
       return { network: hub, port: fixedPort ?? portOf(probe) };
@@ -233,7 +233,7 @@ export class Topology {
     };
   }
 
-  private async listen(network: Network, port: number, acceptor: Accept, address?: string): Promise<number> {
+  private async listen(network: SandboxNetwork, port: number, acceptor: Accept, address?: string): Promise<number> {
     const server = await network.listen(port, address);
     this.servers.push(server.on('connection', acceptor));
     return portOf(server);

@@ -9,22 +9,22 @@ import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { parseCaseId, RULE } from '../check/rules/index.ts';
 import { isInternal } from '../history/calls.ts';
-import type { History } from '../history/history.ts';
+import type { RunHistory } from '../history/history.ts';
 import { parsePoint } from '../history/points.ts';
 import { jobIn, timeOf } from '../history/time.ts';
 import { type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
-import { hasSeenTransactions, type Run, type Writer } from './run.ts';
+import { hasSeenTransactions, type RunSummary, type Writer } from './run.ts';
 import { hasExercised } from './run-migration.ts';
 import type { Node } from './tree/tree.ts';
 
 /** For each counted effect of one run, the calls that made it after `firstTriedAt`, when the harness began to inject faults. */
 export function writersIn(
   spec: Spec,
-  { events }: History,
+  { events }: RunHistory,
   firstTriedAt: number,
   isPoll: (call: CallEvent) => boolean,
-): NonNullable<Run['writers']> {
+): NonNullable<RunSummary['writers']> {
   /** While time passes, `recover` runs as a scheduled job. */
   const jobBefore = (call: CallEvent): string | undefined =>
     jobIn(events.findLast((event) => event.type === 'note' && timeOf(event) < timeOf(call)));
@@ -45,7 +45,7 @@ export function writersIn(
 }
 
 /** Something that a pass would claim, and that was not tested. */
-export interface Gap {
+export interface CoverageGap {
   readonly effect: string;
   /** This is set if the gap keeps the effect's cases from passing. */
   readonly whyNotJudged?: string;
@@ -54,7 +54,7 @@ export interface Gap {
 }
 
 /** Returns the gaps of a whole search. The first of `nodes` must be the root, which is the run without faults. */
-export function gapsIn(nodes: readonly Node<Run>[]): readonly Gap[] {
+export function coverageGapsIn(nodes: readonly Node<RunSummary>[]): readonly CoverageGap[] {
   const root = nodes[0]?.run;
   if (root === undefined) return [];
   /** The root lists an effect once for each action. A book and a provider's effect of one name are two entries. */
@@ -62,12 +62,17 @@ export function gapsIn(nodes: readonly Node<Run>[]): readonly Gap[] {
   return [...counted.values()].flatMap(({ effect, isAtProvider }) => gapFor(effect, isAtProvider, root, nodes) ?? []);
 }
 
-function gapFor(effect: string, isAtProvider: boolean, root: Run, nodes: readonly Node<Run>[]): Gap | undefined {
-  const writersInRun = ({ writers = [] }: Run) =>
+function gapFor(
+  effect: string,
+  isAtProvider: boolean,
+  root: RunSummary,
+  nodes: readonly Node<RunSummary>[],
+): CoverageGap | undefined {
+  const writersInRun = ({ writers = [] }: RunSummary) =>
     writers.flatMap((each) => (each.effect === effect && each.isAtProvider === isAtProvider ? each.calls : []));
   const inRoot = writersInRun(root);
   const inAnyRun = nodes.flatMap(({ run }) => writersInRun(run));
-  const note = (...line: Parameters<typeof unseen>): Gap => ({ effect, note: unseen(...line) });
+  const note = (...line: Parameters<typeof unseen>): CoverageGap => ({ effect, note: unseen(...line) });
   const what = isAtProvider ? effect : `the record of ${effect}`;
 
   /** A provider that was never called has a warning of its own, so it needs no gap. */
@@ -86,17 +91,17 @@ function gapFor(effect: string, isAtProvider: boolean, root: Run, nodes: readonl
 }
 
 /** The search plans every fault at a point of the root. A shard or a time budget may run only some, and reports that itself. */
-const hasPlannedFaults = ({ point }: Writer, { points }: Run): boolean =>
+const hasPlannedFaults = ({ point }: Writer, { points }: RunSummary): boolean =>
   points.some(({ id, faults }) => id === point && faults.length > 0);
 
 /** Whether some run has injected a fault at this writer. If the writer's own faults are excluded, a concurrent request or a delay there counts. */
-function gotFault({ point, isExcluded }: Writer, nodes: readonly Node<Run>[]): boolean {
+function gotFault({ point, isExcluded }: Writer, nodes: readonly Node<RunSummary>[]): boolean {
   if (point === undefined) return false;
   const { scope, place } = parsePoint(point);
   /** A point's place, such as `sql(COMMIT)`, is less exact than its id, since all commits have the same place. So the place is only a fallback. */
   const isAtSamePlace = (id: string) => parsePoint(id).scope === scope && parsePoint(id).place === place;
   const isAtWriter = (id: string) => id === point || (isExcluded && isAtSamePlace(id));
-  const injectedIn = ({ schedule, run }: Node<Run>) => schedule.slice(0, run.struck.length);
+  const injectedIn = ({ schedule, run }: Node<RunSummary>) => schedule.slice(0, run.struck.length);
   return nodes.some((node) => injectedIn(node).some(({ at }) => isAtWriter(at)));
 }
 
@@ -112,7 +117,7 @@ function remedyFor(writers: readonly Writer[]): string {
 }
 
 /** The verdict on a case whose situation never arose. Undefined if it arose in some run, or if the rule needs none. */
-export function unexercised(id: string, nodes: readonly Node<Run>[]): CheckVerdict | undefined {
+export function unexercised(id: string, nodes: readonly Node<RunSummary>[]): CheckVerdict | undefined {
   const { rule, name } = parseCaseId(id);
   const { situation } = RULE[rule];
   if (situation === undefined) return undefined;

@@ -10,14 +10,14 @@ import { followsFrom } from '../advice/reasons.ts';
 import { markOf } from '../advice/rows.ts';
 import { essentialEventsIn, stepsOf, timelineOf } from '../advice/timeline.ts';
 import { parseCaseId, RULE } from '../check/rules/index.ts';
-import { besideNearest } from './nearest.ts';
+import { comparisonWithNearestPass } from './nearest.ts';
 import { ROLE } from './plan.ts';
-import { findingFor, type Run } from './run.ts';
+import { findingFor, type RunSummary } from './run.ts';
 import { isRace, type Node } from './tree/tree.ts';
 import type { TreeFailure } from './tree/tree-search.ts';
 
 /** Returns the name for the file of a saved failure. Two rules that one schedule violates share that file. */
-export function failureIdOf({ schedule, run }: Node<Run>, target: string): string {
+export function failureIdOf({ schedule, run }: Node<RunSummary>, target: string): string {
   const digest = hash('sha256', JSON.stringify([target, schedule]));
   return `${parseCaseId(run.broken[0] ?? ROLE).rule}-${digest.slice(0, 10)}`;
 }
@@ -26,7 +26,7 @@ export function failureIdOf({ schedule, run }: Node<Run>, target: string): strin
  * The nodes that break a case, without those that a simpler failure explains. If a server doubles every repeated request, it says
  * nothing new that it also does so after a restart. The simpler failure must not need more faults.
  */
-export function withoutConsequences(id: string, nodes: readonly Node<Run>[]): readonly Node<Run>[] {
+export function withoutConsequences(id: string, nodes: readonly Node<RunSummary>[]): readonly Node<RunSummary>[] {
   const failing = nodes.flatMap((node) => {
     const reason = findingFor(id, node.run)?.reason;
     return reason === undefined ? [] : [{ node, reason }];
@@ -36,17 +36,17 @@ export function withoutConsequences(id: string, nodes: readonly Node<Run>[]): re
   return failing.filter((each) => !isExplainedByOther(each)).map(({ node }) => node);
 }
 
-function violationKindOf(id: string, { run }: Node<Run>): string | undefined {
+function violationKindOf(id: string, { run }: Node<RunSummary>): string | undefined {
   const finding = findingFor(id, run);
   return finding?.harmKind ?? finding?.harm;
 }
 
 /** `announced` is the run that the user was shown in a `found:` line during the search. */
 export function failedCase(
-  failure: TreeFailure<Run>,
+  failure: TreeFailure<RunSummary>,
   target: string,
-  nodes: readonly Node<Run>[],
-  announced?: Node<Run>,
+  nodes: readonly Node<RunSummary>[],
+  announced?: Node<RunSummary>,
 ): CaseResult {
   const { label: id, run, schedule, reproduced } = failure;
   const { harm = '', cause = '', fix = '', effect = null, order, reason } = findingFor(id, run) ?? {};
@@ -56,7 +56,7 @@ export function failedCase(
   const isRetoldByCause =
     reason?.facts.seen !== undefined || (schedule.length === 1 && run.story.some(({ kind }) => kind === 'crash'));
   const withSameViolation = nodes.filter((node) => violationKindOf(id, node) === violationKindOf(id, failure));
-  const passes = besideNearest(failure, nodes);
+  const passes = comparisonWithNearestPass(failure, nodes);
   return {
     id,
     title: RULE[rule].statement,
@@ -87,10 +87,11 @@ export function failedCase(
  * Other schedules may cause the same violation for a reason that needs another fix. Lists one of them for each such fix, and in a system also one for each edge
  * (a caller with its callee).
  */
-function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
+function otherFixesFor(failure: TreeFailure<RunSummary>, nodes: readonly Node<RunSummary>[]) {
   const shown = findingFor(failure.label, failure.run);
   /** If a plain repeat doubles the effect, a race does so too, and only chance decides which cause that race shows. */
-  const isImplied = ({ schedule }: Node<Run>) => shown?.reason.code === 'twice/repeated' && schedule.some(isRace);
+  const isImplied = ({ schedule }: Node<RunSummary>) =>
+    shown?.reason.code === 'twice/repeated' && schedule.some(isRace);
   const groupOf = (finding: typeof shown) => `${finding?.fix ?? ''}${finding?.reason.facts.edge ?? ''}`;
   const knownFixes = new Set([shown?.fix]);
   const knownGroups = new Set([groupOf(shown), '']);
@@ -108,13 +109,18 @@ function otherFixesFor(failure: TreeFailure<Run>, nodes: readonly Node<Run>[]) {
 }
 
 /** Lists one schedule for each other kind of violation of the same case. The announced violation is listed even if only its words differ. */
-function otherViolationsOf(failure: TreeFailure<Run>, nodes: readonly Node<Run>[], announced: Node<Run> | undefined) {
+function otherViolationsOf(
+  failure: TreeFailure<RunSummary>,
+  nodes: readonly Node<RunSummary>[],
+  announced: Node<RunSummary> | undefined,
+) {
   const { label } = failure;
   const shown = findingFor(label, failure.run);
   const isAnnouncedShown = announced === undefined || findingFor(label, announced.run)?.harm === shown?.harm;
   const listed = isAnnouncedShown ? [] : [announced];
   for (const node of nodes.filter(({ run }) => run.broken.includes(label)))
-    if ([failure, ...listed].every((known) => violationKindOf(label, known) !== violationKindOf(label, node))) listed.push(node);
+    if ([failure, ...listed].every((known) => violationKindOf(label, known) !== violationKindOf(label, node)))
+      listed.push(node);
   return listed.map(({ schedule, run }) => {
     const { harm = '', cause = '', fix = '', reason } = findingFor(label, run) ?? {};
     const seen = reason?.code.startsWith('edge/') ? String(reason.facts.seen) : cause;

@@ -6,7 +6,7 @@
  */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { callOfPoint, edgeAt, numberOfPoint, parsePoint, statementAt, withoutEdge } from '../history/points.ts';
-import type { Run } from './run.ts';
+import type { RunSummary } from './run.ts';
 
 /** Returns the id of a point as an old failure has it, without the edge and the number. */
 function olderCallOf(id: string): string {
@@ -19,7 +19,7 @@ function isOlderId(id: string): boolean {
   return statementAt(place) !== undefined && edgeAt(place) === undefined;
 }
 
-type Points = Pick<Run, 'points'>;
+type Points = Pick<RunSummary, 'points'>;
 
 /** Returns the current id of the point in the run. An old number also counted polls, so a number that is too high means the last such point. */
 function pointFor(id: string, { points }: Points): string | undefined {
@@ -40,8 +40,8 @@ export function currentIdOf(id: string, run: Points): string {
  */
 export async function migratedSchedule(
   saved: FaultSchedule,
-  root: Run,
-  play: (schedule: FaultSchedule) => Promise<Run | undefined>,
+  root: RunSummary,
+  play: (schedule: FaultSchedule) => Promise<RunSummary | undefined>,
 ): Promise<FaultSchedule> {
   let schedule: FaultSchedule = [];
   for (const step of saved) {

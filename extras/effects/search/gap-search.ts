@@ -12,17 +12,17 @@ import { pooled } from '../../../conformance/harness/search/pooled.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { type Gap, type Gaps, gapBefore } from '../history/gaps.ts';
 import { isProviderWrite, parsePoint } from '../history/points.ts';
-import type { Part } from './job.ts';
-import type { LaterGap, Run } from './run.ts';
+import type { RunRequest } from './job.ts';
+import type { LaterGap, RunSummary } from './run.ts';
 
 /** Runs the program once. The result is undefined if the search was ended first. */
-export type Play = (part: Part) => Promise<Run | undefined>;
+export type RunOnce = (part: RunRequest) => Promise<RunSummary | undefined>;
 
 /** A request that is refused is tried again after each turn, up to this many turns. */
 const MAX_TURNS = 8;
 const EVERY_GAP: readonly Gap[] = [...Array.from({ length: MAX_TURNS }, (_, index) => index + 1), 'last'];
 
-export const doesNotWork = ({ harms }: Run): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
+export const doesNotWork = ({ harms }: RunSummary): boolean => harms.some(({ rule }) => rule === 'EFFECT-WORKS');
 
 /** Returns the gaps that may help a refused request. A cancel may work only while the job that it cancels has not begun, which is the gap `pending`. */
 function gapsToTry(name: string, spec: Spec): readonly Gap[] {
@@ -34,12 +34,17 @@ function gapsToTry(name: string, spec: Spec): readonly Gap[] {
 }
 
 /** Makes the run without faults at its base gaps. If a request is refused at every gap, it returns the first run in which that request was refused. */
-export async function playAtBaseGaps(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+export async function runAtBaseGaps(part: RunRequest, spec: Spec, play: RunOnce): Promise<RunSummary | undefined> {
   const run = await play(part);
   return run && retryAtLongerGaps(run, part, spec, play);
 }
 
-async function retryAtLongerGaps(refused: Run, part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+async function retryAtLongerGaps(
+  refused: RunSummary,
+  part: RunRequest,
+  spec: Spec,
+  play: RunOnce,
+): Promise<RunSummary | undefined> {
   const { firstRefused: name } = refused;
   const { gaps = {} } = part;
   const mayGapHelp = doesNotWork(refused) && refused.isRefusedAtOnce !== true;
@@ -60,7 +65,7 @@ export const testedActionsOf = ({ actions }: Spec, gaps: Gaps = {}): readonly Ac
   actions.filter(({ name }) => gapBefore(name, gaps) !== 'running');
 
 /** Names the requests of an action's run whose gap varies: the action itself, and those that follow it, such as a buyer's return page. */
-function stepsOf(action: Action, { sentActions = [] }: Run): readonly string[] {
+function stepsOf(action: Action, { sentActions = [] }: RunSummary): readonly string[] {
   const following = sentActions.slice(sentActions.indexOf(action.name) + 1);
   return [...(action.after.length > 0 ? [action.name] : []), ...following];
 }
@@ -72,10 +77,15 @@ interface LaterGapRun {
   readonly action: Action;
   readonly step: string;
   readonly gaps: Gaps;
-  readonly run: Run;
+  readonly run: RunSummary;
 }
 
-async function runLaterGaps(action: Action, step: string, root: Run, play: Play): Promise<readonly LaterGapRun[]> {
+async function runLaterGaps(
+  action: Action,
+  step: string,
+  root: RunSummary,
+  play: RunOnce,
+): Promise<readonly LaterGapRun[]> {
   const base = gapBefore(step, root.gaps ?? {});
   const tried: LaterGapRun[] = [];
   for (const gap of gapsAfter(base)) {
@@ -103,12 +113,12 @@ function lateViolationWarning({ step, run }: LaterGapRun): Remark {
  * each action, in the order of `testedActionsOf`, and `root` was joined from them.
  */
 export async function withLaterGaps(
-  root: Run,
-  runs: readonly Run[],
+  root: RunSummary,
+  runs: readonly RunSummary[],
   spec: Spec,
   jobs: number,
-  play: Play,
-): Promise<Run> {
+  play: RunOnce,
+): Promise<RunSummary> {
   if (!hasWorker(spec) && !root.hasBackground) return root;
   const steps = testedActionsOf(spec, root.gaps).flatMap((action, index) =>
     stepsOf(action, runs[index] ?? root).map((step) => ({ action, step })),
@@ -145,13 +155,17 @@ export async function withLaterGaps(
  * the program may have moved it. So a replay runs at each gap that has the point, and passes only if all of them do.
  * The same call to a provider may be made by other code after a job, so a single fault at a write is run at those gaps too.
  */
-export async function playAtItsGaps(part: Part, isReplay: boolean, play: Play): Promise<Run | undefined> {
+export async function runAtItsGaps(
+  part: RunRequest,
+  isReplay: boolean,
+  play: RunOnce,
+): Promise<RunSummary | undefined> {
   const at = part.schedule[0]?.at ?? '';
   const reaching = part.root?.laterGaps?.filter(({ points }) => points.includes(at)) ?? [];
   const owner = reaching.find(({ ownPoints }) => ownPoints.includes(at));
   const runAt = (later: LaterGap | undefined) =>
     play(later === undefined ? part : { ...part, gaps: later.gaps, isClientLate: true });
-  const isWrong = (run: Run | undefined) => run === undefined || run.broken.length > 0 || run.unjudged !== null;
+  const isWrong = (run: RunSummary | undefined) => run === undefined || run.broken.length > 0 || run.unjudged !== null;
 
   const { place, companion } = parsePoint(at);
   const isAtWrite = part.schedule.length === 1 && companion === undefined && isProviderWrite(place);

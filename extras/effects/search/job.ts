@@ -16,24 +16,24 @@ import type { Driver } from '../drivers/driver.ts';
 import { driverFor } from '../drivers/index.ts';
 import { RunContext } from '../drivers/run-context.ts';
 import type { RunOptions } from '../drivers/run-options.ts';
-import { Machine } from '../drivers/shared-power.ts';
+import { SimulatedMachine } from '../drivers/shared-power.ts';
 import { SqlitePoints } from '../drivers/sqlite-points.ts';
 import { hasSqliteDatabase, SqliteWatch } from '../drivers/sqlite-watch.ts';
 import type { Watchdog } from '../drivers/watchdog.ts';
-import { reportIdleNames } from '../file/idle-names.ts';
 import { faultedPortsOf } from '../file/queries.ts';
+import { reportUnusedNames } from '../file/unused-names.ts';
 import { type Unseen, unseen } from '../history/unseen.ts';
 import { reportBatches } from '../provider/batches.ts';
 import { listeningPortsOf } from '../sandbox/callers.ts';
 import type { Site } from '../sandbox/site.ts';
-import type { Run } from './run.ts';
+import type { RunSummary } from './run.ts';
 import type { Activity } from './stalls.ts';
 import { lastErrorIn, summaryOf, traceOfPass } from './summary.ts';
 
 /** What a job needs to know for one run: its schedule, and the options that differ from run to run. */
-export type Part = {
+export type RunRequest = {
   /** The run without faults, once that is known. */
-  readonly root: Run | undefined;
+  readonly root: RunSummary | undefined;
   /** With `--power-loss`, this says which unsynced writes to keep when a failure is run again with less loss. */
   readonly control?: Control;
   /** True if this one run does without the virtual clock. It then needs a new process. */
@@ -85,7 +85,7 @@ export class Job implements Activity {
   /** The power cuts of the job's last run. */
   cuts: readonly Cut[] = [];
   /** Makes the trace of the last run. A run that passes stores no trace, but `reuse.ts` needs one if the order after it fails. */
-  traceOfLastRun: () => Run['story'] = () => [];
+  traceOfLastRun: () => RunSummary['story'] = () => [];
   lastError: string | undefined;
   private readonly options: JobOptions;
   private deployment: Deployment | undefined;
@@ -105,13 +105,14 @@ export class Job implements Activity {
   }
 
   /** Runs the schedule in a new process, with a new folder and database. Undefined if the search was ended first. */
-  async playFresh(part: Part): Promise<Run | undefined> {
+  async runFresh(part: RunRequest): Promise<RunSummary | undefined> {
     const { site, spec, newStores, supervisor, sqlite, processor } = this.options;
     await this.clear();
     this.options.resetClock();
     const followers = part.isRealTime === true ? undefined : this.options.followers();
     this.deployment = new Deployment(spec, site, newStores(followers), followers, processor);
-    if (supervisor !== undefined) this.deployment.machine = new Machine(this.deployment.dir, supervisor, part.control);
+    if (supervisor !== undefined)
+      this.deployment.machine = new SimulatedMachine(this.deployment.dir, supervisor, part.control);
     if (sqlite?.supervisor !== undefined)
       this.deployment.sqlite = new SqliteWatch(this.deployment.dir, sqlite.supervisor);
     return this.play(this.deployment, part);
@@ -121,7 +122,7 @@ export class Job implements Activity {
    * Runs the schedule in the process of the last run. Undefined if that process cannot be used, or if work of an earlier run has
    * got into this one.
    */
-  async playAgain(part: Part, { restores = true } = {}): Promise<Run | undefined> {
+  async runReused(part: RunRequest, { restores = true } = {}): Promise<RunSummary | undefined> {
     const { deployment } = this;
     const isUsable = deployment?.isServing === true && deployment.followers === this.options.followers();
     const isWatchedAsWanted = (deployment?.sqlite === undefined) === (this.options.sqlite?.supervisor === undefined);
@@ -129,7 +130,7 @@ export class Job implements Activity {
     this.step = 'restoring the stores after a run';
     if (restores && !(await deployment.restore())) return undefined;
     const run = await this.play(deployment, part);
-    return deployment.isMixed ? undefined : run;
+    return deployment.isContaminated ? undefined : run;
   }
 
   /** Ends the deployment, if there is one. */
@@ -140,7 +141,7 @@ export class Job implements Activity {
     await deployment?.end();
   }
 
-  private async play(deployment: Deployment, part: Part): Promise<Run | undefined> {
+  private async play(deployment: Deployment, part: RunRequest): Promise<RunSummary | undefined> {
     const { spec, here, watcher, signal, isKeeping, open = driverFor } = this.options;
     const isSearchEnded = () => signal?.aborted === true;
     if (isSearchEnded()) return undefined;
@@ -155,7 +156,7 @@ export class Job implements Activity {
     try {
       if (context.isFaultless) reportWarningsOfFile(context);
       const recording = await context.run(open(context));
-      if (context.isFaultless) reportBatches(spec, context.provider.things, context.lookups);
+      if (context.isFaultless) reportBatches(spec, context.provider.resources, context.lookups);
 
       const hasVerdict = context.watchdog.problem === undefined;
       const hasPreparedTransaction = hasVerdict && (await deployment.hasPrepared());
@@ -181,7 +182,10 @@ export class Job implements Activity {
     }
   }
 
-  private sqliteIn({ sqlite, dir }: Deployment, { wasRivalUnread, wereTooMany }: SqlitePoints): Pick<Run, 'sqlite'> {
+  private sqliteIn(
+    { sqlite, dir }: Deployment,
+    { wasRivalUnread, wereTooMany }: SqlitePoints,
+  ): Pick<RunSummary, 'sqlite'> {
     if (sqlite !== undefined) return { sqlite: { isWatched: true, wasRivalUnread, wereTooMany } };
     return this.options.sqlite?.isLookedFor === true && hasSqliteDatabase(dir) ? { sqlite: { isWatched: false } } : {};
   }
@@ -205,7 +209,7 @@ function innerPortsOf({ deployment }: RunContext): readonly Unseen[] {
 
 /** Notes the warnings that follow from the file alone. `lookups` withdraws such a warning if a run finds the name that it is about. */
 function reportWarningsOfFile({ spec, lookups, site }: RunContext): void {
-  reportIdleNames(spec, lookups);
+  reportUnusedNames(spec, lookups);
   reportBlindSpots(spec, lookups);
   /** Every effect at a provider counts as never called, until a call is for it. */
   for (const { name } of spec.effects.filter(({ at }) => at !== undefined))

@@ -8,18 +8,18 @@ import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type Circumstances, explain } from '../advice/explanation.ts';
 import type { Verdict, Violation } from '../check/check.ts';
 import { caseId, RULES } from '../check/rules/index.ts';
-import type { History } from '../history/history.ts';
-import type { Run } from './run.ts';
+import type { RunHistory } from '../history/history.ts';
+import type { RunSummary } from './run.ts';
 
 export interface RunCircumstances extends Circumstances {
   /** The caller and callee of the last fault, such as `shop>bank`. The failures of a system are grouped by it. */
   readonly edge: string | undefined;
 }
 
-export type Judgement = Pick<Run, 'broken' | 'alsoBroken' | 'exercised' | 'harms' | 'story'>;
+export type Judgement = Pick<RunSummary, 'broken' | 'alsoBroken' | 'exercised' | 'harms' | 'story'>;
 
 export interface JudgedHistory {
-  readonly history: History;
+  readonly history: RunHistory;
   readonly circumstances: RunCircumstances;
   readonly judgement: Judgement;
 }
@@ -38,7 +38,7 @@ export function firstOfEachCase(violations: readonly Violation[]): readonly Viol
 
 export function judgementOf(
   spec: Spec,
-  history: History,
+  history: RunHistory,
   verdict: Verdict,
   circumstances: RunCircumstances,
 ): Judgement {
@@ -55,10 +55,10 @@ export function judgementOf(
 
 export function explanationOf(
   spec: Spec,
-  history: History,
+  history: RunHistory,
   violations: readonly Violation[],
   circumstances: RunCircumstances,
-): Pick<Run, 'harms' | 'story'> {
+): Pick<RunSummary, 'harms' | 'story'> {
   const { scrubbed, edge } = circumstances;
   const { findings, trace } = explain(spec, history, violations, circumstances);
   // `seen` is what a replay has found out about the last change of the wrong record. `isTraceable` means that such a replay may help.

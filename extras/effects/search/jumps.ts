@@ -9,9 +9,9 @@ import { lengthText } from '../../../conformance/harness/effects-file/lengths.ts
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { remark } from '../../../properties/results/remarks/index.ts';
 import { JUMPS } from '../clock/jump-lengths.ts';
-import type { Run } from './run.ts';
+import type { RunSummary } from './run.ts';
 
-type RunSchedule = (schedule: FaultSchedule) => Promise<Run | undefined>;
+type RunSchedule = (schedule: FaultSchedule) => Promise<RunSummary | undefined>;
 
 export const withJump = (schedule: FaultSchedule, ms: number | undefined): FaultSchedule =>
   schedule.map((step) => (step.fault === 'time-passes' && ms !== undefined ? { ...step, ms } : step));
@@ -19,7 +19,7 @@ export const withJump = (schedule: FaultSchedule, ms: number | undefined): Fault
 /** At most this many shorter jumps are tried after the run with the longest has passed. */
 const MAX_SHORTER_JUMPS = 3;
 
-const fails = (run: Run | undefined): boolean => run !== undefined && run.broken.length > 0;
+const fails = (run: RunSummary | undefined): boolean => run !== undefined && run.broken.length > 0;
 
 /** Whether the schedule has a jump whose length is not chosen yet. */
 export const hasOpenJump = (schedule: FaultSchedule): boolean =>
@@ -29,7 +29,7 @@ export const hasOpenJump = (schedule: FaultSchedule): boolean =>
  * A long jump can hide a bug, because the caller gives up or a payment page expires on the way. `turnMs` says when that last
  * happened. So if a run passes, a jump that ends just before that moment is tried too.
  */
-export async function searchJumps(schedule: FaultSchedule, play: RunSchedule): Promise<Run | undefined> {
+export async function searchJumps(schedule: FaultSchedule, play: RunSchedule): Promise<RunSummary | undefined> {
   const longest = await play(schedule);
   let run = longest;
   for (let tries = 0; tries < MAX_SHORTER_JUMPS && !fails(run); tries++) {
@@ -50,7 +50,7 @@ export async function confirmShortestJump(
   failingMs: number,
   play: RunSchedule,
   confirm: RunSchedule,
-): Promise<Run | undefined> {
+): Promise<RunSummary | undefined> {
   const lengths = [...JUMPS.filter((each) => each < failingMs), failingMs];
   let [low, high] = [0, lengths.length - 1];
   while (low < high) {
@@ -64,7 +64,7 @@ export async function confirmShortestJump(
   const doubled = lengths.find((each) => each >= 2 * shortest) ?? failingMs;
   /** A periodic timer has another phase on a new start. Beyond the horizon even exact steps make timers late. */
   const longest = Math.max(doubled, Math.min(failingMs, DEFAULT_HORIZON_MS));
-  let run: Run | undefined;
+  let run: RunSummary | undefined;
   for (const ms of new Set([shortest, doubled, longest])) if (!fails(run)) run = await confirm(withJump(schedule, ms));
   if (run === undefined || fails(run) || longest === failingMs) return run;
   const gap = `waits of more than ${lengthText(longest)} were not judged, since they fail if the program's timers are late`;

@@ -7,7 +7,7 @@
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { exchangeAt, isAtTransaction, parsePoint } from '../history/points.ts';
-import { hasPassed, type Run } from './run.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 import { isReached, type Node } from './tree/tree.ts';
 import type { Level } from './tree/tree-search.ts';
 
@@ -17,30 +17,35 @@ export type Stop = { readonly why: string; readonly isBudget: boolean } | null;
 export const notJudged = (why: string): CheckVerdict => ({ verdict: 'could not run', fault: 'limit', why });
 
 /** Whether the run never came to the point of one of its faults, and has neither failed nor met a problem. Such a run shows nothing. */
-export const isUnreached = (node: Node<Run>): boolean => !isReached(node) && hasPassed(node.run);
+export const isUnreached = (node: Node<RunSummary>): boolean => !isReached(node) && hasPassed(node.run);
 
 /**
  * Whether the schedule's only fault is at a statement of the worker that makes no counted effect. If such a statement does not come again, a timer had sent it,
  * and the program is not taken to differ from run to run.
  */
-export const isOfWorkerTimer = ({ schedule }: Node<Run>, root: Run | undefined): boolean =>
+export const isOfWorkerTimer = ({ schedule }: Node<RunSummary>, root: RunSummary | undefined): boolean =>
   schedule.length === 1 && root?.workerStatements?.includes(schedule[0]?.at ?? '') === true;
 
 /**
  * Whether the schedule's only fault is at a port under the file's `allow`. There timing decides which bytes form one message, so the point may not come again.
  */
-export const isAtPort = ({ schedule }: Node<Run>): boolean =>
+export const isAtPort = ({ schedule }: Node<RunSummary>): boolean =>
   schedule.length === 1 && exchangeAt(parsePoint(schedule[0]?.at ?? '').place) !== undefined;
 
 /** Whether the schedule's only fault is at a transaction of SQLite. Transactions have no names, so one that does not come again may be a timer's. */
-export const isAtOneTransaction = ({ schedule }: Node<Run>): boolean =>
+export const isAtOneTransaction = ({ schedule }: Node<RunSummary>): boolean =>
   schedule.length === 1 && isAtTransaction(schedule[0]?.at ?? '');
 
 /** Whether the schedule needs the virtual clock, which was given up after the schedule had been planned. "Not seen" reports that. */
-const lacksClock = ({ schedule, run }: Node<Run>): boolean =>
+const lacksClock = ({ schedule, run }: Node<RunSummary>): boolean =>
   run.whyRealTime !== undefined && schedule.some(({ fault }) => fault === 'time-passes');
 
-export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isReplay: boolean, stop: Stop): CheckVerdict {
+export function verdictOnLevel(
+  level: Level<RunSummary>,
+  root: RunSummary | undefined,
+  isReplay: boolean,
+  stop: Stop,
+): CheckVerdict {
   const { faults, planned, possible, nodes } = level;
   const unjudged = nodes.find(({ run }) => run.unjudged !== null);
   if (unjudged !== undefined) return verdictOnUnjudged(unjudged);
@@ -51,9 +56,9 @@ export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isRepla
   if (nodes.length < planned && !mayBePartial)
     return notJudged(`${nodes.length} of ${planned} schedules were run: ${stop?.why ?? 'the others are in no shard'}`);
 
-  const mayVary = (node: Node<Run>) =>
+  const mayVary = (node: Node<RunSummary>) =>
     isOfWorkerTimer(node, root) || isAtPort(node) || isAtOneTransaction(node) || lacksClock(node);
-  const mustBeReached = (node: Node<Run>) => mustBeComplete && (isReplay || !mayVary(node));
+  const mustBeReached = (node: Node<RunSummary>) => mustBeComplete && (isReplay || !mayVary(node));
   const unreached = nodes.find((node) => isUnreached(node) && mustBeReached(node));
   if (unreached !== undefined)
     return notJudged(
@@ -64,7 +69,7 @@ export function verdictOnLevel(level: Level<Run>, root: Run | undefined, isRepla
 }
 
 /** A search may have no pairs. Without single faults it has tested nothing. */
-function verdictOnEmptyLevel(faults: number, root: Run | undefined): CheckVerdict {
+function verdictOnEmptyLevel(faults: number, root: RunSummary | undefined): CheckVerdict {
   if (faults > 1) return { verdict: 'not applicable', why: 'no schedule with fewer faults could be extended' };
   return notJudged(
     hasPassed(root)
@@ -74,7 +79,7 @@ function verdictOnEmptyLevel(faults: number, root: Run | undefined): CheckVerdic
 }
 
 /** A program that cannot be run at all is unusable. One that cannot be run under some fault is only not judged. */
-function verdictOnUnjudged({ run, schedule }: Node<Run>): CheckVerdict {
+function verdictOnUnjudged({ run, schedule }: Node<RunSummary>): CheckVerdict {
   const isFaultless = schedule.length === 0;
   const fault = run.blame === 'harness' || (run.blame === 'target' && isFaultless) ? run.blame : 'limit';
   const why = isFaultless ? `${run.unjudged}` : `${run.unjudged} (${scheduleText(schedule)})`;

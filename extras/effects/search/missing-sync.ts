@@ -5,8 +5,8 @@
  */
 import { culpritIn, reasonOf } from '../../../conformance/harness/power/blame.ts';
 import type { Control } from '../../../conformance/harness/power/supply.ts';
-import type { Job, Part } from './job.ts';
-import { hasPassed, type Run } from './run.ts';
+import type { Job, RunRequest } from './job.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 
 /** A `Control` says which unsynced writes a kill loses. With the empty one, it loses none. */
 const PLAIN_KILLS: Control = {};
@@ -15,14 +15,19 @@ const PLAIN_KILLS: Control = {};
  * Returns the run, with the lost file as the cause of its findings if that loss explains them. `run` must be the job's last one. `culprits` has the files whose
  * loss has caused earlier failures.
  */
-export async function withMissingSync(run: Run, job: Job, part: Part, culprits: Set<string>): Promise<Run> {
+export async function withMissingSync(
+  run: RunSummary,
+  job: Job,
+  part: RunRequest,
+  culprits: Set<string>,
+): Promise<RunSummary> {
   const { cuts } = job;
   const hasLostData = cuts.some(({ losses }) => losses.length > 0);
   if (run.broken.length === 0 || !hasLostData) return run;
 
   /** A pass counts only if it got as many faults as the failure. */
   const passesWith = async (control: Control): Promise<boolean> => {
-    const again = await job.playFresh({ ...part, control });
+    const again = await job.runFresh({ ...part, control });
     return again !== undefined && hasPassed(again) && again.struck.length === run.struck.length;
   };
   if (!(await passesWith(PLAIN_KILLS))) return run;

@@ -4,7 +4,7 @@
  */
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { parsePoint } from '../history/points.ts';
-import { hasPassed, type Run } from './run.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 import { isReached, type Node } from './tree/tree.ts';
 
 const MAX_DIFFERENCES = 3;
@@ -16,7 +16,10 @@ const lastConcurrentRequestOf = (schedule: FaultSchedule): string | undefined =>
   parsePoint(schedule.at(-1)?.at ?? '').companion;
 
 /** Returns the line, or undefined if no similar schedule passes, or if that is the run without faults and nothing differs. */
-export function besideNearest(failing: Node<Run>, nodes: readonly Node<Run>[]): string | undefined {
+export function comparisonWithNearestPass(
+  failing: Node<RunSummary>,
+  nodes: readonly Node<RunSummary>[],
+): string | undefined {
   /** A run with faults has the writes of only one action. */
   const [action = '', here = []] = Object.entries(failing.run.deeds)[0] ?? [];
   const nearest = nearestPassing(failing.schedule, action, nodes);
@@ -34,11 +37,15 @@ export function besideNearest(failing: Node<Run>, nodes: readonly Node<Run>[]): 
 }
 
 /** Prefers a schedule that sends the same concurrent request at another point. If none of those passes, it takes the schedule without the last fault. */
-function nearestPassing(schedule: FaultSchedule, action: string, nodes: readonly Node<Run>[]): Node<Run> | undefined {
+function nearestPassing(
+  schedule: FaultSchedule,
+  action: string,
+  nodes: readonly Node<RunSummary>[],
+): Node<RunSummary> | undefined {
   const passing = nodes.filter((node) => isReached(node) && hasPassed(node.run) && action in node.run.deeds);
   const earlierFaults = withoutLastFault(schedule);
   const companion = lastConcurrentRequestOf(schedule);
-  const sendsSameRequest = (other: Node<Run>) =>
+  const sendsSameRequest = (other: Node<RunSummary>) =>
     companion !== undefined &&
     lastConcurrentRequestOf(other.schedule) === companion &&
     withoutLastFault(other.schedule) === earlierFaults;

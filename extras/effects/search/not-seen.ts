@@ -10,12 +10,12 @@ import { type Unseen, type UnseenCode, unseen } from '../history/unseen.ts';
 import { isAtOneTransaction, isUnreached } from './levels.ts';
 import type { EffectsPlan } from './plan.ts';
 import { plannedUnseenOf } from './plan-migration.ts';
-import type { Run } from './run.ts';
+import type { RunSummary } from './run.ts';
 import { hasSeenTransactions } from './run.ts';
 import type { Node } from './tree/tree.ts';
 
 /** The first of `nodes` must be the run without faults. */
-export function notSeenIn(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly Unseen[] {
+export function notSeenIn(plan: EffectsPlan, nodes: readonly Node<RunSummary>[]): readonly Unseen[] {
   const planned = plannedUnseenOf(plan);
   const hasTimers = nodes.some(({ run }) => run.hasBackground);
   return [
@@ -27,7 +27,7 @@ export function notSeenIn(plan: EffectsPlan, nodes: readonly Node<Run>[]): reado
   ];
 }
 
-function stillHolds({ code, facts }: Unseen, nodes: readonly Node<Run>[]): boolean {
+function stillHolds({ code, facts }: Unseen, nodes: readonly Node<RunSummary>[]): boolean {
   const isRealTime = nodes.some(({ run }) => run.whyRealTime !== undefined);
   switch (code) {
     case 'port-without-faults':
@@ -57,14 +57,14 @@ function stillHolds({ code, facts }: Unseen, nodes: readonly Node<Run>[]): boole
  * A plan has three lines for each port that may get faults. Returns the one that applies: the port got no fault, or its messages were identified by their size,
  * or by their order.
  */
-function codeForPort(port: number, nodes: readonly Node<Run>[]): UnseenCode {
+function codeForPort(port: number, nodes: readonly Node<RunSummary>[]): UnseenCode {
   const injected = nodes.flatMap(({ schedule, run }) => schedule.slice(0, run.struck.length));
   const exchanges = injected.map(({ at }) => exchangeAt(parsePoint(at).place)).filter((each) => each?.port === port);
   if (exchanges.length === 0) return 'port-without-faults';
   return exchanges.every((each) => each?.kind === 'size') ? 'port-by-size' : 'port-by-order';
 }
 
-function limitsOfSqlite(nodes: readonly Node<Run>[]): readonly Unseen[] {
+function limitsOfSqlite(nodes: readonly Node<RunSummary>[]): readonly Unseen[] {
   const { isWatched, whyNot } = nodes[0]?.run.sqlite ?? {};
   if (whyNot !== undefined) return [unseen('sqlite-unwatched', { why: whyNot })];
   if (isWatched !== true) return [];

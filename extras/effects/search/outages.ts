@@ -5,15 +5,19 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { longOutageOf, usualOutageOf } from '../file/outages.ts';
-import type { Play } from './gap-search.ts';
-import type { Part } from './job.ts';
-import type { Run } from './run.ts';
+import type { RunOnce } from './gap-search.ts';
+import type { RunRequest } from './job.ts';
+import type { RunSummary } from './run.ts';
 
 /**
  * Runs the schedule, and runs it again with the long outage if that is called for. The replay of a stored failure also goes through
  * this function, so a stored schedule need not say which outage it had.
  */
-export async function playOutlastingRetries(part: Part, spec: Spec, play: Play): Promise<Run | undefined> {
+export async function runWithLongOutageIfNeeded(
+  part: RunRequest,
+  spec: Spec,
+  play: RunOnce,
+): Promise<RunSummary | undefined> {
   const usual = await play(part);
   if (usual === undefined || !needsLongOutage(usual, part, spec)) return usual;
 
@@ -34,7 +38,7 @@ export async function playOutlastingRetries(part: Part, spec: Spec, play: Play):
 }
 
 /** Whether the outage was the schedule's only fault, the program passed by outlasting it, and the file's limits allow a longer one. */
-function needsLongOutage(usual: Run, { schedule }: Part, spec: Spec): boolean {
+function needsLongOutage(usual: RunSummary, { schedule }: RunRequest, spec: Spec): boolean {
   const [outage, ...otherFaults] = schedule;
   if (outage === undefined || otherFaults.length > 0) return false;
   const hasPassed = usual.broken.length === 0 && usual.unjudged === null;

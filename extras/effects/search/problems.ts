@@ -11,12 +11,12 @@ import { mayResolveLater, type Violation } from '../check/check.ts';
 import { askForMeaning } from '../drivers/response-meanings.ts';
 import { doubtfulSuccess } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
-import { type History, recordIn, snapshotAt } from '../history/history.ts';
+import { type RunHistory, recordIn, snapshotAt } from '../history/history.ts';
 
 /** Returns the problem of a run, if any. Of several, it returns the one that most likely explains the others. */
 export function problemOf(
   context: RunContext,
-  history: History,
+  history: RunHistory,
   violations: readonly Violation[],
 ): CouldNotRun | undefined {
   const [violation] = violations;
@@ -46,7 +46,7 @@ export const unknownReadText = (read: string): string =>
  */
 function doubtedSuccess(
   { root, spec }: RunContext,
-  { events }: History,
+  { events }: RunHistory,
   violations: readonly Violation[],
 ): CouldNotRun | undefined {
   if (spec.server === undefined) return undefined;
@@ -66,7 +66,7 @@ function doubtedSuccess(
 /** The program has refused the harness's TLS certificate. Whatever else goes wrong in the run without faults follows from that. */
 function distrustedCertificate({ site, isFaultless, target }: RunContext): CouldNotRun | undefined {
   if (site.distrusted === undefined || !isFaultless) return undefined;
-  const said = target?.said ? ` It said: ${target.said}` : '';
+  const said = target?.lastOutput ? ` It said: ${target.lastOutput}` : '';
   return new CouldNotRun(
     'target',
     `the program began TLS with ${site.distrusted}, and sent no request: likely its SDK trusts only a CA bundle of its own. Give it the file that SSL_CERT_FILE names (stripe-python: stripe.ca_bundle_path), or an http:// base URL by "env".${said}`,
@@ -102,7 +102,11 @@ function unpaidPage({ isFaultless, provider }: RunContext, { text }: Violation):
  * file needs a `where`. This is reported as a decisive miss, so the search neither passes nor blames the program. `lookups` drops
  * the miss if another run finds an item that names its order.
  */
-export function reportUnnamedItems({ lookups }: RunContext, history: History, violations: readonly Violation[]): void {
+export function reportUnnamedItems(
+  { lookups }: RunContext,
+  history: RunHistory,
+  violations: readonly Violation[],
+): void {
   if (!history.isFaultless) return;
   for (const { account } of violations) {
     if (account === undefined || account.isAtProvider || account.changes.length > 0) continue;

@@ -5,7 +5,7 @@
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { parsePoint, statementAt } from '../history/points.ts';
-import type { Run } from './run.ts';
+import type { RunSummary } from './run.ts';
 
 /** An action with no more statements than this keeps all its faults. */
 const FEW_STATEMENTS = 20;
@@ -27,7 +27,7 @@ function seriesOf({ call }: Point): string {
  * Returns the single-fault schedules to run. `root` is the run without faults. Faults at reads are moved to the end, because most races show just before a
  * write, when all that was read is stale.
  */
-export function prunedSingles(schedules: readonly FaultSchedule[], root: Run): readonly FaultSchedule[] {
+export function prunedSingles(schedules: readonly FaultSchedule[], root: RunSummary): readonly FaultSchedule[] {
   const allSeries = longSeriesIn(root.points);
   const leftOut = new Set(allSeries.flatMap((series) => redundantPointsIn(series, root)).map(({ id }) => id));
   const readPoints = allSeries.flat().filter((point) => accessAt(point, root)?.isRead);
@@ -49,7 +49,7 @@ function longSeriesIn(points: readonly Point[]): readonly (readonly Point[])[] {
 }
 
 /** Whether the point's statement only reads, and the names of its tables. */
-function accessAt(point: Point, { tables }: Run): Run['tables'][string] | undefined {
+function accessAt(point: Point, { tables }: RunSummary): RunSummary['tables'][string] | undefined {
   const sql = sqlAt(point);
   return sql === undefined ? undefined : tables[sql];
 }
@@ -59,7 +59,7 @@ function accessAt(point: Point, { tables }: Run): Run['tables'][string] | undefi
  * 1. A read of tables that no action writes. A concurrent request can do nothing before it that it could not do after it.
  * 2. A statement that has the same two neighbours as an earlier time. It is in a loop, whose first and last round stand for the others.
  */
-function redundantPointsIn(series: readonly Point[], root: Run): readonly Point[] {
+function redundantPointsIn(series: readonly Point[], root: RunSummary): readonly Point[] {
   const writtenTables = new Set(Object.values(root.tables).flatMap(({ isRead, names }) => (isRead ? [] : names)));
   const knownNeighbourhoods = new Set<string>();
   const redundant: Point[] = [];

@@ -5,8 +5,8 @@
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { whyNatsIsDeaf } from '../brokers/index.ts';
-import { hasPassed, type Run } from './run.ts';
+import { whyNatsIgnoresClock } from '../brokers/index.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 
 export const BY_FLAG = '--real-time was given';
 export const FOR_POWER_LOSS = '--power-loss needs it';
@@ -17,7 +17,7 @@ const FOR_ONE_SCHEDULE = 'a schedule works only in real time';
 /** Returns a reason if the program relies on a server that does not follow the virtual clock, such as one that the harness does not start. */
 export function whyClockCannotWork({ installed, server, services, allow = [] }: Spec): string | undefined {
   const nats = installed.find(({ kind }) => kind === 'nats');
-  const whyOffClock = nats && whyNatsIsDeaf();
+  const whyOffClock = nats && whyNatsIgnoresClock();
   if (whyOffClock) return `${nats.name} does not follow the clock: ${whyOffClock}. The nats-server of Debian would`;
   const external = services.find(({ upstream, sandbox }) => upstream !== undefined && sandbox === undefined);
   const outsider =
@@ -33,7 +33,7 @@ export function whyClockCannotWork({ installed, server, services, allow = [] }: 
  * program that waits for something outside may fail a request without faults, or miss an effect. That is no excuse for a double or a
  * broken invariant, which real time would only hide.
  */
-export function mayWorkInRealTime({ harms, unjudged, blame, isProblemLate }: Run, isRoot: boolean): boolean {
+export function mayWorkInRealTime({ harms, unjudged, blame, isProblemLate }: RunSummary, isRoot: boolean): boolean {
   if (unjudged !== null) return isProblemLate === true || (isRoot && blame === 'target');
   return isRoot && harms.length > 0 && !harms.some(({ rule }) => rule === 'SAGA-DOUBLE' || rule === 'EFFECT-INVARIANT');
 }
@@ -42,7 +42,7 @@ export function mayWorkInRealTime({ harms, unjudged, blame, isProblemLate }: Run
  * Chooses between two runs of one schedule. The run in real time counts if it has passed, or if only it has a verdict. A note then says what went wrong under
  * the clock.
  */
-export function betterOf(underClock: Run, real: Run | undefined, isRoot: boolean): Run {
+export function betterOf(underClock: RunSummary, real: RunSummary | undefined, isRoot: boolean): RunSummary {
   const { unjudged, harms } = underClock;
   const isBetter = hasPassed(real) || (unjudged !== null && real?.unjudged === null);
   if (real === undefined || !isBetter) return underClock;
@@ -59,7 +59,12 @@ export function betterOf(underClock: Run, real: Run | undefined, isRoot: boolean
  * Takes a run that has failed after the fence had ignored a change. In real time nothing is ignored, so the same failure there is the
  * program's own. Otherwise, and if the schedule cannot be run in real time, the failure becomes the `warning`.
  */
-export function judgedWithoutFence(fenced: Run, warning: Remark, real: Run | undefined, isRoot: boolean): Run {
+export function judgedWithoutFence(
+  fenced: RunSummary,
+  warning: Remark,
+  real: RunSummary | undefined,
+  isRoot: boolean,
+): RunSummary {
   if (real?.broken.some((id) => fenced.broken.includes(id))) return real;
   const { behindFence: _, ...run } = fenced;
   const withoutFailure = { ...run, broken: [], alsoBroken: [], harms: [], story: [] };
@@ -69,7 +74,7 @@ export function judgedWithoutFence(fenced: Run, warning: Remark, real: Run | und
 }
 
 /** Returns the warning of a search in which no time could pass. A single schedule that needs real time raises none, since a busy machine can cause that. */
-export function warningOfRealTime(runs: readonly Run[]): readonly Remark[] {
+export function warningOfRealTime(runs: readonly RunSummary[]): readonly Remark[] {
   const why = runs
     .map(({ whyRealTime }) => whyRealTime)
     .find((each) => each !== undefined && each !== FOR_ONE_SCHEDULE);

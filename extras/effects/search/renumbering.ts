@@ -9,10 +9,10 @@ import { type Remark, remark } from '../../../properties/results/remarks/index.t
 import { callOfPoint, numberOfPoint } from '../history/points.ts';
 import { migratedSchedule } from './failure-migration.ts';
 import type { SavedFailure } from './plan.ts';
-import type { EffectsPlayer } from './player.ts';
-import { hasPassed, type Run } from './run.ts';
+import { hasPassed, type RunSummary } from './run.ts';
+import type { ScheduleRunner } from './runner.ts';
 
-type RunSchedule = EffectsPlayer['play'];
+type RunSchedule = ScheduleRunner['play'];
 
 /** The combinations of numbers grow fast with the faults of a schedule, so only this many of the nearest are tried. */
 const MAX_RENUMBERINGS = 100;
@@ -24,7 +24,7 @@ const distance = (one: FaultSchedule, other: FaultSchedule): number =>
  * Returns the schedules that have one fault moved to another number of its place. The first fault may cut a run short, so it is also moved to points of the
  * root.
  */
-function neighboursOf(schedule: FaultSchedule, run: Run, root: Run): readonly FaultSchedule[] {
+function neighboursOf(schedule: FaultSchedule, run: RunSummary, root: RunSummary): readonly FaultSchedule[] {
   return schedule.flatMap((step, index) =>
     [...run.points, ...(index === 0 ? root.points : [])]
       .filter(({ id, call }) => call === callOfPoint(step.at) && !schedule.some(({ at }) => at === id))
@@ -32,7 +32,7 @@ function neighboursOf(schedule: FaultSchedule, run: Run, root: Run): readonly Fa
   );
 }
 
-const withRemark = (run: Run, added: Remark): Run => ({ ...run, warnings: [...run.warnings, added] });
+const withRemark = (run: RunSummary, added: Remark): RunSummary => ({ ...run, warnings: [...run.warnings, added] });
 
 /**
  * Runs the saved `steps`, and then their neighbours. At another number only a violation of the saved cases (`breaks`) counts, since any other is a different
@@ -41,15 +41,15 @@ const withRemark = (run: Run, added: Remark): Run => ({ ...run, warnings: [...ru
 async function runRenumbered(
   steps: FaultSchedule,
   breaks: readonly string[],
-  root: Run,
-  play: (schedule: FaultSchedule) => Promise<Run | undefined>,
-): Promise<Run | undefined> {
+  root: RunSummary,
+  play: (schedule: FaultSchedule) => Promise<RunSummary | undefined>,
+): Promise<RunSummary | undefined> {
   const asSaved = await play(steps);
   if (asSaved === undefined || !hasPassed(asSaved)) return asSaved;
 
   const known = new Set([scheduleText(steps)]);
   const waiting: FaultSchedule[] = [];
-  const addNeighbours = (schedule: FaultSchedule, run: Run) => {
+  const addNeighbours = (schedule: FaultSchedule, run: RunSummary) => {
     for (const each of neighboursOf(schedule, run, root)) {
       if (!known.has(scheduleText(each))) waiting.push(each);
       known.add(scheduleText(each));
@@ -58,7 +58,7 @@ async function runRenumbered(
   };
   addNeighbours(steps, asSaved);
 
-  let unjudged: Run | undefined;
+  let unjudged: RunSummary | undefined;
   for (let tries = 0; tries < MAX_RENUMBERINGS; tries++) {
     const schedule = waiting.shift();
     if (schedule === undefined) break;

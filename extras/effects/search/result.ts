@@ -23,14 +23,14 @@ import {
 import {
   type CaseResult,
   type ConformanceResult,
-  LEVEL_IDS,
   type FaultSearchResult,
+  LEVEL_IDS,
 } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { parseCaseId, RULE, RULES, type RuleId } from '../check/rules/index.ts';
 import { parsePoint } from '../history/points.ts';
 import { inOrderOfReport, isGeneral, unseen, unseenText } from '../history/unseen.ts';
-import { type Gap, gapsIn, unexercised } from './coverage.ts';
+import { type CoverageGap, coverageGapsIn, unexercised } from './coverage.ts';
 import { A_CLOCK } from './effort.ts';
 import { failedCase, failureIdOf } from './failed-case.ts';
 import { withJump } from './jumps.ts';
@@ -38,11 +38,11 @@ import { isAtPort, isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOn
 import { notSeenIn } from './not-seen.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
 import { warningOfRealTime } from './real-time.ts';
-import { hasPassed, type Run } from './run.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 import { edgesIn, whatToCheck } from './seen-edges.ts';
 import type { Node } from './tree/tree.ts';
 import type { Level, TreeResult } from './tree/tree-search.ts';
-import { isExplained, remarkOnUnrepeated, sightingText, traceOf } from './unconfirmed.ts';
+import { isExplained, remarkOnUnrepeated, traceOf, violatingRunText } from './unconfirmed.ts';
 
 export interface EffectsResult {
   readonly result: ConformanceResult;
@@ -55,11 +55,11 @@ const MAX_LISTED = 200;
 /** What the verdict on a case depends on, beside its own failure. */
 interface SearchFacts {
   readonly plan: EffectsPlan;
-  readonly nodes: readonly Node<Run>[];
+  readonly nodes: readonly Node<RunSummary>[];
   /** The names in the file, such as a misspelt field, that no run has found. */
   readonly missed: readonly Miss[];
   /** The effects whose writing calls got no faults. */
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly CoverageGap[];
   /** Why no case at all can be passed. */
   readonly blocker: CheckVerdict | undefined;
   readonly stop: Stop;
@@ -70,7 +70,7 @@ interface SearchFacts {
  */
 export function resultOf(
   plan: EffectsPlan,
-  tree: TreeResult<Run>,
+  tree: TreeResult<RunSummary>,
   stop: Stop,
   whyNoPower?: string,
   replayed?: EffectsResult,
@@ -81,7 +81,7 @@ export function resultOf(
   /** A replay of saved failures runs too little to say that a name never occurs, or that a call never gets a fault. */
   const isReplay = plan.only !== null;
   const missed = missedIn(nodes.map(({ run }) => run.names)).filter(({ isDecisive }) => isDecisive || !isReplay);
-  const gaps = isReplay ? [] : gapsIn(nodes);
+  const gaps = isReplay ? [] : coverageGapsIn(nodes);
 
   const levelVerdicts = levels.map((level) => verdictOnLevel(level, nodes[0]?.run, isReplay, stop));
   /** Any pass needs the run without faults and all single faults. It does not need all pairs. */
@@ -172,7 +172,7 @@ export function resultOf(
   return { result, schedules: [...ofCorpus, ...savedFailuresOf(tree, plan)] };
 }
 
-function powerCoverageOf(nodes: readonly Node<Run>[], whyNot: string | undefined): PowerCoverage {
+function powerCoverageOf(nodes: readonly Node<RunSummary>[], whyNot: string | undefined): PowerCoverage {
   const coverage = new PowerCoverage();
   if (whyNot !== undefined) coverage.noteWhyNot(`--power-loss cannot run: ${whyNot}`);
   for (const { run } of nodes) coverage.recall(run.power);
@@ -184,7 +184,7 @@ function plainCase(id: string, title: string, verdict: CheckVerdict, kept: reado
 }
 
 /** Returns the verdict on a case that another case's failure has spoilt. It is no second failure, and no pass either. */
-const leftOutBy = ({ schedule, run }: Node<Run>, consequence: string): CheckVerdict => ({
+const leftOutBy = ({ schedule, run }: Node<RunSummary>, consequence: string): CheckVerdict => ({
   verdict: 'not applicable',
   why: `left out: the failure of ${run.broken[0]} with ${scheduleText(schedule)} ${consequence}`,
   followsFrom: run.broken[0] ?? '',
@@ -192,7 +192,7 @@ const leftOutBy = ({ schedule, run }: Node<Run>, consequence: string): CheckVerd
 
 /** The cases of the rules, the worst rule first. A replay has only those that its saved failures name, and those that fail. */
 function ruleCasesOf(
-  { failures, unconfirmed, unrepeated, announced }: TreeResult<Run>,
+  { failures, unconfirmed, unrepeated, announced }: TreeResult<RunSummary>,
   searched: SearchFacts,
 ): readonly CaseResult[] {
   const { plan, nodes, stop } = searched;
@@ -209,7 +209,7 @@ function ruleCasesOf(
       const { rule } = parseCaseId(id);
       const open = unconfirmed.find(({ label }) => label === id);
       if (open !== undefined) {
-        const sightings = new Set([open, first ?? open].map(sightingText));
+        const sightings = new Set([open, first ?? open].map(violatingRunText));
         const why = `It was not confirmed, since ${stop?.why ?? 'no shard has run it again'}`;
         const verdict = notJudged(`a run failed ${[...sightings].join('. Another run failed ')}. ${why}`);
         return { ...plainCase(id, RULE[rule].statement, verdict), ...traceOf(open) };
@@ -241,9 +241,9 @@ function verdictWithoutFailure(id: string, { plan, nodes, missed, gaps, blocker 
 
 /** A schedule that fails gets no further fault. So its level and the deeper ones are incomplete, and do not count as passed. */
 function levelCase(
-  { faults }: Level<Run>,
+  { faults }: Level<RunSummary>,
   verdict: CheckVerdict | undefined,
-  nodes: readonly Node<Run>[],
+  nodes: readonly Node<RunSummary>[],
   isReplay: boolean,
 ): CaseResult {
   const id = isReplay && faults > 0 ? 'replay' : (LEVEL_IDS[faults] ?? '');
@@ -267,13 +267,13 @@ function profileOf({ canPrepare }: EffectsPlan, isFullPass: boolean): Conformanc
  * Makes a warning or note of a name that no run has found. An unused store is warned of only if the root has passed, since a failing program may not get that
  * far.
  */
-function remarkOnMiss({ text, isHint, store }: Miss, root: Run | undefined): Remark {
+function remarkOnMiss({ text, isHint, store }: Miss, root: RunSummary | undefined): Remark {
   if (store !== undefined && hasPassed(root)) return remark('store-not-used', text, { subject: store });
   return remark(isHint === true ? 'effects-file' : 'field-never-seen', text);
 }
 
 /** Returns each warning or note once, with the first schedule that gave it. The first warning of each id is listed even beyond `MAX_LISTED`. */
-function remarksOfRuns(nodes: readonly Node<Run>[]): readonly Remark[] {
+function remarksOfRuns(nodes: readonly Node<RunSummary>[]): readonly Remark[] {
   const all = distinctRemarks(nodes.flatMap(({ run }) => run.warnings));
   const isFirstOfItsId = (each: Remark): boolean => all.find(({ id }) => id === each.id) === each;
   const listed = all.filter((each, index) => index < MAX_LISTED || (isWarning(each) && isFirstOfItsId(each)));
@@ -287,7 +287,7 @@ function remarksOfRuns(nodes: readonly Node<Run>[]): readonly Remark[] {
 }
 
 /** This and the next two functions word a note about calls that did not get all their faults. */
-function idleCallsText(nodes: readonly Node<Run>[]): readonly string[] {
+function idleCallsText(nodes: readonly Node<RunSummary>[]): readonly string[] {
   const calls = new Set(nodes.flatMap(({ run }) => run.idle ?? []));
   const names = [...calls].sort().map((call) => `"${call}"`);
   return calls.size === 0
@@ -295,7 +295,7 @@ function idleCallsText(nodes: readonly Node<Run>[]): readonly string[] {
     : [`reads and statements that the idle program repeats got no faults: ${names.join(', ')}`];
 }
 
-function timerCallsText(nodes: readonly Node<Run>[]): readonly string[] {
+function timerCallsText(nodes: readonly Node<RunSummary>[]): readonly string[] {
   const missed = nodes.filter((node) => isUnreached(node) && isOfWorkerTimer(node, nodes[0]?.run));
   const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
   return places.size === 0
@@ -303,7 +303,7 @@ function timerCallsText(nodes: readonly Node<Run>[]): readonly string[] {
     : [`statements that the worker sends only in some runs got not all their faults: ${[...places].sort().join(', ')}`];
 }
 
-function portMessagesText(nodes: readonly Node<Run>[]): readonly string[] {
+function portMessagesText(nodes: readonly Node<RunSummary>[]): readonly string[] {
   const missed = nodes.filter((node) => isUnreached(node) && isAtPort(node));
   const places = new Set(missed.map(({ schedule }) => parsePoint(schedule[0]?.at ?? '').place));
   return places.size === 0
@@ -312,11 +312,11 @@ function portMessagesText(nodes: readonly Node<Run>[]): readonly string[] {
 }
 
 /** Returns how much time after a fault every run has covered. That is infinite unless the clock has left a loop of sleeps unfinished. */
-const coveredMsOf = (nodes: readonly Node<Run>[]): number =>
+const coveredMsOf = (nodes: readonly Node<RunSummary>[]): number =>
   nodes.reduce((least, { run }) => Math.min(least, run.coveredMs ?? Infinity), Infinity);
 
 /** If one run was in real time, the search is as weak as that. Undefined for the runs of a release that had no horizon. */
-function timeOf(nodes: readonly Node<Run>[]): FaultSearchResult['time'] {
+function timeOf(nodes: readonly Node<RunSummary>[]): FaultSearchResult['time'] {
   const { horizonMs, whyRealTime: why } =
     (nodes.find(({ run }) => run.whyRealTime !== undefined) ?? nodes[0])?.run ?? {};
   if (horizonMs === undefined) return undefined;
@@ -325,7 +325,7 @@ function timeOf(nodes: readonly Node<Run>[]): FaultSearchResult['time'] {
     : { mode: 'real', horizonMs, why };
 }
 
-function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): FaultSearchResult {
+function searchResultOf(plan: EffectsPlan, levels: readonly Level<RunSummary>[]): FaultSearchResult {
   const unreached = levels.flatMap(({ nodes }) => nodes.filter(isUnreached));
   const root = levels[0]?.nodes[0]?.run;
   const time = timeOf(levels.flatMap(({ nodes }) => nodes));
@@ -351,7 +351,7 @@ function searchResultOf(plan: EffectsPlan, levels: readonly Level<Run>[]): Fault
 }
 
 function savedFailuresOf(
-  { failures }: TreeResult<Run>,
+  { failures }: TreeResult<RunSummary>,
   { target, powerLoss }: EffectsPlan,
 ): EffectsResult['schedules'] {
   const byId = new Map(failures.map((failure) => [failureIdOf(failure, target), failure]));

@@ -10,11 +10,11 @@ import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { advise } from '../advice/reasons.ts';
-import type { Row } from '../advice/rows.ts';
+import type { TraceRow } from '../advice/rows.ts';
 import { callOfPoint, edgeAt, parsePoint } from '../history/points.ts';
 import { doesNotWork } from './gap-search.ts';
-import type { Job, Part } from './job.ts';
-import { hasPassed, type Run } from './run.ts';
+import type { Job, RunRequest } from './job.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 import { remarkOnSingleFailure } from './unconfirmed.ts';
 
 /** Each successful reuse earns one credit, and each wasted attempt costs one. Reuse is given up when the credit is used up. */
@@ -44,35 +44,43 @@ export function isReused(spec: Spec): boolean {
 
 const hasRestoredState = (spec: Spec): boolean => spec.installed.some((each) => !isBroker(each));
 
-const timesCalled = ({ points }: Run, call: string): number => points.filter((each) => each.call === call).length;
+const timesCalled = ({ points }: RunSummary, call: string): number =>
+  points.filter((each) => each.call === call).length;
 
 /** The points of the run that none of the others has. */
-const pointsOnlyIn = (run: Run, ...others: readonly Run[]): readonly Point[] =>
+const pointsOnlyIn = (run: RunSummary, ...others: readonly RunSummary[]): readonly Point[] =>
   run.points.filter(({ id }) => !others.some(({ points }) => points.some((each) => each.id === id)));
 
 /**
  * A new process (the `root`) may make a call more often than a used one (the `control`), as to fill a cache. A fault at such a
  * call needs a new process. So does a run without faults if its action has any such call, since it must learn all points.
  */
-function needsColdProcess({ schedule: [firstFault], action }: Part, root: Run, control: Run): boolean {
+function needsColdProcess(
+  { schedule: [firstFault], action }: RunRequest,
+  root: RunSummary,
+  control: RunSummary,
+): boolean {
   const callsOfAction = root.points.map(({ call }) => call).filter((call) => parsePoint(call).scope === action?.name);
   const relevantCalls = firstFault === undefined ? callsOfAction : [callOfPoint(firstFault.at)];
   return relevantCalls.some((call) => timesCalled(root, call) !== timesCalled(control, call));
 }
 
 /** Returns the request for a control of this action. It need not wait for later calls (`isHurried`) unless the program works in the background. */
-function controlFor(action: Action | undefined, { hasBackground, pollingTransactions, gaps, grain }: Run): Part {
+function controlFor(
+  action: Action | undefined,
+  { hasBackground, pollingTransactions, gaps, grain }: RunSummary,
+): RunRequest {
   const fromRoot = { isHurried: !hasBackground, pollingTransactions, gaps, ...(grain && { grain }) };
   return { schedule: [], root: undefined, action, isControl: true, ...fromRoot };
 }
 
-const whatFailedIn = ({ unjudged, harms: [first] }: Run): string =>
+const whatFailedIn = ({ unjudged, harms: [first] }: RunSummary): string =>
   unjudged ?? (first?.rule === 'EFFECT-WORKS' ? first.cause : `${first?.harm}`);
 
 /**
  * Warns of a control that has failed. A later order may rightly be refused, as when the stock is gone. Any other violation is one that no new start will show.
  */
-function warningsOfLaterOrder(control: Run | undefined): readonly Remark[] {
+function warningsOfLaterOrder(control: RunSummary | undefined): readonly Remark[] {
   if (control === undefined || control.broken.length === 0 || doesNotWork(control)) return [];
   const remedy = 'if it only cannot bear that its stores and providers are reset, give it "fresh": true';
   const text = `orders without faults failed once the system had served others (${remedy}): ${whatFailedIn(control)}`;
@@ -85,11 +93,16 @@ const asSecondOrder = (text: string): string => text.replaceAll('order-1', 'orde
  * Turns a run that has passed into a failure, because the order after it has failed. The new trace joins both; `isTelling` marks the rows that a short report
  * shows.
  */
-function withFailedControl(run: Run, trace: readonly Row[], control: Run, lastError: string | undefined): Run {
+function withFailedControl(
+  run: RunSummary,
+  trace: readonly TraceRow[],
+  control: RunSummary,
+  lastError: string | undefined,
+): RunSummary {
   const seen = `${whatFailedIn(control)}${lastError === undefined ? '' : `. The last error was: ${lastError}`}`;
   const harm = 'after this fault, the next order fails';
   const text = 'waits through the horizon, and begins a new order, which gets no fault';
-  const pause: Row = { kind: 'other', from: CLIENT, to: null, text, result: '', changed: [], isTelling: true };
+  const pause: TraceRow = { kind: 'other', from: CLIENT, to: null, text, result: '', changed: [], isTelling: true };
   const ofFault = trace.map((row) => ({ ...row, isTelling: row.kind === 'fault' }));
   const lastTry = control.story.slice(control.story.findLastIndex(({ from, to }) => from === CLIENT && to !== null));
   const ofNextOrder = lastTry.map((row) => ({ ...row, text: asSecondOrder(row.text), isTelling: true }));
@@ -103,12 +116,12 @@ function withFailedControl(run: Run, trace: readonly Row[], control: Run, lastEr
 
 export class Reuse {
   /** The latest control of each action that has passed in a process which had served before. */
-  private readonly controls = new Map<Action | undefined, Run>();
+  private readonly controls = new Map<Action | undefined, RunSummary>();
   /** The jobs whose process has been seen to work since its last schedule. */
   private readonly workingJobs = new Set<Job>();
   private credit = INITIAL_CREDIT;
 
-  async play(job: Job, part: Part, root: Run, needsNewStart: boolean): Promise<Run | undefined> {
+  async play(job: Job, part: RunRequest, root: RunSummary, needsNewStart: boolean): Promise<RunSummary | undefined> {
     const { schedule, action } = part;
     const control = controlFor(action, root);
     const warnings: Remark[] = [];
@@ -116,7 +129,7 @@ export class Reuse {
     const isFirstRace = schedule.length === 1 && schedule[0]?.fault === 'overlap';
     const mayReuse = !needsNewStart && !isFirstRace && this.credit > 0;
     if (this.credit > 0 && !this.controls.has(action)) {
-      if (!job.isServing) await job.playFresh(control);
+      if (!job.isServing) await job.runFresh(control);
       const laterOrder = await this.runControl(job, control, warnings);
       if (!hasPassed(laterOrder)) this.credit--;
       warnings.push(...warningsOfLaterOrder(laterOrder));
@@ -130,8 +143,13 @@ export class Reuse {
   }
 
   /** Runs the schedule on the job's running program. The result is undefined if the schedule needs a new start after all. */
-  private async runOnUsedProcess(job: Job, part: Part, root: Run, warnings: Remark[]): Promise<Run | undefined> {
-    const run = await job.playAgain(part);
+  private async runOnUsedProcess(
+    job: Job,
+    part: RunRequest,
+    root: RunSummary,
+    warnings: Remark[],
+  ): Promise<RunSummary | undefined> {
+    const run = await job.runReused(part);
     if (run === undefined) return void this.credit--;
     /** A run without faults shows which points there are, and nothing confirms it later. */
     const isInDoubt = part.schedule.length === 0 && (!hasPassed(run) || (await hasChancePoints(run, job, part, root)));
@@ -142,20 +160,31 @@ export class Reuse {
     return judged;
   }
 
-  private async runOnNewProcess(job: Job, part: Part, control: Part, warnings: Remark[]): Promise<Run | undefined> {
-    const run = await job.playFresh(part);
+  private async runOnNewProcess(
+    job: Job,
+    part: RunRequest,
+    control: RunRequest,
+    warnings: Remark[],
+  ): Promise<RunSummary | undefined> {
+    const run = await job.runFresh(part);
     const canServeAgain = this.controls.has(part.action);
     return run !== undefined && canServeAgain ? this.withNextOrder(run, job, part, control, warnings) : run;
   }
 
   /** Finds out whether the program still works after the job's last run. */
-  private async withNextOrder(run: Run, job: Job, part: Part, control: Part, warnings: Remark[]): Promise<Run> {
+  private async withNextOrder(
+    run: RunSummary,
+    job: Job,
+    part: RunRequest,
+    control: RunRequest,
+    warnings: Remark[],
+  ): Promise<RunSummary> {
     const { traceOfLastRun } = job;
     const isConfirming = part.grain === 'exact' && hasPassed(run);
     if (!isConfirming && this.hasShownItWorks(run, part.action)) this.workingJobs.add(job);
     if (this.workingJobs.has(job) || !hasPassed(run)) return run;
     /** The harness itself may break a program by restoring its stores. */
-    if (isConfirming && hasPassed(await job.playAgain({ ...control, grain: 'exact' }, { restores: false }))) return run;
+    if (isConfirming && hasPassed(await job.runReused({ ...control, grain: 'exact' }, { restores: false }))) return run;
 
     const next = await this.runControl(job, control, warnings);
     const staysDown = next !== undefined && !hasPassed(next) && next.blame !== 'harness' && run.struck.length > 0;
@@ -176,7 +205,7 @@ export class Reuse {
    * Whether the run needs no control after it. If a program's state is in a database, the success of its action shows enough. In a system, every edge (a caller
    * with its callee) of the control must have been used, and an edge that a fault has cut must have been used again.
    */
-  private hasShownItWorks({ points, struck }: Run, action: Action | undefined): boolean {
+  private hasShownItWorks({ points, struck }: RunSummary, action: Action | undefined): boolean {
     const edgeOf = ({ id }: Point) => edgeAt(parsePoint(id).place);
     const edges = points.map(edgeOf);
     const onlyPauses = (index: number) => parsePoint(points[index]?.id ?? '').companion !== undefined;
@@ -187,11 +216,11 @@ export class Reuse {
   }
 
   /** A pool may notice a broken connection only when it is used, so a control that fails gets a second try. */
-  private async runControl(job: Job, control: Part, warnings: Remark[]): Promise<Run | undefined> {
+  private async runControl(job: Job, control: RunRequest, warnings: Remark[]): Promise<RunSummary | undefined> {
     this.workingJobs.delete(job);
-    const first = await job.playAgain(control);
+    const first = await job.runReused(control);
     if (first === undefined) return undefined;
-    const run = hasPassed(first) ? first : await job.playAgain(control);
+    const run = hasPassed(first) ? first : await job.runReused(control);
     if (run === undefined || !hasPassed(run)) return run;
     if (run !== first)
       warnings.push(
@@ -210,8 +239,8 @@ export class Reuse {
  * Whether the run has points that came by chance. The slow timers of an old process make calls that no schedule would meet again. So a point that the root does
  * not have counts only if a second run has it too.
  */
-async function hasChancePoints(run: Run, job: Job, part: Part, root: Run): Promise<boolean> {
+async function hasChancePoints(run: RunSummary, job: Job, part: RunRequest, root: RunSummary): Promise<boolean> {
   if (pointsOnlyIn(run, root).length === 0) return false;
-  const again = await job.playAgain(part);
+  const again = await job.runReused(part);
   return again === undefined || pointsOnlyIn(run, root, again).length > 0;
 }

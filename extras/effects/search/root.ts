@@ -16,8 +16,8 @@ import { concurrentRequestsFor, needsPreparation } from '../drivers/concurrent-r
 import type { Gaps } from '../history/gaps.ts';
 import { parsePoint } from '../history/points.ts';
 import { unseen } from '../history/unseen.ts';
-import { doesNotWork, type Play, playAtBaseGaps, testedActionsOf, withLaterGaps } from './gap-search.ts';
-import { hasPassed, type Run } from './run.ts';
+import { doesNotWork, type RunOnce, runAtBaseGaps, testedActionsOf, withLaterGaps } from './gap-search.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 import { shapeOf } from './tree/tree.ts';
 
 interface RootOptions {
@@ -27,18 +27,18 @@ interface RootOptions {
 }
 
 /** Returns the root, or a run without faults that has failed. The result is undefined if the search was ended first. */
-export async function playRoot(
+export async function runRoot(
   spec: Spec,
   jobs: number,
-  play: Play,
+  play: RunOnce,
   options: RootOptions = {},
-): Promise<Run | undefined> {
+): Promise<RunSummary | undefined> {
   const { gaps = {} } = options;
   /** A file without actions has one run. */
   const actions = spec.actions.length === 0 ? [undefined] : testedActionsOf(spec, gaps);
   const runAllActions = (pollingTransactions: readonly string[]) =>
     pooled(actions, jobs, (action) =>
-      playAtBaseGaps({ schedule: [], root: undefined, action, pollingTransactions, gaps }, spec, play),
+      runAtBaseGaps({ schedule: [], root: undefined, action, pollingTransactions, gaps }, spec, play),
     );
   const firstRuns = await runAllActions([]);
   /** A poller is recognized only at the end of a run, when its commits have been numbered as points. So the runs are made again. */
@@ -67,19 +67,19 @@ export async function playRoot(
  * undoes. If it is accepted there, the root is made anew, with the cancel only as a rival.
  */
 async function withCancelAsRival(
-  failed: Run,
+  failed: RunSummary,
   spec: Spec,
   jobs: number,
-  play: Play,
+  play: RunOnce,
   options: RootOptions,
-): Promise<Run | undefined> {
+): Promise<RunSummary | undefined> {
   const cancel = testedActionsOf(spec, failed.gaps).find(({ name }) => name === failed.firstRefused);
   if (!doesNotWork(failed) || cancel === undefined) return undefined;
   const gaps: Gaps = { ...failed.gaps, [cancel.name]: 'running' };
   for (const action of spec.actions.filter((each) => undoesAction(cancel, each))) {
     const trial = await play({ schedule: [], root: undefined, action, beside: cancel.name, gaps });
     if (trial?.acceptedActions?.includes(cancel.name) !== true) continue;
-    const root = await playRoot(spec, jobs, play, { ...options, gaps });
+    const root = await runRoot(spec, jobs, play, { ...options, gaps });
     const answers = trial.answers.filter((signature) => signature.startsWith(`${cancel.name}.`));
     const limit = unseen('cancel-as-rival', { cancel: cancel.name, action: action.name });
     return root && { ...root, answers: [...root.answers, ...answers], unseen: [...(root.unseen ?? []), limit] };
@@ -87,7 +87,7 @@ async function withCancelAsRival(
   return undefined;
 }
 
-const pollingTransactionsOf = (runs: readonly Run[]): string[] => [
+const pollingTransactionsOf = (runs: readonly RunSummary[]): string[] => [
   ...new Set(runs.flatMap(({ pollingTransactions = [] }) => pollingTransactions)),
 ];
 
@@ -97,7 +97,7 @@ const pollingTransactionsOf = (runs: readonly Run[]): string[] => [
  */
 function mayExplain(
   { id }: Miss,
-  { rule, effect }: Run['harms'][number],
+  { rule, effect }: RunSummary['harms'][number],
   { effects, books, installed }: Spec,
 ): boolean {
   const [, member = ''] = id.split('/');
@@ -109,7 +109,7 @@ function mayExplain(
 }
 
 /** A program that fails without faults is not blamed if a name in the file, likely misspelt, may explain all its violations. */
-function excusedIfMisspelt(failed: Run, runs: readonly Run[], spec: Spec): Run {
+function excusedIfMisspelt(failed: RunSummary, runs: readonly RunSummary[], spec: Spec): RunSummary {
   const names = { found: runs.flatMap((run) => run.names.found), missed: failed.names.missed };
   const miss = missedIn([names]).find((each) => failed.harms.every((finding) => mayExplain(each, finding, spec)));
   if (miss?.isDecisive !== true || failed.broken.length === 0) return { ...failed, names };
@@ -126,7 +126,7 @@ interface Pair {
 }
 
 /** What the run for a pair has shown. */
-type Prepared = { readonly pair: Pair } & Pick<Run, 'points' | 'tables' | 'warnings'>;
+type Prepared = { readonly pair: Pair } & Pick<RunSummary, 'points' | 'tables' | 'warnings'>;
 
 function isPointOf({ action, request }: Pair, id: string): boolean {
   const { scope, companion } = parsePoint(id);
@@ -139,12 +139,12 @@ function isPointOf({ action, request }: Pair, id: string): boolean {
  * A replay needs only the pairs that its own faults name.
  */
 async function withPreparedRequests(
-  root: Run,
+  root: RunSummary,
   spec: Spec,
   jobs: number,
-  play: Play,
+  play: RunOnce,
   { replayedPoints }: RootOptions,
-): Promise<Run> {
+): Promise<RunSummary> {
   const isNeeded = (pair: Pair) => replayedPoints?.some((id) => isPointOf(pair, id)) ?? true;
   const pairs = testedActionsOf(spec, root.gaps).flatMap((action) =>
     concurrentRequestsFor(action, spec)
@@ -165,7 +165,7 @@ async function withPreparedRequests(
  * Runs the action with the preparation for its concurrent request. The result is undefined if the run has no verdict, and the pair then keeps the root's
  * points.
  */
-async function runPrepared(pair: Pair, root: Run, spec: Spec, play: Play): Promise<Prepared | undefined> {
+async function runPrepared(pair: Pair, root: RunSummary, spec: Spec, play: RunOnce): Promise<Prepared | undefined> {
   const { action, request } = pair;
   /** The request may be a webhook that, as the root has shown, never comes. */
   const canBeSent = concurrentRequestsFor(action, spec, root).some(({ name }) => name === request.name);
@@ -192,7 +192,7 @@ function longestOfEach(records: readonly Readonly<Record<string, number>>[]): Re
 /**
  * Joins the runs of all actions, none of which has a violation, into one. A field of `RunSummary` that is not listed here is taken from the first run alone.
  */
-function joinRuns(runs: readonly Run[]): Run | undefined {
+function joinRuns(runs: readonly RunSummary[]): RunSummary | undefined {
   const [first] = runs;
   return (
     first && {

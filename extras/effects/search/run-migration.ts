@@ -4,7 +4,7 @@
  */
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import { parsePoint } from '../history/points.ts';
-import type { Run } from './run.ts';
+import type { RunSummary } from './run.ts';
 import type { Node } from './tree/tree.ts';
 
 /** The scope of a point, which is the part of its id before the slash, begins with the name of the resource. */
@@ -12,7 +12,7 @@ const resourceAt = (point: string): string | undefined => parsePoint(point).scop
 
 /** The case `id` is about the resource `name`, and needs one of these `faults`, if any are given. */
 export function hasExercised(
-  { run, schedule }: Node<Run>,
+  { run, schedule }: Node<RunSummary>,
   id: string,
   name: string | null,
   faults?: readonly FaultName[],

@@ -17,7 +17,7 @@ import { lastingWriteSchema } from '../history/edges.ts';
 import { gapsSchema } from '../history/gaps.ts';
 import { isAtTransaction } from '../history/points.ts';
 import { unseenSchema } from '../history/unseen.ts';
-import { playedSchema } from './tree/tree.ts';
+import { searchedRunSchema } from './tree/tree.ts';
 
 /** A call or a statement that has made an effect. */
 const writerSchema = z.object({
@@ -45,7 +45,7 @@ const laterGapSchema = z.object({
 export type LaterGap = z.infer<typeof laterGapSchema>;
 
 /** Journals store runs, so a field keeps its name, and a new one is optional. */
-export const runSchema = playedSchema.extend({
+export const runSchema = searchedRunSchema.extend({
   /** The findings of the run. Each is a violation, whose text is `harm`, with its advice. */
   harms: z.array(
     z.object({
@@ -170,14 +170,14 @@ export const runSchema = playedSchema.extend({
   /** For each effect, the orders that it was asked for. */
   orders: z.record(z.string(), z.array(z.string())),
 });
-export type Run = z.infer<typeof runSchema>;
+export type RunSummary = z.infer<typeof runSchema>;
 
-export const caseIdOf = ({ rule, effect }: Run['harms'][number]): string => caseId(rule, effect);
+export const caseIdOf = ({ rule, effect }: RunSummary['harms'][number]): string => caseId(rule, effect);
 
-export const findingFor = (id: string, { harms }: Run) => harms.find((finding) => caseIdOf(finding) === id);
+export const findingFor = (id: string, { harms }: RunSummary) => harms.find((finding) => caseIdOf(finding) === id);
 
 /** The run was judged, and has violated nothing. */
-export const hasPassed = (run: Run | undefined): boolean => run?.broken.length === 0 && run.unjudged === null;
+export const hasPassed = (run: RunSummary | undefined): boolean => run?.broken.length === 0 && run.unjudged === null;
 
 /** A transaction of SQLite was one of its fault points. */
-export const hasSeenTransactions = ({ points }: Run): boolean => points.some(({ id }) => isAtTransaction(id));
+export const hasSeenTransactions = ({ points }: RunSummary): boolean => points.some(({ id }) => isAtTransaction(id));

@@ -20,7 +20,7 @@ import {
 import { FAULT_NAMES, SYNC_FAULT_NAMES } from '../../../conformance/harness/search/faults.ts';
 import { caseId, RULE, RULES } from '../check/rules/index.ts';
 import { jobsOf } from '../clock/jobs.ts';
-import { MEETINGS } from '../drivers/concurrent-requests.ts';
+import { RACE_FAULTS } from '../drivers/concurrent-requests.ts';
 import { MAX_EXCHANGES } from '../drivers/port-messages.ts';
 import { faultedPortsOf, hasRedis } from '../file/queries.ts';
 import { inOrderOfReport, type Unseen, unseen, unseenText } from '../history/unseen.ts';
@@ -166,7 +166,7 @@ function excludedFaultsOf(spec: Spec, cutsPower: boolean): readonly Unseen[] {
   if (excluded.length === 0) return [];
   const tried = [...FAULT_NAMES, ...(cutsPower ? SYNC_FAULT_NAMES : [])].filter((fault) => !excluded.includes(fault));
   const hasDelays = spec.clock !== undefined && spec.actions.length > 0 && !excluded.includes('time-passes');
-  const races = MEETINGS.filter((fault) => excluded.includes(fault));
+  const races = RACE_FAULTS.filter((fault) => excluded.includes(fault));
   return [
     tried.length < excluded.length
       ? unseen('selected-faults', { faults: tried.join(', ') || 'none' })

@@ -16,19 +16,19 @@ import { isOfResource } from '../history/points.ts';
 import { withoutConsequences } from './failed-case.ts';
 import type { Stop } from './levels.ts';
 import type { EffectsPlan } from './plan.ts';
-import { EffectsPlayer } from './player.ts';
 import { prunedSingles } from './pruning.ts';
 import { BY_FLAG, FOR_POWER_LOSS } from './real-time.ts';
 import { withRenumbering } from './renumbering.ts';
 import { type EffectsResult, resultOf } from './result.ts';
-import { caseIdOf, type Run, runSchema } from './run.ts';
+import { caseIdOf, type RunSummary, runSchema } from './run.ts';
+import { ScheduleRunner } from './runner.ts';
 import { hasFaultsForSqlite } from './sqlite.ts';
-import { traced } from './tracing.ts';
+import { withTracedFailures } from './tracing.ts';
 import { type Shard, withFailuresOf } from './tree/shards.ts';
 import type { Node } from './tree/tree.ts';
 import { searchTree, type TreeOptions } from './tree/tree-search.ts';
 
-export interface SearchOptions extends Required<DriverOptions> {
+export interface EffectsSearchOptions extends Required<DriverOptions> {
   readonly spec: Spec;
   /** The folder of the effects file. */
   readonly here: string;
@@ -51,7 +51,7 @@ export interface SearchOptions extends Required<DriverOptions> {
 export const comesLast = ({ fault, at }: Injection): boolean => fault === 'rival' && isOfResource(at);
 
 /** What the tree search needs to know, both to run a plan and to merge its shards. */
-function treeOptionsOf(plan: EffectsPlan): Omit<TreeOptions<Run>, 'play'> {
+function treeOptionsOf(plan: EffectsPlan): Omit<TreeOptions<RunSummary>, 'play'> {
   const { only, lacksCheck, ...rest } = plan;
   return {
     ...rest,
@@ -93,7 +93,7 @@ const SHARE_OF_SEARCH = 0.9;
 /** Follows a search: tells the user how far it is, and decides when it has done enough. */
 class Progress {
   stop: Stop = null;
-  private readonly options: SearchOptions;
+  private readonly options: EffectsSearchOptions;
   private readonly jobs: number;
   private readonly began = preciseTime();
   private readonly seenCases = new Set<string>();
@@ -102,7 +102,7 @@ class Progress {
   /** When each schedule of the current level has ended. */
   private endTimes: number[] = [];
 
-  constructor(options: SearchOptions, jobs: number) {
+  constructor(options: EffectsSearchOptions, jobs: number) {
     this.options = options;
     this.jobs = jobs;
   }
@@ -119,7 +119,7 @@ class Progress {
     return this.stop !== null;
   };
 
-  readonly seen = ({ schedule, run }: Node<Run>): void => {
+  readonly seen = ({ schedule, run }: Node<RunSummary>): void => {
     for (const finding of run.harms.filter((each) => !this.seenCases.has(caseIdOf(each)))) {
       this.seenCases.add(caseIdOf(finding));
       this.options.found?.(`${finding.harm} (${scheduleText(schedule)})`);
@@ -127,7 +127,7 @@ class Progress {
   };
 
   /** `done` and `planned` count the schedules of the current level. */
-  readonly played = ({ schedule, run }: Node<Run>, done: number, planned: number): void => {
+  readonly played = ({ schedule, run }: Node<RunSummary>, done: number, planned: number): void => {
     if (run.broken.length > 0) this.failedSchedules++;
     for (const id of run.broken) this.failedCases.add(id);
     this.endTimes.push(preciseTime());
@@ -163,7 +163,7 @@ function withoutSelection({ without = [], unselected = [], ...spec }: Spec): Spe
 /** Node fires a timer at once if its delay is longer than this. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
-export async function searchEffects(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
+export async function searchEffects(plan: EffectsPlan, options: EffectsSearchOptions): Promise<EffectsResult> {
   const { budgetMs = Infinity } = options;
   const budget = new AbortController();
   const timer = budgetMs > LONGEST_TIMER_MS ? undefined : setTimeout(() => budget.abort(BUDGET_USED_UP), budgetMs);
@@ -171,7 +171,7 @@ export async function searchEffects(plan: EffectsPlan, options: SearchOptions): 
   return runWithCorpus(plan, { ...options, signal }).finally(() => clearTimeout(timer));
 }
 
-async function runWithCorpus(plan: EffectsPlan, options: SearchOptions): Promise<EffectsResult> {
+async function runWithCorpus(plan: EffectsPlan, options: EffectsSearchOptions): Promise<EffectsResult> {
   const replay = replayOf(plan);
   if (replay === undefined) return runPlan(plan, options);
   const journal = options.journal && journalOfCorpus(options.journal);
@@ -180,14 +180,18 @@ async function runWithCorpus(plan: EffectsPlan, options: SearchOptions): Promise
   return runPlan(plan, { ...options, maxFailures }, replayed);
 }
 
-async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: EffectsResult): Promise<EffectsResult> {
+async function runPlan(
+  plan: EffectsPlan,
+  options: EffectsSearchOptions,
+  replayed?: EffectsResult,
+): Promise<EffectsResult> {
   const { spec, here, journal, part, signal } = options;
   /** Without a network namespace for each, two runs cannot both use a fixed port. */
   const hasFixedPort = typeof spec.server?.port === 'number' || spec.server?.url !== undefined;
   const jobs = hasFixedPort && !plan.isContained ? 1 : options.jobs;
   const supervisor = plan.powerLoss === true ? supervisorFor(spec) : undefined;
   const needsNextOrder = plan.only?.some(({ breaks, steps }) => breaks.includes('EFFECT-WORKS') && steps.length > 0);
-  const runner = new EffectsPlayer({
+  const runner = new ScheduleRunner({
     spec,
     here,
     isContained: plan.isContained,
@@ -217,9 +221,9 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
   try {
     const { isEnough, seen, played } = progress;
     const following = { isEnough, seen, played, awaitsConfirmations: options.maxFailures !== undefined };
-    const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, part, jobs, play, ...following });
+    const tree = await searchTree<RunSummary>({ ...treeOptionsOf(plan), journal, part, jobs, play, ...following });
     const stop = signal?.aborted === true ? { why: String(signal.reason), isBudget: isOutOfBudget() } : progress.stop;
-    const tracedTree = await traced(tree, { journal, jobs }, (schedule, root, record) =>
+    const tracedTree = await withTracedFailures(tree, { journal, jobs }, (schedule, root, record) =>
       play(schedule, root, 'confirm', record),
     );
     const whyNoPowerLoss = supervisor !== undefined && 'whyNot' in supervisor ? supervisor.whyNot : undefined;
@@ -233,13 +237,16 @@ async function runPlan(plan: EffectsPlan, options: SearchOptions, replayed?: Eff
 }
 
 /** The result of all shards, from the runs in their journal. Nothing is run, so a schedule that no shard has is not judged. */
-export const mergedEffects = (plan: EffectsPlan, journal: WorkJournal, shards: readonly Shard[]): Promise<EffectsResult> =>
-  recalledResult(plan, withFailuresOf(shards, journal));
+export const mergedEffects = (
+  plan: EffectsPlan,
+  journal: WorkJournal,
+  shards: readonly Shard[],
+): Promise<EffectsResult> => recalledResult(plan, withFailuresOf(shards, journal));
 
 async function recalledResult(plan: EffectsPlan, journal: WorkJournal): Promise<EffectsResult> {
   const play = async () => undefined;
-  const tree = await searchTree<Run>({ ...treeOptionsOf(plan), journal, play });
+  const tree = await searchTree<RunSummary>({ ...treeOptionsOf(plan), journal, play });
   const replay = replayOf(plan);
   const replayed = replay && (await recalledResult(replay, journalOfCorpus(journal)));
-  return resultOf(plan, await traced(tree, { journal }, play), null, undefined, replayed);
+  return resultOf(plan, await withTracedFailures(tree, { journal }, play), null, undefined, replayed);
 }

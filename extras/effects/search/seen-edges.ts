@@ -3,14 +3,14 @@
  * *edges*, which are the pairs of caller and callee, and says what to write next. Both come from the ids of the fault points: in `pay/worker>database
  * sql(COMMIT)#1`, the scope is `pay`, the place is `worker>database sql(COMMIT)`, and the edge is `worker>database`.
  */
-import type { SearchResult } from '../../../properties/results/result.ts';
+import type { FaultSearchResult } from '../../../properties/results/result.ts';
 import { edgeAt, parsePoint, statementAt } from '../history/points.ts';
-import type { Run } from './run.ts';
+import type { RunSummary } from './run.ts';
 
 type SeenEdge = NonNullable<FaultSearchResult['edges']>[number];
 
 /** Returns the edges of each action, in the order of their first use. `schedules` counts the single faults that could be tried there. */
-export function edgesIn({ points }: Run): SeenEdge[] {
+export function edgesIn({ points }: RunSummary): SeenEdge[] {
   const edges = new Map<string, SeenEdge>();
   for (const { id, faults } of points) {
     const { scope: action, place } = parsePoint(id);
@@ -25,7 +25,7 @@ export function edgesIn({ points }: Run): SeenEdge[] {
   return [...edges.values()];
 }
 
-export function whatToCheck({ points }: Run): string {
+export function whatToCheck({ points }: RunSummary): string {
   /** Only a statement whose write outlasts a crash gets this fault. */
   const writes = points.filter(({ faults }) => faults.includes('error-before')).map(({ id }) => parsePoint(id).place);
   const stores = [...new Set(writes.flatMap((place) => (statementAt(place) && edgeAt(place)?.split('>')[1]) ?? []))];

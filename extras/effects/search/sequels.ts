@@ -10,17 +10,17 @@
 
 import { distinctRemarks } from '../../../properties/results/remarks/index.ts';
 import type { ClientVariant } from '../drivers/run-options.ts';
-import type { Play } from './gap-search.ts';
-import type { Part } from './job.ts';
-import { hasPassed, type Run } from './run.ts';
+import type { RunOnce } from './gap-search.ts';
+import type { RunRequest } from './job.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 
 /** Returns the first run that does not pass. If all pass, it returns the plain run, from whose points longer schedules grow. */
-export async function playWithSequels(part: Part, play: Play): Promise<Run | undefined> {
+export async function runWithSequels(part: RunRequest, play: RunOnce): Promise<RunSummary | undefined> {
   const { schedule } = part;
   const plain = await play(part);
   if (plain === undefined || !hasPassed(plain) || plain.struck.length < schedule.length) return plain;
 
-  const variants = new Map<ClientVariant, Run>();
+  const variants = new Map<ClientVariant, RunSummary>();
   for (const variant of plain.variants ?? []) {
     const run = await play({ ...part, variant });
     if (run === undefined || !hasPassed(run)) return run;
@@ -37,8 +37,10 @@ export async function playWithSequels(part: Part, play: Play): Promise<Run | und
   /** A client that goes on must learn the outcome of each accepted request. */
   const variant = 'a repeat of the accepted request';
   const sequels = new Set([answered, variants.get(variant)].flatMap((run) => run?.sequels ?? []));
-  const late = [...sequels].map((sequel): Part => ({ ...part, sequel, isPatient, variant }));
-  const early = (plain.earlySequels ?? []).map((sequel): Part => ({ ...part, sequel, isSequelEarly: true, variant }));
+  const late = [...sequels].map((sequel): RunRequest => ({ ...part, sequel, isPatient, variant }));
+  const early = (plain.earlySequels ?? []).map(
+    (sequel): RunRequest => ({ ...part, sequel, isSequelEarly: true, variant }),
+  );
   for (const withSequel of schedule.length === 1 ? [...late, ...early] : []) {
     const first = await play(withSequel);
     const needsPatience = !withSequel.isPatient && hasPassed(first) && first?.mayAskLater === true;
@@ -50,7 +52,7 @@ export async function playWithSequels(part: Part, play: Play): Promise<Run | und
 }
 
 /** Returns the plain run with the warnings of these runs, and with the cases that any of them has exercised. */
-function joinRuns(plain: Run, runs: readonly Run[]): Run {
+function joinRuns(plain: RunSummary, runs: readonly RunSummary[]): RunSummary {
   return {
     ...plain,
     coveredMs: [plain, ...runs].find(({ coveredMs }) => coveredMs !== undefined)?.coveredMs,

@@ -6,8 +6,8 @@
 
 import { allowed, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { supervisorProgram } from '../../../conformance/io/power/supervisor-program.ts';
-import type { Play } from './gap-search.ts';
-import { hasPassed, type Run } from './run.ts';
+import type { RunOnce } from './gap-search.ts';
+import { hasPassed, type RunSummary } from './run.ts';
 
 const FAILS_UNDER_SUPERVISOR = 'the program works only without the supervisor';
 
@@ -26,11 +26,15 @@ export class SqliteSupport {
   /**
    * Makes the root by `makeRoot`, which uses the function that it is given for each of its runs. If the root fails under the supervisor, it is tried without.
    */
-  async root(makeRoot: (play: Play) => Promise<Run | undefined>, play: Play): Promise<Run | undefined> {
+  async root(
+    makeRoot: (play: RunOnce) => Promise<RunSummary | undefined>,
+    play: RunOnce,
+  ): Promise<RunSummary | undefined> {
     this.isLookedFor = true;
     const root = await makeRoot((part) => play(part).then((run) => (this.beginsToWatch(run) ? play(part) : run)));
     this.isLookedFor = false;
-    if (root === undefined || this.supervisor === undefined || hasPassed(root)) return root && this.withSqliteStatus(root);
+    if (root === undefined || this.supervisor === undefined || hasPassed(root))
+      return root && this.withSqliteStatus(root);
     this.supervisor = undefined;
     const unwatched = await makeRoot(play);
     if (hasPassed(unwatched)) this.whyNot = FAILS_UNDER_SUPERVISOR;
@@ -38,11 +42,11 @@ export class SqliteSupport {
   }
 
   /** Switches the supervisor on if the root has used it. This matters for a root that comes from a journal, for which `root` was never called. */
-  follow(root: Run | undefined): void {
+  follow(root: RunSummary | undefined): void {
     if (root?.sqlite?.isWatched === true) this.watch();
   }
 
-  private beginsToWatch(run: Run | undefined): boolean {
+  private beginsToWatch(run: RunSummary | undefined): boolean {
     if (run?.sqlite?.isWatched !== false || !hasPassed(run) || this.whyNot !== undefined) return false;
     this.watch();
     return this.supervisor !== undefined;
@@ -54,7 +58,7 @@ export class SqliteSupport {
     else this.whyNot = `the supervisor cannot run: ${supervisor.whyNot}`;
   }
 
-  private withSqliteStatus(root: Run): Run {
+  private withSqliteStatus(root: RunSummary): RunSummary {
     const { supervisor, whyNot } = this;
     if (supervisor !== undefined) return { ...root, sqlite: { ...root.sqlite, isWatched: true } };
     return whyNot === undefined ? root : { ...root, sqlite: { isWatched: false, whyNot } };

@@ -19,9 +19,9 @@ import { isNeedlessSize } from '../drivers/port-messages.ts';
 import { usualAnswersIn } from '../drivers/response-shapes.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { isLastingWrite, lastingWriteOf, nameOfWrite } from '../history/edges.ts';
-import { type History, hasSucceeded, inOrderOfBeginning } from '../history/history.ts';
+import { hasSucceeded, inOrderOfBeginning, type RunHistory } from '../history/history.ts';
 import { jobTimesIn } from '../history/job-times.ts';
-import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
+import { BACKGROUND, kindOfCall, originsOf } from '../history/origins.ts';
 import { edgeAt, exchangeAt, parsePoint, statementAt } from '../history/points.ts';
 import { endOfTransaction, hasChangedRows, hasWritten } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
@@ -39,7 +39,7 @@ import {
   type RunCircumstances,
 } from './judgement.ts';
 import { problemOf, reportUnnamedItems, unknownReadText } from './problems.ts';
-import type { Run } from './run.ts';
+import type { RunSummary } from './run.ts';
 
 /** Removes from a text the secrets, and the ids and paths that are new in every run. */
 type Scrub = (text: string) => string;
@@ -50,7 +50,7 @@ function scrubberOf(context: RunContext): Scrub {
 }
 
 /** Returns the trace of a run that has passed. Only a violation has a trace, so this makes a violation up. */
-export function traceOfPass(context: RunContext, history: History): Run['story'] {
+export function traceOfPass(context: RunContext, history: RunHistory): RunSummary['story'] {
   const madeUp: readonly Violation[] = [{ rule: 'EFFECT-WORKS', name: null, text: '' }];
   return explanationOf(context.spec, history, madeUp, circumstancesOf(context, madeUp)).story;
 }
@@ -65,7 +65,7 @@ export function lastErrorIn(context: RunContext): string | undefined {
   return error && scrubbed(error);
 }
 
-export function summaryOf(context: RunContext, recording: Recording, history: History): Run {
+export function summaryOf(context: RunContext, recording: Recording, history: RunHistory): RunSummary {
   const { spec, time, scheduler, isFaultless } = context;
   const { databases } = context.deployment;
   const scrubbed = scrubberOf(context);
@@ -130,7 +130,7 @@ function behindFenceIn(
   { deployment: { fence } }: RunContext,
   [first]: readonly Violation[],
   scrubbed: Scrub,
-): Pick<Run, 'behindFence'> {
+): Pick<RunSummary, 'behindFence'> {
   if (first === undefined || fence === undefined || !hasInterfered(fence)) return {};
   const remedy = 'write into {dir}, or set "longSkips": true if your jobs may delete all old data there';
   const warning = violationBehindFence(fence, `${idOf(first)}: ${first.text}`, remedy);
@@ -149,7 +149,7 @@ function unseenIn(context: RunContext, scrubbed: Scrub): Unseen[] {
 /** Returns which requests the client has sent, and which were accepted. `gap-search.ts` needs that. */
 function requestsOf({
   operations,
-}: History): Pick<Run, 'sentActions' | 'acceptedActions' | 'firstRefused' | 'isRefusedAtOnce'> {
+}: RunHistory): Pick<RunSummary, 'sentActions' | 'acceptedActions' | 'firstRefused' | 'isRefusedAtOnce'> {
   const sent = inOrderOfBeginning(operations);
   const accepted = sent.filter((operation) => hasSucceeded(operation) || operation.isPending === true);
   const refused = sent.find((operation) => !accepted.includes(operation));
@@ -163,7 +163,7 @@ function requestsOf({
 }
 
 /** Returns the fault points of the run. A point has no faults if its call is a poll. */
-function pointsOf(context: RunContext): Run['points'] {
+function pointsOf(context: RunContext): RunSummary['points'] {
   const { points } = context.faults.injector;
   const needed = withoutNeedlessFaults(points, context);
   return needed.map((point) => {
@@ -180,7 +180,7 @@ const isAtPoll = ({ id, call }: Point, { polls }: RunContext): boolean =>
  * The points of a system at which a slow timer has read, or has ended a transaction that changed nothing. A worker's timer may also
  * have written something, as a job queue does when it tidies its records, if that write neither makes nor precedes a counted effect.
  */
-function pointsOfTimers(context: RunContext, history: History): string[] {
+function pointsOfTimers(context: RunContext, history: RunHistory): string[] {
   const { faults, events } = context;
   const calls = callsIn(events);
   const writes = calls.filter((call) => hasWritten(call, events));
@@ -199,11 +199,11 @@ function isAtOneOf(calls: readonly CallEvent[], pointId: string): boolean {
   return calls.some((call) => (companion === undefined ? call.exposure?.point === pointId : call.place === place));
 }
 
-const writersOfCountedEffects = ({ spec, polls }: RunContext, { events }: History): readonly CallEvent[] =>
+const writersOfCountedEffects = ({ spec, polls }: RunContext, { events }: RunHistory): readonly CallEvent[] =>
   countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
 
 /** The points at those statements of a worker that make no counted effect. */
-function workerPointsWithoutEffect(context: RunContext, history: History): string[] {
+function workerPointsWithoutEffect(context: RunContext, history: RunHistory): string[] {
   const writers = writersOfCountedEffects(context, history);
   return [...context.faults.ofWorker].filter((id) => {
     const statement = statementAt(parsePoint(id).place);
@@ -211,7 +211,7 @@ function workerPointsWithoutEffect(context: RunContext, history: History): strin
   });
 }
 
-function workerFactsOf(context: RunContext, history: History): Partial<Run> {
+function workerFactsOf(context: RunContext, history: RunHistory): Partial<RunSummary> {
   const { spec, faults, polls, races, isFaultless } = context;
   const { events } = history;
   const pointsOfJobCalls = callsIn(events).flatMap((call) => (call.isOfWorker && call.exposure?.point) || []);
@@ -249,7 +249,7 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
   const outage = context.outageLimitsOf(context.schedule[0]?.fault ?? 'down');
   const limits = `limits.outageTries (${outage.tries}) or limits.outageMs (${outage.ms})`;
   return [
-    ...deployment.takeDeaths(),
+    ...deployment.takeExitWarnings(),
     ...provider.pages.warnings,
     ...ofChecker,
     ...(recording.warnings ?? []),
@@ -277,7 +277,7 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
 }
 
 /** The digest is equal for two runs with the same tries and effects, whatever their faults. Only one of them gets a second fault. */
-function digestOfTries({ events }: History, ending: string): string {
+function digestOfTries({ events }: RunHistory, ending: string): string {
   const tries = withClockStepsJoined(events)
     .filter((event) => !isClockStep(event))
     .map((event) => [
@@ -312,15 +312,15 @@ function stderrOf(
   if (failing !== undefined) return `${failing.program?.error} (${failing.name})`;
   if (spec.server === undefined || target === undefined) return undefined;
   const isUnexplained = watchdog.limit !== undefined || violations.some(({ rule }) => rule === 'EFFECT-WORKS');
-  return target.error ?? (isUnexplained && target.process.output.stderr.trim() !== '' ? target.said : undefined);
+  return target.error ?? (isUnexplained && target.process.output.stderr.trim() !== '' ? target.lastOutput : undefined);
 }
 
 /** What the run has changed, so that a failing schedule can be compared with the nearest one that passes. */
 function writesOf(
   { action, polls }: RunContext,
-  { events }: History,
+  { events }: RunHistory,
   scrubbed: Scrub,
-): Pick<Run, 'deeds' | 'polled' | 'lastingWrites'> {
+): Pick<RunSummary, 'deeds' | 'polled' | 'lastingWrites'> {
   const writes = callsIn(events).filter((call) => isLastingWrite(call, events));
   const isRepeated = (call: CallEvent) => polls.isPoll(call) || polls.isRepeated(call.place ?? '');
   const wrote = (call: CallEvent) => scrubbed(`${nameOfWrite(call)} took effect`);
@@ -338,7 +338,7 @@ function writesOf(
 }
 
 /** The kinds of calls that the program has made while no request was open. Later runs need them to tell who made a call. */
-function backgroundKindsIn(history: History): readonly string[] {
-  const origins = lanesOf(withoutQueries(history.events, history), [], history.asides);
+function backgroundKindsIn(history: RunHistory): readonly string[] {
+  const origins = originsOf(withoutQueries(history.events, history), [], history.asides);
   return [...new Set([...origins].flatMap(([call, { name }]) => (name === BACKGROUND ? kindOfCall(call) : [])))];
 }

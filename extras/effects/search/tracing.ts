@@ -7,16 +7,20 @@ import { isDeepStrictEqual } from 'node:util';
 import { Driver, type DriverOptions } from '../../../conformance/harness/search/driver.ts';
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { withJump } from './jumps.ts';
-import { findingFor, type Run, runSchema } from './run.ts';
+import { findingFor, type RunSummary, runSchema } from './run.ts';
 import type { TreeResult } from './tree/tree-search.ts';
 
-type RunTraced = (schedule: FaultSchedule, root: Run | undefined, record: string) => Promise<Run | undefined>;
+type RunTraced = (
+  schedule: FaultSchedule,
+  root: RunSummary | undefined,
+  record: string,
+) => Promise<RunSummary | undefined>;
 
 /**
  * Returns what must be equal for two runs to have failed in the same way. It leaves out the texts, which may have ids and times of the program's own, and the
  * marks of the violations, which the replay may move.
  */
-function courseOf({ broken, ending, harms, story }: Run): unknown {
+function courseOf({ broken, ending, harms, story }: RunSummary): unknown {
   const isMarkOfViolation = (mark: string) => harms.some(({ effect }) => effect === mark);
   const steps = story.map(({ kind, from, to, changed }) => ({
     kind,
@@ -27,7 +31,11 @@ function courseOf({ broken, ending, harms, story }: Run): unknown {
   return { broken, ending, reasonCodes: harms.map(({ reason }) => reason.code), steps };
 }
 
-export async function traced(tree: TreeResult<Run>, options: DriverOptions, play: RunTraced): Promise<TreeResult<Run>> {
+export async function withTracedFailures(
+  tree: TreeResult<RunSummary>,
+  options: DriverOptions,
+  play: RunTraced,
+): Promise<TreeResult<RunSummary>> {
   /** This driver runs the replays side by side, and keeps each in the journal, so that a merge of shards finds it there. */
   const driver = new Driver(options);
   const failures = await driver.each(tree.failures, async (failure) => {
@@ -51,7 +59,7 @@ export async function traced(tree: TreeResult<Run>, options: DriverOptions, play
 }
 
 /** Each row takes the marks of the same row in the replay. */
-function withMarksOf(replay: Run, rows: Run['story']): Run['story'] {
+function withMarksOf(replay: RunSummary, rows: RunSummary['story']): RunSummary['story'] {
   return rows.map((row, index) => {
     const replayed = replay.story[index];
     return replayed?.text === row.text ? { ...row, changed: replayed.changed } : row;

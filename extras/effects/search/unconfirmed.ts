@@ -8,18 +8,21 @@ import { type Remark, remark } from '../../../properties/results/remarks/index.t
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { stepsOf, timelineOf } from '../advice/timeline.ts';
 import { parseCaseId, type RuleId } from '../check/rules/index.ts';
-import { findingFor, type Run } from './run.ts';
-import type { Sighting } from './tree/confirmations.ts';
+import { findingFor, type RunSummary } from './run.ts';
+import type { ViolatingRun } from './tree/confirmations.ts';
 import type { Node } from './tree/tree.ts';
 
 /** Whether the report says already that the violation follows from another failure, or that the program works only in real time. It then needs no warning. */
-export function isExplained({ label, schedule, run }: Sighting<Run>, nodes: readonly Node<Run>[]): boolean {
+export function isExplained(
+  { label, schedule, run }: ViolatingRun<RunSummary>,
+  nodes: readonly Node<RunSummary>[],
+): boolean {
   const again = nodes.find((node) => node.schedule === schedule)?.run;
   const needsRealTime = schedule.length === 0 && again?.whyRealTime !== run.whyRealTime;
   return needsRealTime || again?.alsoBroken.includes(label) === true;
 }
 
-export function sightingText({ label, schedule, run }: Sighting<Run>): string {
+export function violatingRunText({ label, schedule, run }: ViolatingRun<RunSummary>): string {
   const { harm, cause } = findingFor(label, run) ?? {};
   return `with ${scheduleText(schedule)}: ${harm}${cause ? `: ${cause}` : ''}`;
 }
@@ -37,14 +40,14 @@ export function remarkOnSingleFailure(label: string | undefined, text: string): 
   return remark(name, text, { subject: label, rules: [rule] });
 }
 
-export function remarkOnUnrepeated(sighting: Sighting<Run>): Remark {
+export function remarkOnUnrepeated(sighting: ViolatingRun<RunSummary>): Remark {
   const lateTimers = sighting.run.time === undefined ? '' : ', timers that were late';
   const suspects = `a rare race, a busy machine${lateTimers}, or what earlier orders have left`;
-  const text = `a run failed once, and not again on a new start, ${sightingText(sighting)}. That may come from ${suspects}`;
+  const text = `a run failed once, and not again on a new start, ${violatingRunText(sighting)}. That may come from ${suspects}`;
   return remarkOnSingleFailure(sighting.label, text);
 }
 
-export function traceOf({ label, run }: Sighting<Run>): Pick<CaseResult, 'schedule' | 'timeline'> {
+export function traceOf({ label, run }: ViolatingRun<RunSummary>): Pick<CaseResult, 'schedule' | 'timeline'> {
   const mark = findingFor(label, run)?.effect ?? null;
   return { schedule: stepsOf(run.story, mark), timeline: timelineOf(run.story, mark) };
 }

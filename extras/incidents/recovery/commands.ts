@@ -160,7 +160,8 @@ function mayReverse(each: StepOutcome, context: Context): Permission {
   if (stuck !== undefined && saga.escalated === null && !workflow.goesOn)
     return forbidden(`${stuck.record.step} could not be undone. Decide about that first.`);
   if (isTooLate(each, context)) return forbidden('It is too late for that. Its owner decides.');
-  if (effect === 'reversal unconfirmed') return forbidden('Its service has answered that it is undone. Ask whether it is.');
+  if (effect === 'reversal unconfirmed')
+    return forbidden('Its service has answered that it is undone. Ask whether it is.');
   const against = whyRetryIsUnsafe(record.inverses, record, workflow, context.now);
   if (against !== undefined) return forbidden(against);
   if (record.inverses.at(-1)?.isSpent === true) {
@@ -203,9 +204,11 @@ function closeCommands({ saga, steps, owner }: Context): readonly RecoveryComman
   if (saga.closed !== null || !isCompensatingSaga(saga, steps)) return [];
   const command = { command: 'close', ...(owner && { by: owner }) } as const;
   const left = steps.filter(mayHaveEffectLeft).map(({ record }) => record.step);
-  if (left.length > 0) return [{ ...command, ...forbidden(`Not before this is undone or accepted: ${left.join(', ')}.`) }];
+  if (left.length > 0)
+    return [{ ...command, ...forbidden(`Not before this is undone or accepted: ${left.join(', ')}.`) }];
   const open = steps.filter((each) => each.missingProofs.length > 0).map(({ record }) => record.step);
-  if (open.length > 0) return [{ ...command, ...forbidden(`Not before others have shown it, too: ${open.join(', ')}.`) }];
+  if (open.length > 0)
+    return [{ ...command, ...forbidden(`Not before others have shown it, too: ${open.join(', ')}.`) }];
   const isAccepted = saga.acceptance !== undefined || steps.some(({ effect }) => effect === 'accepted');
   if (isAccepted) return [{ ...command, ...permitted('As partially resolved: an owner has accepted what remains.') }];
   if (!hasActed(saga, steps)) return [{ ...command, ...permitted('As compensated: no call has had an effect.') }];

@@ -26,7 +26,12 @@ export function deadlinesOf(
       const stepOwner = record.owner ?? rules?.owner ?? owner;
       if (each.isUnknown) {
         const call = record.calls.at(-1);
-        return deadlineIfKnown('step', record.deadline ?? timeAfter(call?.firstAt, rules?.validMs), stepOwner, record.step);
+        return deadlineIfKnown(
+          'step',
+          record.deadline ?? timeAfter(call?.firstAt, rules?.validMs),
+          stepOwner,
+          record.step,
+        );
       }
       if (!NEEDS_INVERSE.includes(each.effect)) return [];
       const reversibleEnd = record.reversibleUntil ?? timeAfter(record.committedAt ?? undefined, rules?.reversibleMs);

@@ -59,7 +59,12 @@ export function checkEntry(
 const stepOf = ({ observation }: JournalEntry): string | undefined =>
   needsChild(observation.type) ? childOf(observation) : observation.child;
 
-function checkStep(entry: JournalEntry, others: readonly JournalEntry[], { steps }: ObservationOf<'saga.started'>, note: NoteUnknownName): void {
+function checkStep(
+  entry: JournalEntry,
+  others: readonly JournalEntry[],
+  { steps }: ObservationOf<'saga.started'>,
+  note: NoteUnknownName,
+): void {
   const name = stepOf(entry);
   if (name === undefined || steps.some(({ step }) => step === name)) return;
   const wasCalled = others.some((each) => each.observation.type === 'step.called' && stepOf(each) === name);

@@ -110,7 +110,8 @@ export class SagaJournal {
   }
 
   private refuseOtherFormat(): Parsed<null> {
-    const other = this.countsOfFile.taken > 0 ? undefined : this.lines.otherFormat({ name: 'journal', kind: /^trace$/ });
+    const other =
+      this.countsOfFile.taken > 0 ? undefined : this.lines.otherFormat({ name: 'journal', kind: /^trace$/ });
     return other === undefined ? parsed(null) : { ok: false, problems: [other] };
   }
 
@@ -217,7 +218,8 @@ export class SagaJournal {
       this.damaged.set(composite, { part: this.parts.length - 1, seq: Number.POSITIVE_INFINITY });
       this.noteProblem(`another line has the number ${seq} too`, composite);
     }
-    if (misread.length > 0) this.noteProblem(`the value of ${misread.join(', ')} cannot be right, and is left out`, composite);
+    if (misread.length > 0)
+      this.noteProblem(`the value of ${misread.join(', ')} cannot be right, and is left out`, composite);
     checkEntry(entry, known, this.workflows, this.unknown.note);
     this.entries += 1;
     this.lastAt = Math.max(this.lastAt, at);
@@ -272,7 +274,8 @@ export class SagaJournal {
       ({ observation }) => observation.type === 'saga.reconciled' && observation.holds,
     );
     const proof = entries[from];
-    if (damage !== undefined && (proof === undefined || this.comparePositions(positionOf(proof), damage) <= 0)) return false;
+    if (damage !== undefined && (proof === undefined || this.comparePositions(positionOf(proof), damage) <= 0))
+      return false;
     const relevant = entries.slice(Math.max(0, from));
     const end = entries.at(-1);
     const isOver = end !== undefined && isLast(end);
@@ -287,7 +290,8 @@ export class SagaJournal {
 
 const positionOf = ({ part, observation: { seq } }: JournalEntry): LinePosition => ({ part, seq });
 
-const follows = (a: JournalEntry, b: JournalEntry): boolean => a.part === b.part && a.observation.seq < b.observation.seq;
+const follows = (a: JournalEntry, b: JournalEntry): boolean =>
+  a.part === b.part && a.observation.seq < b.observation.seq;
 
 /** Returns whether the entry is normally the last one of its saga. */
 const isLast = ({ observation: { type } }: JournalEntry): boolean => type === 'saga.closed' || type === 'saga.ended';

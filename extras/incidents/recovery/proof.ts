@@ -17,7 +17,10 @@ export interface Proof {
 export function proofOf(saga: SagaRecord, steps: readonly StepOutcome[], hasAllEntries: boolean): Proof {
   const { closed } = saga;
   if (closed === null || closed.as === 'escalated') return { isSettled: false, against: [] };
-  const against = [...doubtsAboutAnyEnd(saga, steps, hasAllEntries), ...(closed.as === 'success' ? doubtsAboutSuccess(steps) : doubtsAboutCompensation(saga, steps))];
+  const against = [
+    ...doubtsAboutAnyEnd(saga, steps, hasAllEntries),
+    ...(closed.as === 'success' ? doubtsAboutSuccess(steps) : doubtsAboutCompensation(saga, steps)),
+  ];
   return { isSettled: against.length === 0, against };
 }
 
@@ -68,7 +71,9 @@ function doubtsAboutCompensation(saga: SagaRecord, steps: readonly StepOutcome[]
         ? `Only the answer to its inverse says that ${record.step} is reversed.`
         : `The effect of ${record.step} stands.`,
     ),
-    ...steps.flatMap(({ record, missingProofs: open }) => open.map((closure) => missingProofText(record.step, closure))),
+    ...steps.flatMap(({ record, missingProofs: open }) =>
+      open.map((closure) => missingProofText(record.step, closure)),
+    ),
     ...(hasActed(saga, steps) && !isAccepted && saga.reconciled?.holds !== true
       ? ['Nobody has read the systems again to see that its rules hold.']
       : []),

@@ -3,7 +3,7 @@
  * the caller to wait. `step-effect.ts` asks here whether a past retry may have acted twice, and `commands.ts` whether a further retry is
  * safe.
  */
-import { type KeyedCall, isOpen } from './calls.ts';
+import { isOpen, type KeyedCall } from './calls.ts';
 import type { StepRecord } from './saga-record.ts';
 import type { WorkflowRules } from './workflow-rules.ts';
 

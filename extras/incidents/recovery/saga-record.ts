@@ -7,7 +7,7 @@ import { childOf, type ObservationOf } from '../../../model/observation.ts';
 import { type Closure, isBounce, outcomeOf, type SagaEnd } from '../../../model/saga/observations.ts';
 import type { WorkflowDocument } from '../../../model/saga/workflow-document.ts';
 import type { SagaObservation } from '../../sagas/model/journal-details.ts';
-import { withCallStatus, type KeyedCall, withTry, withResponse, isOpen, withTimeout } from './calls.ts';
+import { isOpen, type KeyedCall, withCallStatus, withResponse, withTimeout, withTry } from './calls.ts';
 import type { JournalEntry } from './entry.ts';
 
 /** This is the result of one status query. */
@@ -150,7 +150,8 @@ function addToSaga(saga: MutableSaga, entry: JournalEntry): void {
     saga.afterEnd += 1;
   saga.lastAt = Math.max(saga.lastAt, at);
   /** The real state has changed since the reconciliation, which therefore proves nothing any more. */
-  if (saga.reconciled !== null && (INVALIDATE_RECONCILIATION.includes(type) || isBounce(observation))) saga.reconciled = null;
+  if (saga.reconciled !== null && (INVALIDATE_RECONCILIATION.includes(type) || isBounce(observation)))
+    saga.reconciled = null;
   switch (type) {
     case 'saga.started':
       applyStart(saga, observation, entry);
@@ -225,7 +226,8 @@ function addToStep(step: MutableStep, entry: JournalEntry): void {
       noteCommitted(step, entry);
       return;
     case 'key.forgotten': {
-      const forget = (call: KeyedCall): KeyedCall => (call.key === observation.key ? { ...call, isForgotten: true } : call);
+      const forget = (call: KeyedCall): KeyedCall =>
+        call.key === observation.key ? { ...call, isForgotten: true } : call;
       step.calls = step.calls.map(forget);
       step.inverses = step.inverses.map(forget);
       return;
@@ -299,7 +301,8 @@ function addJournaled(step: MutableStep, what: string, entry: JournalEntry): voi
       noteCommitted(step, entry);
       return;
     case 'failed':
-      if (!calls.some((call) => isOpen(call) && call.times > 0)) step[listName] = withCallStatus(calls, 'not done', entry);
+      if (!calls.some((call) => isOpen(call) && call.times > 0))
+        step[listName] = withCallStatus(calls, 'not done', entry);
       return;
     case 'compensated':
       step.inverses = withCallStatus(step.inverses, 'done', entry);
@@ -317,9 +320,12 @@ function addStatus(step: MutableStep, status: StatusQueryResult['status'], entry
   const isInverted = step.inverses.length > 0;
   if (status === 'committed') {
     /** A real effect in the trace has not closed the call, so this status does. */
-    if (!isInverted && !step.calls.some(({ is }) => is === 'done')) step.calls = withCallStatus(step.calls, 'done', entry);
+    if (!isInverted && !step.calls.some(({ is }) => is === 'done'))
+      step.calls = withCallStatus(step.calls, 'done', entry);
     /** An inverse that holds a stored error is over, so the status shows that it has not acted. */
-    step.inverses = step.inverses.map((call): KeyedCall => (call.isSpent === true ? { ...call, is: 'not done' } : call));
+    step.inverses = step.inverses.map(
+      (call): KeyedCall => (call.isSpent === true ? { ...call, is: 'not done' } : call),
+    );
     step.isReversalShown = false;
     noteCommitted(step, entry);
   } else if (isInverted && isKnownDone(step)) {

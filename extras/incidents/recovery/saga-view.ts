@@ -23,13 +23,18 @@ export interface Viewpoint {
   readonly hasAllEntries: boolean;
 }
 
-export function sagaView(saga: SagaRecord, { now, patienceMs, workflow, hasAllEntries: isWhole }: Viewpoint): RecoverySaga {
+export function sagaView(
+  saga: SagaRecord,
+  { now, patienceMs, workflow, hasAllEntries: isWhole }: Viewpoint,
+): RecoverySaga {
   const steps = outcomesOf(saga, workflow);
   const proof = proofOf(saga, steps, isWhole);
   const owner = saga.escalated?.to ?? saga.details.owner ?? workflow.owner;
   const deadlines = proof.isSettled ? [] : deadlinesOf(saga, steps, workflow, now);
   const isAtWork = !saga.isQuiet && now - saga.lastAt <= patienceMs;
-  const needs = proof.isSettled ? [] : needsOf({ saga, steps, proof, deadlines, owner, hasAllEntries: isWhole, isOrchestratorActive: isAtWork });
+  const needs = proof.isSettled
+    ? []
+    : needsOf({ saga, steps, proof, deadlines, owner, hasAllEntries: isWhole, isOrchestratorActive: isAtWork });
   const { businessKey, initiator, riskTier } = saga.details;
   const named = saga.details.workflow ?? workflow.workflow;
   const version = saga.details.workflowVersion ?? workflow.version;

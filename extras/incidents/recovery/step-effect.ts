@@ -34,7 +34,12 @@ export const outcomesOf = (saga: SagaRecord, workflow: WorkflowRules): readonly 
   return [...saga.steps.values()].map((step) => outcomeOf(saga, step, showsRealEffects, workflow));
 };
 
-function outcomeOf(saga: SagaRecord, step: StepRecord, showsRealEffects: boolean, workflow: WorkflowRules): StepOutcome {
+function outcomeOf(
+  saga: SagaRecord,
+  step: StepRecord,
+  showsRealEffects: boolean,
+  workflow: WorkflowRules,
+): StepOutcome {
   const { calls, inverses, effects, reversed } = step;
   const isUnknown = isUnresolved(calls, effects > 0);
   const isInverseUnknown = isUnresolved(inverses, reversed > 0);

@@ -9,17 +9,17 @@
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { childOf, type Observation, type ObservationOf } from '../../../model/observation.ts';
 import { responsiblePartyOf } from '../../../properties/composite/responsible-party.ts';
-import { CompositeJudge } from '../../../properties/judge.ts';
 import { counterpartOf } from '../../../properties/counterpart.ts';
+import { CompositeJudge } from '../../../properties/judge.ts';
 import type { AssumptionId, MonitorSettings, Property, PropertyId } from '../../../properties/property.ts';
 import type { TraceProperty, TraceResult, TraceViolation } from '../../../properties/results/trace-result.ts';
 import { propertyVerdict } from '../../../properties/results/verdict.ts';
 import { sentence } from '../../../properties/sentences.ts';
+import { CounterpartCandidates } from './counterpart-candidates.ts';
 import { LineNames } from './line-names.ts';
 import type { SagaHistory } from './saga-histories.ts';
 import type { TraceTimelines } from './trace-timelines.ts';
 import type { UnknownNames } from './unknown-names.ts';
-import { CounterpartCandidates } from './counterpart-candidates.ts';
 
 export interface CheckDemands {
   /** These settings tell the monitors who has written the trace, and which reading of the protocol applies. */
@@ -135,15 +135,27 @@ export class CompositeCheck {
   private noteViolations(broken: readonly PropertyId[], observation: Observation): void {
     const before = this.counterpartCandidates().inOrder();
     const counterparts = broken.map((id) => counterpartOf(this.propertyOf(id), observation, before));
-    const witnesses = counterparts.map((counterpart) => (counterpart === undefined ? [observation] : [counterpart, observation]));
+    const witnesses = counterparts.map((counterpart) =>
+      counterpart === undefined ? [observation] : [counterpart, observation],
+    );
     const { composite, lines, properties, demands } = this;
     const recorded = { composite, lines, properties, judgement: demands.judgement };
     const timelines = this.timelines.of(recorded, witnesses, this.violations.length === 0);
     for (const [index, id] of broken.entries()) {
       const [counterpart, timeline] = [counterparts[index], timelines[index]];
-      const seen = [...(counterpart === undefined ? [] : [violationLine('first', counterpart)]), violationLine('then', observation)];
+      const seen = [
+        ...(counterpart === undefined ? [] : [violationLine('first', counterpart)]),
+        violationLine('then', observation),
+      ];
       const { rule, clauses } = this.propertyOf(id);
-      const about = { property: id, rule, binds: responsiblePartyOf(this.propertyOf(id)), clauses, seq: observation.seq, seen };
+      const about = {
+        property: id,
+        rule,
+        binds: responsiblePartyOf(this.propertyOf(id)),
+        clauses,
+        seq: observation.seq,
+        seen,
+      };
       this.violations.push({ ...about, ...(timeline === undefined ? {} : { timeline }) });
     }
   }

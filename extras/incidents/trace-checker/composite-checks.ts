@@ -93,7 +93,9 @@ export class CompositeChecks {
     const open = [...this.open]
       .map(([name, each]) => this.unparked(name, each))
       .map(({ position, check }) => ({ position, result: check.result() }));
-    const composites = [...this.resultsWithProblems, ...open].sort((a, b) => a.position - b.position).map(({ result }) => result);
+    const composites = [...this.resultsWithProblems, ...open]
+      .sort((a, b) => a.position - b.position)
+      .map(({ result }) => result);
     return { composites, others: { composites: this.counted, verdicts: this.verdicts } };
   }
 

@@ -64,7 +64,11 @@ function stateOf(
   };
 }
 
-function applyObservation(observation: Observation, known: { log: string; receipt: string }, children: Map<string, string>): void {
+function applyObservation(
+  observation: Observation,
+  known: { log: string; receipt: string },
+  children: Map<string, string>,
+): void {
   const child = childOf(observation);
   switch (observation.type) {
     case 'composite.issued':

@@ -64,7 +64,8 @@ export function unlistedStep(
   wasCalled: boolean,
 ): UnknownNameReport {
   const mayRead =
-    /^(journal\.appended|step\.(called|answered|timed\.out))$/.test(type) && !known.some((each) => isMisspellingOf(name, each));
+    /^(journal\.appended|step\.(called|answered|timed\.out))$/.test(type) &&
+    !known.some((each) => isMisspellingOf(name, each));
   const isRead = mayRead && wasCalled && type === 'step.answered';
   const why = 'is not listed at the start of its saga';
   return { kind: 'step', name, known, why, mayChangeVerdict: !isRead, isInDoubt: mayRead && !isRead };
@@ -192,7 +193,8 @@ function checkKnownValues(observation: Observation, note: NoteUnknownName): void
   }
   const { code: name, type } = observation;
   if (typeof name !== 'string' || CODES.includes(name) || /^EF-\d{3}$/.test(name)) return;
-  const mayChangeVerdict = misspeltName(name, CODES) !== undefined || CODES.some((each) => lettersAndDigits(each) === lettersAndDigits(name));
+  const mayChangeVerdict =
+    misspeltName(name, CODES) !== undefined || CODES.some((each) => lettersAndDigits(each) === lettersAndDigits(name));
   /** An alert may say anything. */
   if (mayChangeVerdict || type !== 'alert')
     note({ kind: 'code', name, known: CODES, mayChangeVerdict, why: 'is unknown, and is taken for a code of its own' });

@@ -8,7 +8,7 @@
 
 import { placeOfKey } from '../../../model/machine/statechart.ts';
 import { childOf, type Observation } from '../../../model/observation.ts';
-import type { ModelProperty, StateCondition, PartyView, GlobalStateView } from '../../../model/system/model.ts';
+import type { GlobalStateView, ModelProperty, PartyView, StateCondition } from '../../../model/system/model.ts';
 import { evidenceOf } from '../../../properties/composite/evidence.ts';
 import { defineProperty, type Property } from '../../../properties/property.ts';
 import { anyOf } from '../../own-models/system/state-view.ts';
@@ -175,7 +175,12 @@ export function ownProperty(claim: ModelProperty): Property {
         const hasEnded = observation.type === 'run.ended' && observation.quiet;
         const isExcused = hasEnded && observation.coordinator === 'gone';
         const violated = isPending && hasEnded && !isExcused && !isLogUnseen;
-        return { whole: { ...whole, isPending: isPending && !isExcused }, child, exercised: isTriggered === true, violated };
+        return {
+          whole: { ...whole, isPending: isPending && !isExcused },
+          child,
+          exercised: isTriggered === true,
+          violated,
+        };
       },
       doubt: ({ isPending }) => (isPending ? `the lines after which ${id} is met, or "run.ended"` : undefined),
     }),

@@ -12,7 +12,12 @@ import { type Parsed, parsed } from '../../../model/input.ts';
 import type { Observation, ObservationType } from '../../../model/observation.ts';
 import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import { assumptionsUnder } from '../../../properties/claims.ts';
-import { type MonitorSettings, monitorSettingsFor, type Property, type PropertyId } from '../../../properties/property.ts';
+import {
+  type MonitorSettings,
+  monitorSettingsFor,
+  type Property,
+  type PropertyId,
+} from '../../../properties/property.ts';
 import { DELEGATION_PROPERTIES, PROPERTIES, SAGA_PROPERTIES, TESTED_PROPERTIES } from '../../../properties/registry.ts';
 import type { TraceResult } from '../../../properties/results/trace-result.ts';
 import { SAGA_FAMILY } from '../../sagas/model/draft.ts';
@@ -125,7 +130,8 @@ export class TraceCheck {
     const side = first.type === 'task.delegated' ? first.tested : undefined;
     const { draft, named = [] } = this.options;
     const rogueCoordinator = this.options.rogueCoordinator === true || draft?.switches.coordinator === 'rogue';
-    const properties = side === undefined ? (PROPERTIES_BY_FIRST_LINE[type] ?? this.properties) : TESTED_PROPERTIES[side];
+    const properties =
+      side === undefined ? (PROPERTIES_BY_FIRST_LINE[type] ?? this.properties) : TESTED_PROPERTIES[side];
     const demands = {
       judgement: this.judgement,
       rogueCoordinator,

@@ -30,7 +30,15 @@ export class UnknownNames {
   private readonly harmless = new Map<string, UnknownName>();
   private readonly inDoubt = new Set<string>();
 
-  readonly note: NoteUnknownName = ({ kind, name, mayChangeVerdict, isInDoubt, known, why = 'is unknown', line = this.line }) => {
+  readonly note: NoteUnknownName = ({
+    kind,
+    name,
+    mayChangeVerdict,
+    isInDoubt,
+    known,
+    why = 'is unknown',
+    line = this.line,
+  }) => {
     const kept = mayChangeVerdict ? this.serious : this.harmless;
     const key = `${kind} ${name}`;
     if (isInDoubt === true && this.harmless.has(key)) return;

@@ -3,16 +3,16 @@
  * parties. `model.ts` makes one instance for each model. The role `logClient` is special: every party that uses the log gets its own client, which
  * takes READ or CAS, and sends ANSWER to its caller.
  */
-import { CALLER, type CompositeFacts, LOG_CLIENT, type GenericPart } from '../../../model/composite/generic-part.ts';
+import { CALLER, type CompositeFacts, type GenericPart, LOG_CLIENT } from '../../../model/composite/generic-part.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import {
   type Behaviour,
-  type ModelFault,
+  type BehaviourReaction,
   idsOf,
+  type ModelFault,
   type ModelledParty,
   type PartyEvent,
   type PartyOutput,
-  type BehaviourReaction,
   SystemRefused,
 } from '../../../model/system/model.ts';
 import { type Cast, castOf } from '../system/roles.ts';
@@ -67,11 +67,21 @@ export class AddedRoles {
         );
     }
     const others = { ...this.builtIn, ...(LOG_CLIENT in this.roles && { [CALLER]: [CALLER] }) };
-    const cast = castOf(roles, { crashes: mayCrash ? this.genericPart?.faults : {}, others, faults, keepsOrder, composite });
+    const cast = castOf(roles, {
+      crashes: mayCrash ? this.genericPart?.faults : {},
+      others,
+      faults,
+      keepsOrder,
+      composite,
+    });
     const parties = cast.parties.map((party): ModelledParty => {
       const caller =
         party.role === LOG_CLIENT ? this.callers[this.ids[LOG_CLIENT]?.indexOf(party.id) ?? -1] : undefined;
-      return { ...party, behaviour: this.routedBehaviour(party, caller), ...(caller !== undefined && { host: caller }) };
+      return {
+        ...party,
+        behaviour: this.routedBehaviour(party, caller),
+        ...(caller !== undefined && { host: caller }),
+      };
     });
     return { ...cast, parties };
   }
@@ -100,7 +110,8 @@ export class AddedRoles {
     };
     const wired = (reaction: BehaviourReaction<unknown> | undefined) =>
       reaction && { ...reaction, outputs: reaction.outputs.map(outputOf) };
-    const restart = (state: unknown): BehaviourReaction<unknown> => wired(inner.restart?.(state)) ?? { state, outputs: [] };
+    const restart = (state: unknown): BehaviourReaction<unknown> =>
+      wired(inner.restart?.(state)) ?? { state, outputs: [] };
     const react = (state: unknown, event: PartyEvent): BehaviourReaction<unknown> | undefined => {
       if (caller === undefined || event.from !== undefined) return wired(inner.react(state, event));
       if (event.type === ABANDONED) return restart(inner.crash?.(state).state ?? state);

@@ -4,9 +4,9 @@
  * seeded runs depend on their order.
  */
 import { eventKey } from '../../../model/machine/setup.ts';
-import type { Group, LogAccess, CompositeMessage } from '../../../model/outputs.ts';
-import type { StateCondition, ModelFault, InternalEvent, PartyEvent } from '../../../model/system/model.ts';
-import type { Assembly, Caller, LogEvent, AccessOutcome, Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import type { CompositeMessage, Group, LogAccess } from '../../../model/outputs.ts';
+import type { InternalEvent, ModelFault, PartyEvent, StateCondition } from '../../../model/system/model.ts';
+import type { AccessOutcome, Assembly, Caller, LogEvent, Spontaneous } from '../../../sims/model-checker/assembly.ts';
 import type { Inbox } from './inbox.ts';
 import type { AbandonedWrite } from './log-party.ts';
 import { LOG, type PartyWiring } from './party-wiring.ts';

@@ -10,13 +10,13 @@ import type { ObservationBody } from '../../../model/observation.ts';
 import { canLoseItsValue, type LogAccess, type LogReply, type Output } from '../../../model/outputs.ts';
 import {
   type Behaviour,
+  type BehaviourReaction,
   type PartyEvent,
   type PartyOutput,
-  type BehaviourReaction,
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
-import type { Assembly, Caller, AccessOutcome, Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import type { AccessOutcome, Assembly, Caller, Spontaneous } from '../../../sims/model-checker/assembly.ts';
 import { ANSWER, call, unknownOf } from './party-wiring.ts';
 import type { ChartStepper } from './steps.ts';
 
@@ -114,7 +114,11 @@ export class LogParty implements Behaviour<LogState> {
     }
   }
 
-  private eventOf({ isRevoked }: LogState, { access, kind }: Pick<LogCall, 'access' | 'kind'>, way: number): EventObject {
+  private eventOf(
+    { isRevoked }: LogState,
+    { access, kind }: Pick<LogCall, 'access' | 'kind'>,
+    way: number,
+  ): EventObject {
     const ways = this.eventsAtLog(access, kind, isRevoked);
     return (ways[way] ?? (ways[0] as (typeof ways)[number])).event;
   }
@@ -145,7 +149,10 @@ export class LogParty implements Behaviour<LogState> {
   }
 
   /** Records a client's answer. A value takes effect when a client first reports it, and a CAS has won if that is its own value. */
-  private recordClientAnswer(state: LogState, { access, value, client }: LogCall & { readonly value: string }): Applied {
+  private recordClientAnswer(
+    state: LogState,
+    { access, value, client }: LogCall & { readonly value: string },
+  ): Applied {
     if (!RESULTS.includes(value))
       throw new SystemRefused(`${client} answers with the value "${value}": ${nearestText(value, RESULTS)}`);
     const isRead = access.operation === 'read';
@@ -158,7 +165,10 @@ export class LogParty implements Behaviour<LogState> {
   }
 
   /** Calls the caller back. The access's `outcome` may lose the reply, or the value in it. */
-  private answerCaller({ state, outputs, reply }: Applied, { access, outcome, caller }: LogCall): BehaviourReaction<LogState> {
+  private answerCaller(
+    { state, outputs, reply }: Applied,
+    { access, outcome, caller }: LogCall,
+  ): BehaviourReaction<LogState> {
     const isLost = reply === undefined || outcome === 'reply lost';
     const isWithheld =
       outcome === 'refused without value' && reply !== undefined && reply !== 'later' && canLoseItsValue(reply);
@@ -171,7 +181,11 @@ export class LogParty implements Behaviour<LogState> {
     return { ...state, strays: [...state.strays, textOf(stray)].sort() };
   }
 
-  private applyAbandonedWrite(state: LogState, stray: AbandonedWrite, way: number): BehaviourReaction<LogState> | undefined {
+  private applyAbandonedWrite(
+    state: LogState,
+    stray: AbandonedWrite,
+    way: number,
+  ): BehaviourReaction<LogState> | undefined {
     const place = state.strays.indexOf(textOf(stray));
     if (place < 0) return undefined;
     const rest = { ...state, strays: state.strays.toSpliced(place, 1) };
@@ -184,7 +198,10 @@ export class LogParty implements Behaviour<LogState> {
     return { state: after, outputs: applied.outputs };
   }
 
-  private takeInternalEvent(state: LogState, { event, effect }: Pick<Spontaneous, 'event' | 'effect'>): BehaviourReaction<LogState> | undefined {
+  private takeInternalEvent(
+    state: LogState,
+    { event, effect }: Pick<Spontaneous, 'event' | 'effect'>,
+  ): BehaviourReaction<LogState> | undefined {
     if (effect === 'revoke composite') {
       const notices = this.heads.map((head) => call(head, { type: '$mark', mark: 'revoked' }));
       return state.isRevoked

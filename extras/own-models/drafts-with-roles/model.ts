@@ -6,23 +6,23 @@
 
 import { foldsIn } from '../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../model/composite/draft.ts';
+import { chartOf, isAddressed, outputsIn } from '../../../model/composite/generic-part.ts';
 import { minPostsOf, parseJoinRule } from '../../../model/composite/join-rule.ts';
 import { builtInMachine, type ChartName, kindOfChart, startOfChild } from '../../../model/composite/machines.ts';
-import { chartOf, isAddressed, outputsIn } from '../../../model/composite/generic-part.ts';
 import { PROMISED } from '../../../model/composite/promise-status.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
-import { type Group, LOG_REPLIES, type LogAccess, type CompositeMessage } from '../../../model/outputs.ts';
+import { type CompositeMessage, type Group, LOG_REPLIES, type LogAccess } from '../../../model/outputs.ts';
 import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import {
-  type ModelProperty,
-  type StateCondition,
+  type GlobalStateView,
   type Model,
   type ModelledParty,
+  type ModelProperty,
+  type PartyObservation,
   type PartyView,
   repeatsOf,
-  type PartyObservation,
+  type StateCondition,
   usualCapacity,
-  type GlobalStateView,
 } from '../../../model/system/model.ts';
 import { monitorSettingsFor, type Property } from '../../../properties/property.ts';
 import { type Act, groupOf } from '../../../sims/composite/act.ts';
@@ -38,8 +38,8 @@ import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
 import type { Judging } from '../engine/judging.ts';
 import { caveatsOf } from '../system/sightings.ts';
 import { AddedRoles } from './added-roles.ts';
-import { CompositeEvents } from './internal-events.ts';
 import { type Futures, Inbox } from './inbox.ts';
+import { CompositeEvents } from './internal-events.ts';
 import { type LogFacts, LogParty } from './log-party.ts';
 import { CompositeParty, type PartyFacts } from './party.ts';
 import { LOG, legText, type PartyWiring } from './party-wiring.ts';
@@ -218,7 +218,8 @@ class Composition {
 
   private stepsOf(name: ChartName): ChartStepper {
     const kind = kindOfChart(name);
-    const steps = this.steps.get(name) ?? new ChartStepper(kind, chartOf(this.draft, name), builtInMachine(this.draft, kind));
+    const steps =
+      this.steps.get(name) ?? new ChartStepper(kind, chartOf(this.draft, name), builtInMachine(this.draft, kind));
     this.steps.set(name, steps);
     return steps;
   }
@@ -351,10 +352,15 @@ class Composition {
 }
 
 /** Throws `MachineRefused` if a chart of the draft cannot be run. */
-export const compositeModel = (draft: Draft, setting: CompositeModelSetting): Model => new Composition(draft, setting).model();
+export const compositeModel = (draft: Draft, setting: CompositeModelSetting): Model =>
+  new Composition(draft, setting).model();
 
 /** Returns the monitors' set-up. The last observation of a run says which assumptions have held, so there is one ending for each combination. */
-export function compositeJudging(draft: Draft, { act, mode }: CompositeModelSetting, properties: readonly Property[]): Judging {
+export function compositeJudging(
+  draft: Draft,
+  { act, mode }: CompositeModelSetting,
+  properties: readonly Property[],
+): Judging {
   const children = act.children.map((child) => ({
     child: child.child,
     required: child.required,

@@ -7,9 +7,9 @@ import type { MachineKind } from '../../../model/composite/machines.ts';
 import type { PromiseStatus } from '../../../model/composite/promise-status.ts';
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
-import type { Group, LogAccess, LogReply, CompositeMessage } from '../../../model/outputs.ts';
+import type { CompositeMessage, Group, LogAccess, LogReply } from '../../../model/outputs.ts';
 import type { PartyEvent, PartyOutput } from '../../../model/system/model.ts';
-import type { Assembly, AccessOutcome, Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import type { AccessOutcome, Assembly, Spontaneous } from '../../../sims/model-checker/assembly.ts';
 import type { Futures, Inbox } from './inbox.ts';
 import type { ChartStepper } from './steps.ts';
 

@@ -16,29 +16,29 @@ import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { GROUPS, type LogReply, type CompositeMessage, type Output, SENDER } from '../../../model/outputs.ts';
+import { type CompositeMessage, GROUPS, type LogReply, type Output, SENDER } from '../../../model/outputs.ts';
 import {
   type Behaviour,
+  type BehaviourReaction,
   type PartyEvent,
   type PartyOutput,
-  type BehaviourReaction,
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
 import { receivedBody } from '../../../sims/composite/compiled-draft.ts';
 import { accessIndex, answerBody, invokedBody } from '../../../sims/composite/log-accesses.ts';
-import { crashesAnywhere, type AccessOutcome } from '../../../sims/model-checker/assembly.ts';
+import { type AccessOutcome, crashesAnywhere } from '../../../sims/model-checker/assembly.ts';
 
 import {
   ABANDONED,
   ANSWER,
+  type BuiltInPartyInput,
+  type BuiltInPartyState,
   call,
   LOG,
   legText,
   type PartyWiring,
   type PendingLogAccess,
-  type BuiltInPartyState,
-  type BuiltInPartyInput,
   unknownOf,
 } from './party-wiring.ts';
 
@@ -81,7 +81,8 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
   }
 
   react(state: BuiltInPartyState, event: PartyEvent): Result {
-    if (event.type.startsWith('$') || event.type === ANSWER) return this.takeEngineEvent(state, event as BuiltInPartyInput);
+    if (event.type.startsWith('$') || event.type === ANSWER)
+      return this.takeEngineEvent(state, event as BuiltInPartyInput);
     if (event.from === undefined) return this.enqueue(state, event as CompositeMessage);
     return state.isDown ? undefined : this.takeAddressed(state, event);
   }
@@ -117,7 +118,10 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
       case '$lose': {
         if (!waiting.includes(stimulus.message)) return undefined;
         const observed = this.observe({ type: 'fault', fault: 'message lost' }, 'engine');
-        return { state: { ...state, waiting: waiting.filter((each) => each !== stimulus.message) }, outputs: [observed] };
+        return {
+          state: { ...state, waiting: waiting.filter((each) => each !== stimulus.message) },
+          outputs: [observed],
+        };
       }
       case '$access':
         return pending?.stage === 'request' && accessIndex(pending.access) === accessIndex(stimulus.access)
@@ -176,7 +180,8 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
     }
     const [was, is] = [legText(group, state.chart), legText(group, after.chart)];
     if (kind === 'leg' && was !== is) outputs.push(call(head, { type: '$tags', before: was, after: is, isOrder }));
-    if (kind === 'head' && this.handlesAnyFold(after.chart)) outputs.push(call(id, { type: '$settle', depth: depth + 1 }));
+    if (kind === 'head' && this.handlesAnyFold(after.chart))
+      outputs.push(call(id, { type: '$settle', depth: depth + 1 }));
     return { state: after.pending === null ? { ...after, about: null } : after, outputs };
   }
 
@@ -273,13 +278,20 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
     if (state.waiting.includes(number)) return undefined;
     const after = this.withoutDeadMessages({ ...state, waiting: [...state.waiting, number].sort((a, b) => a - b) });
     const isNeverTaken =
-      mode === 'ends' && !state.isDown && this.withoutDeadMessages({ ...state, waiting: [number] }).waiting.length === 0;
+      mode === 'ends' &&
+      !state.isDown &&
+      this.withoutDeadMessages({ ...state, waiting: [number] }).waiting.length === 0;
     return { state: after, outputs: isNeverTaken ? this.receiptOutputs(usual) : [] };
   }
 
-  private deliver(state: BuiltInPartyState, { message, hearing }: Extract<BuiltInPartyInput, { type: '$deliver' }>): Result {
+  private deliver(
+    state: BuiltInPartyState,
+    { message, hearing }: Extract<BuiltInPartyInput, { type: '$deliver' }>,
+  ): Result {
     const { inbox, mode } = this.wiring;
-    const event = inbox?.arrivalEventsOf(inbox.messages[message] as CompositeMessage, state.marks.includes('revoked'))[hearing];
+    const event = inbox?.arrivalEventsOf(inbox.messages[message] as CompositeMessage, state.marks.includes('revoked'))[
+      hearing
+    ];
     if (event === undefined) return undefined;
     if (mode !== 'run') return this.takeEvent(state, event, this.receiptOutputs(event));
     return this.receive({ ...state, waiting: state.waiting.filter((each) => each !== message) }, event);
@@ -368,7 +380,10 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
     const { kind, steps, timers, mode } = this.wiring;
     const isRevoked = state.marks.includes('revoked');
     const taken = ((isRevoked ? eventOnceRevoked : undefined) ?? event) as EventObject;
-    const marked = (mark: string): BuiltInPartyState => ({ ...state, marks: [...new Set([...state.marks, mark])].sort() });
+    const marked = (mark: string): BuiltInPartyState => ({
+      ...state,
+      marks: [...new Set([...state.marks, mark])].sort(),
+    });
     const needsNoHandler = kind === 'child' || effect === 'restart' || crashesAnywhere(this.wiring);
     const reactTo = (after: BuiltInPartyState, first: readonly PartyOutput[]): Result =>
       this.takeEvent(after, taken, first) ?? (needsNoHandler ? { state: after, outputs: first } : undefined);
@@ -394,7 +409,8 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
       case 'restart': {
         const up = { ...state, isDown: false };
         const first = [this.observe({ type: 'restarted' }), ...this.toLegs(false)];
-        const informed = kind === 'head' && isRevoked ? this.takeEvent(up, { type: 'HANDLE.revoked' }, first) : undefined;
+        const informed =
+          kind === 'head' && isRevoked ? this.takeEvent(up, { type: 'HANDLE.revoked' }, first) : undefined;
         return reactTo(informed?.state ?? up, informed?.outputs ?? first);
       }
       case 'start':

@@ -67,7 +67,11 @@ function* refuting(
         const remaining = properties.filter((each) => each.kind === kind && !found.has(each.id));
         if (remaining.length === 0) break;
         const liveness = kind === 'liveness';
-        const system = systemOfSearch(draft, { act, bounds, mode: liveness ? 'ends' : 'search', onlyOwn: false }, remaining);
+        const system = systemOfSearch(
+          draft,
+          { act, bounds, mode: liveness ? 'ends' : 'search', onlyOwn: false },
+          remaining,
+        );
         const limits = { mostStates: REFUTATION_STATES[kind], mostBytes: Infinity, symmetry: true, ample: 0, liveness };
         const { result, traces, files, interrupted } = yield* verifyingGeneric(system, limits);
         for (const [index, summary] of result.failures.entries())

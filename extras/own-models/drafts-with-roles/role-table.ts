@@ -13,13 +13,19 @@ import {
   type RoleEvent,
   type RoleStep,
 } from '../../../model/composite/called-roles.ts';
-import { CALLER, LOG_CLIENT, type GenericPart } from '../../../model/composite/generic-part.ts';
+import { CALLER, type GenericPart, LOG_CLIENT } from '../../../model/composite/generic-part.ts';
 import { isSilent, refuseReadOfSender, roleIn } from '../../../model/composite/tables-for-proof.ts';
 import { hasUnnamedSender, readsSender, UNNAMED } from '../../../model/composite/unnamed-senders.ts';
-import type { LogAccess, CompositeMessage } from '../../../model/outputs.ts';
+import type { CompositeMessage, LogAccess } from '../../../model/outputs.ts';
 import { Chart } from '../../../model/system/chart.ts';
 import { dataText } from '../../../model/system/data.ts';
-import { type InternalEvent, idsOf, type ModelledParty, type PartyEvent, type BehaviourReaction } from '../../../model/system/model.ts';
+import {
+  type BehaviourReaction,
+  type InternalEvent,
+  idsOf,
+  type ModelledParty,
+  type PartyEvent,
+} from '../../../model/system/model.ts';
 import { Interner } from '../../../sims/model-checker/state/interner.ts';
 import type { MachineState } from '../system/machine-state.ts';
 import { castOf } from '../system/roles.ts';
@@ -79,7 +85,9 @@ export class RoleTable implements CalledRoles {
   private readonly parties: readonly ModelledParty[];
   private readonly client: ModelledParty | undefined;
   private readonly happenings: readonly InternalEvent[];
-  private readonly states = new Interner<readonly MachineState[]>((states) => JSON.stringify(states.map(({ key }) => key)));
+  private readonly states = new Interner<readonly MachineState[]>((states) =>
+    JSON.stringify(states.map(({ key }) => key)),
+  );
   private readonly clientStates = new Interner<MachineState>(({ key }) => key);
   private readonly reactions = new Map<string, BehaviourReaction<unknown> | undefined>();
   private readonly results = new Map<string, readonly ClientStep[]>();
@@ -128,7 +136,9 @@ export class RoleTable implements CalledRoles {
     const event = access.operation === 'read' ? { type: 'READ' } : { type: 'CAS', value: access.value };
     return this.cached(`${roles} ${dataText(event)}`, () => {
       const chain = this.chainIn(roles, 0);
-      return this.runCalls(this.reacting(chain, this.client as ModelledParty, event) ?? { ...chain, answer: 'unknown' });
+      return this.runCalls(
+        this.reacting(chain, this.client as ModelledParty, event) ?? { ...chain, answer: 'unknown' },
+      );
     });
   }
 
@@ -137,7 +147,8 @@ export class RoleTable implements CalledRoles {
       this.happenings
         .filter(({ party }) => party === CLIENT)
         .flatMap(
-          ({ what }) => this.reacting(this.chainIn(roles, client), this.client as ModelledParty, what as PartyEvent) ?? [],
+          ({ what }) =>
+            this.reacting(this.chainIn(roles, client), this.client as ModelledParty, what as PartyEvent) ?? [],
         )
         .flatMap((chain) => this.runCalls(chain)),
     );

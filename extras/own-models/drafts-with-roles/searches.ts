@@ -81,7 +81,11 @@ export function monitorsOf(draft: Draft, { mode, onlyOwn }: GenericCompositeSear
   return judged.filter((each) => !isLeftOut(each, draft));
 }
 
-export function systemOfSearch(draft: Draft, search: GenericCompositeSearch, monitors = monitorsOf(draft, search)): GenericSystem {
+export function systemOfSearch(
+  draft: Draft,
+  search: GenericCompositeSearch,
+  monitors = monitorsOf(draft, search),
+): GenericSystem {
   const { act, bounds, mode, onlyOwn, ownFaults = true } = search;
   const faults = { allow: allowedText(bounds), logAccess: bounds.logAccess, ...storedDishonesty(draft) };
   return genericComposite(draft, search, monitors, { composite: { act, ...faults, mode, onlyOwn, ownFaults } });
@@ -92,7 +96,8 @@ export const searching = (
   draft: Draft,
   search: GenericCompositeSearch,
   options: Omit<GenericVerificationOptions, 'liveness'>,
-): Slices<Verified> => verifyingGeneric(systemOfSearch(draft, search), { ...options, liveness: search.mode === 'ends' });
+): Slices<Verified> =>
+  verifyingGeneric(systemOfSearch(draft, search), { ...options, liveness: search.mode === 'ends' });
 
 const savedSchema = compositeSettingSchema.extend({
   mode: z.enum(['search', 'ends']),

@@ -4,12 +4,17 @@
  */
 
 import { REFERENCE } from '../../../model/composite/draft.ts';
-import { messageText } from '../../../model/composite/received-events.ts';
 import { MACHINE_BUILDERS, type MachineKind } from '../../../model/composite/machines.ts';
 import { OBSERVABLE } from '../../../model/composite/observable.ts';
 import { checkOutput } from '../../../model/composite/output-checks.ts';
+import { messageText } from '../../../model/composite/received-events.ts';
 import { causeOf, isOutputAllowed } from '../../../model/machine/attested.ts';
-import { type ChartState, type ChartStates, type ChartReaction, statesOf } from '../../../model/machine/chart-states.ts';
+import {
+  type ChartReaction,
+  type ChartState,
+  type ChartStates,
+  statesOf,
+} from '../../../model/machine/chart-states.ts';
 import { handles } from '../../../model/machine/handlers.ts';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import { type NewState, statesIn } from '../../../model/machine/redraw.ts';

@@ -28,7 +28,7 @@ import { claimProperty } from '../engine/compiled.ts';
 import { type GenericScenario, genericScenarioSchema } from '../engine/scenario.ts';
 import type { GenericSimulator } from '../engine/simulator.ts';
 import { GenericSystem } from '../engine/system.ts';
-import { compositeJudging, compositeModel, type CompositeModelSetting } from './model.ts';
+import { type CompositeModelSetting, compositeJudging, compositeModel } from './model.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/open-composite-failure', version: 1 } as const;
 
@@ -91,7 +91,11 @@ const boundsOf = ({ faults }: SimulatedAct): Parsed<CompositeBounds> =>
   faults === undefined ? parsed(IN_RUNS) : compositeBounds(faults);
 
 /** Adapts the generic engine's scenarios to the time scale of an act, and makes them long enough for its slowest timer. */
-export function scenariosFor(draft: Draft, act: Act, scenarios: readonly GenericScenario[]): readonly GenericScenario[] {
+export function scenariosFor(
+  draft: Draft,
+  act: Act,
+  scenarios: readonly GenericScenario[],
+): readonly GenericScenario[] {
   const { delays, quietWindow, retry } = timingOf(act, MAIN_SCENARIOS[0] as CompositeScenario, draft.written?.timers);
   const rounds = Math.ceil(quietWindow / retry);
   return scenarios.map((each) => ({
@@ -197,6 +201,8 @@ export const GENERIC_COMPOSITE: SystemKind<Act, GenericScenario> = {
     refused('/draft', `${name} has functions, which only its file says`, `name it: --draft ${name}`),
   misfit(system, act) {
     const bounds = boundsOf(act);
-    return bounds.ok ? whyNotSimulable(act, (system as GenericCompositeSystem).draft.switches.profile) : bounds.problems[0];
+    return bounds.ok
+      ? whyNotSimulable(act, (system as GenericCompositeSystem).draft.switches.profile)
+      : bounds.problems[0];
   },
 };

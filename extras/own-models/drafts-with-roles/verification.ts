@@ -27,7 +27,7 @@ import { beyondWithinWarning } from '../engine/beyond-within.ts';
 import { GENERIC_SCENARIOS } from '../engine/scenario.ts';
 import type { Tries } from '../engine/vacuity.ts';
 import { NO_CLOCK } from './model.ts';
-import { smallLivenessSettings, hasOwnFaults, type GenericCompositeSearch, searching } from './searches.ts';
+import { type GenericCompositeSearch, hasOwnFaults, searching, smallLivenessSettings } from './searches.ts';
 import { actUnder, GenericCompositeSystem, scenariosFor } from './system.ts';
 
 export interface GenericDraftOptions extends VerificationOptions {
@@ -41,7 +41,10 @@ const SHARE_OF_RUNS = 4;
 /** Once a property is violated, a search ends at this many states. */
 const AMPLE_STATES = 100_000;
 
-function kindsOfFault(draft: Draft, bounds: CompositeBounds): readonly Pick<GenericCompositeSearch, 'bounds' | 'ownFaults'>[] {
+function kindsOfFault(
+  draft: Draft,
+  bounds: CompositeBounds,
+): readonly Pick<GenericCompositeSearch, 'bounds' | 'ownFaults'>[] {
   const { coordinatorCrashes, childCrashes, logOutages, lostReplies, refusedWithoutValue } = FAULT_FREE;
   const others = { ...bounds, coordinatorCrashes, childCrashes, logOutages, lostReplies, refusedWithoutValue };
   const kinds = [
@@ -81,13 +84,19 @@ export function* verifyingGenericDraft(
   const judged = system.properties.slice(onlyOwn ? PROPERTIES.length : 0);
   const { closure } = options;
   const livenessCases =
-    closure.kind === 'small' ? smallLivenessSettings(act, [draft]) : closure.kind === 'left out' ? [] : [{ act, bounds }];
+    closure.kind === 'small'
+      ? smallLivenessSettings(act, [draft])
+      : closure.kind === 'left out'
+        ? []
+        : [{ act, bounds }];
   const asks = (kind: Property['kind']) => judged.some((each) => each.kind === kind && system.isRequired(each));
   const searches: readonly GenericCompositeSearch[] = [
     ...(options.oneKindAtATime ? kindsOfFault(draft, bounds) : [{ bounds }]).map(
       (each) => ({ act, ...each, mode: 'search', onlyOwn }) as const,
     ),
-    ...(asks('liveness') ? livenessCases : []).map((livenessCase) => ({ ...livenessCase, mode: 'ends', onlyOwn }) as const),
+    ...(asks('liveness') ? livenessCases : []).map(
+      (livenessCase) => ({ ...livenessCase, mode: 'ends', onlyOwn }) as const,
+    ),
   ];
   const done = new Map<GenericCompositeSearch, Verified>();
   let interrupted = specialised?.interrupted === true;

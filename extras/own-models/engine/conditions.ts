@@ -6,12 +6,12 @@
 import { ambientProblem, watchingAmbient } from '../../../model/machine/ambient.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import {
+  type GlobalStateView,
   OrderMatters,
   type PartyCondition,
   type PartyView,
   type Self,
   SystemRefused,
-  type GlobalStateView,
 } from '../../../model/system/model.ts';
 import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
 import { BY_IDENTITY } from '../system/object-identity.ts';
@@ -48,7 +48,9 @@ export class CachedCondition {
   private readonly roles = new Map<string, number[]>();
   private readonly world: GlobalStateView;
   /** Is called with each newly computed answer. A search uses it to test symmetry. */
-  private readonly onAnswer: ((condition: CachedCondition, partyStates: PartyStates, answer: boolean) => void) | undefined;
+  private readonly onAnswer:
+    | ((condition: CachedCondition, partyStates: PartyStates, answer: boolean) => void)
+    | undefined;
   private lists = new IntLists();
   private answers = new IntMap();
   private cachedCount = 0;
@@ -102,7 +104,11 @@ export class CachedCondition {
 
   private computeAndTestPurity(partyStates: PartyStates): boolean {
     const { value: answer, read } = watchingAmbient(() => this.compute(partyStates));
-    const problem = ambientProblem(read, () => this.compute(partyStates) === answer, this.cachedCount >= THOROUGH_TESTS);
+    const problem = ambientProblem(
+      read,
+      () => this.compute(partyStates) === answer,
+      this.cachedCount >= THOROUGH_TESTS,
+    );
     if (problem !== undefined) throw new SystemRefused(`${this.name}: ${problem}`);
     return answer;
   }

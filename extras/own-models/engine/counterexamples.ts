@@ -13,8 +13,8 @@ import { describePath, type FoundTrace } from '../../../sims/model-checker/count
 import { traceToViolation } from '../../../sims/model-checker/counterexamples/path.ts';
 import { failureId, SAVED_PATH_FORMAT, type SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { runToCompletion } from '../../../sims/model-checker/slices.ts';
-import { type Lasso, type Obligation, analyseObligation } from './liveness.ts';
-import type { ViolationInSearch, GenericSearch } from './search.ts';
+import { analyseObligation, type Lasso, type Obligation } from './liveness.ts';
+import type { GenericSearch, ViolationInSearch } from './search.ts';
 import type { Space } from './space.ts';
 import type { GenericSystem } from './system.ts';
 import type { Walk } from './walk.ts';
@@ -36,7 +36,10 @@ export function obligationOf(space: Space, propertyIndex: number): Obligation {
       arises: (state) => claim.from?.holds(space.partyStatesOf(state)) === true,
       isMet: (state) => claim.holds.holds(space.partyStatesOf(state)),
     };
-  return { arises: () => true, isMet: (state) => !hasProperty(space.ending(state)?.sets.violated ?? 0n, propertyIndex) };
+  return {
+    arises: () => true,
+    isMet: (state) => !hasProperty(space.ending(state)?.sets.violated ?? 0n, propertyIndex),
+  };
 }
 
 /** Takes the walk along the search's path to a violation of safety, and returns the same walk. */
@@ -110,10 +113,15 @@ export function counterexampleOf(system: GenericSystem, walk: Walk, property: Pr
 }
 
 /** Finds a path on which a liveness property stays due for ever. `search` must have begun at the walk's current state. */
-export function lassoAfter({ space, dueClaims: owed, state }: Walk, search: GenericSearch, propertyIndex: number): Lasso | undefined {
+export function lassoAfter(
+  { space, dueClaims: owed, state }: Walk,
+  search: GenericSearch,
+  propertyIndex: number,
+): Lasso | undefined {
   const { arises, isMet } = obligationOf(space, propertyIndex);
   const here = [...owed].some((claim) => claim.propertyIndex === propertyIndex) ? state.join() : undefined;
-  return runToCompletion(analyseObligation(search, { arises: (each) => arises(each) || each.join() === here, isMet })).lasso;
+  return runToCompletion(analyseObligation(search, { arises: (each) => arises(each) || each.join() === here, isMet }))
+    .lasso;
 }
 
 /** Returns the violated properties that count against the system, in the order in which the walk has violated them. */

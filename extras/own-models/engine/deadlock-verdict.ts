@@ -15,7 +15,7 @@ import { counterexampleOf } from './counterexamples.ts';
 import { deadlocksIn, EndStates } from './deadlocks.ts';
 import type { PropertyVerdictOfSearch } from './liveness-verdicts.ts';
 import { NO_DEADLOCK } from './no-deadlock.ts';
-import { type Limits, GenericSearch } from './search.ts';
+import { GenericSearch, type Limits } from './search.ts';
 import { Space } from './space.ts';
 import type { GenericSystem } from './system.ts';
 import { Walk } from './walk.ts';
@@ -72,7 +72,10 @@ export function* checkingDeadlocks(search: GenericSearch, isRequired: boolean, l
   const keepsMessages = order === 'none' && repeats && !loses && !isExact;
   if (!isRequired || !keepsMessages || first.found !== undefined || first.incomplete !== null) return first;
   const exact = new Space(compiled, { isExact: true, symmetry: symmetry !== undefined, capacity });
-  const second = yield* reporting(new GenericSearch(exact, limits).run(), (progress) => ({ ...progress, phase: 'deadlocks' }));
+  const second = yield* reporting(new GenericSearch(exact, limits).run(), (progress) => ({
+    ...progress,
+    phase: 'deadlocks',
+  }));
   return yield* checkingStatesOf(second, limits);
 }
 
@@ -89,7 +92,11 @@ export function deadlockVerdict(system: GenericSystem, { found, incomplete }: De
   return { verdict: 'not exercised', excuse: 'no machine has a state in which it waits: give the roles their `ends`' };
 }
 
-export function deadlockWarnings(system: GenericSystem, { found }: DeadlockCheck, isRequired: boolean): readonly Remark[] {
+export function deadlockWarnings(
+  system: GenericSystem,
+  { found }: DeadlockCheck,
+  isRequired: boolean,
+): readonly Remark[] {
   if (isRequired)
     return rolesWithoutEnds(system).map((role) =>
       remark(

@@ -86,7 +86,9 @@ export class GenericExplorer {
   ahead(taken: readonly number[], mostStates: number): Ahead {
     const { system, space } = this;
     const walk = this.walkAlong(taken) as Walk;
-    const places = [...system.properties.keys()].filter((propertyIndex) => countsAsViolation(system, space, propertyIndex));
+    const places = [...system.properties.keys()].filter((propertyIndex) =>
+      countsAsViolation(system, space, propertyIndex),
+    );
     const search = this.runSearch({ from: walk.state, mostStates, ample: { states: 0, among: propertySet(places) } });
     const found = (propertyIndex: number): Ahead => ({
       kind: 'found',
@@ -165,7 +167,9 @@ export class GenericExplorer {
 
   private lassoOf(walk: Walk, search: GenericSearch, propertyIndex: number): Lasso | undefined {
     const property = this.system.properties[propertyIndex] as Property;
-    return property.kind === 'liveness' && this.system.counts(property) ? lassoAfter(walk, search, propertyIndex) : undefined;
+    return property.kind === 'liveness' && this.system.counts(property)
+      ? lassoAfter(walk, search, propertyIndex)
+      : undefined;
   }
 
   private runSearch(options: Omit<GenericSearchOptions, 'mostBytes'>): GenericSearch {

@@ -6,8 +6,8 @@
 
 import type { Observation } from '../../../model/observation.ts';
 import { sentence } from '../../../properties/sentences.ts';
-import { unstamped } from './narration.ts';
 import type { GenericExplorer } from './explorer.ts';
+import { unstamped } from './narration.ts';
 import type { GenericStep } from './steps.ts';
 import { possibleAt, Walk } from './walk.ts';
 

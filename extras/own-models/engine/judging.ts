@@ -2,7 +2,7 @@
  * Describes the monitors that check a model's trace, beside the model's own claims. Composite drafts and user-defined protocols have monitors, and a
  * plain system has none (`NO_MONITORS`).
  */
-import type { StateCondition, PartyObservation } from '../../../model/system/model.ts';
+import type { PartyObservation, StateCondition } from '../../../model/system/model.ts';
 import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import type { MonitorSettings, Property } from '../../../properties/property.ts';
 
@@ -10,7 +10,10 @@ export interface Judging {
   readonly properties: readonly Property[];
   readonly judgement: MonitorSettings;
   /** Monitors keep a state for each of these children. */
-  readonly children: readonly { readonly name: string; readonly about: Exclude<AbstractObservation['about'], 'composite'> }[];
+  readonly children: readonly {
+    readonly name: string;
+    readonly about: Exclude<AbstractObservation['about'], 'composite'>;
+  }[];
   /** These observations come before the first step. */
   readonly prologue: readonly PartyObservation[];
   /** This observation comes when nothing more happens. A search feeds it to the liveness monitors to ask whether a state is a good end. */

@@ -7,10 +7,10 @@ import type { ExploredProperty } from '../../../properties/results/result.ts';
 import { type Pausing, unlessDropped } from '../../../sims/model-checker/pace.ts';
 import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
 import { boundedBecause } from '../../../sims/model-checker/verification-result.ts';
-import { type GenericCounterexample, counterexampleOf, obligationOf, walkAlongLasso } from './counterexamples.ts';
+import { counterexampleOf, type GenericCounterexample, obligationOf, walkAlongLasso } from './counterexamples.ts';
 import { hidesDeadline, isCutOff, standstillIn } from './hidden-by-bounds.ts';
-import { type DueAnalysis, analyseObligation } from './liveness.ts';
-import { type Limits, GenericSearch } from './search.ts';
+import { analyseObligation, type DueAnalysis } from './liveness.ts';
+import { GenericSearch, type Limits } from './search.ts';
 import { Space, type SpaceOptions } from './space.ts';
 import type { GenericSystem } from './system.ts';
 import { Walk } from './walk.ts';
@@ -20,7 +20,10 @@ export interface PropertyVerdictOfSearch extends Pick<ExploredProperty, 'verdict
   readonly counterexample?: GenericCounterexample;
 }
 
-export const NEVER_ARISES: PropertyVerdictOfSearch = { verdict: 'not exercised', excuse: 'its first condition never holds' };
+export const NEVER_ARISES: PropertyVerdictOfSearch = {
+  verdict: 'not exercised',
+  excuse: 'its first condition never holds',
+};
 
 export interface Liveness {
   /** True if the network's capacity has cut a step or dropped a message. */
@@ -88,7 +91,11 @@ const droppedFindings = (livenessProperties: readonly Property[], mayStandStill:
   isDoubtful: false,
 });
 
-function* findingsIn(kept: KeptGraph, livenessProperties: readonly Property[], mayStandStill: boolean): Pausing<Findings> {
+function* findingsIn(
+  kept: KeptGraph,
+  livenessProperties: readonly Property[],
+  mayStandStill: boolean,
+): Pausing<Findings> {
   const { system, graph, bounded } = kept;
   const owedBy = new Map<Property, DueAnalysis>();
   for (const property of livenessProperties) {
@@ -104,7 +111,11 @@ function* findingsIn(kept: KeptGraph, livenessProperties: readonly Property[], m
   return { verdicts, standstill, isDoubtful: false };
 }
 
-function* verdictOn(kept: KeptGraph, property: Property, { lasso, hasArisen, owers }: DueAnalysis): Pausing<PropertyVerdictOfSearch> {
+function* verdictOn(
+  kept: KeptGraph,
+  property: Property,
+  { lasso, hasArisen, owers }: DueAnalysis,
+): Pausing<PropertyVerdictOfSearch> {
   const { system, graph, bounded, remedy } = kept;
   const { space } = graph;
   const propertyIndex = system.properties.indexOf(property);
@@ -115,7 +126,9 @@ function* verdictOn(kept: KeptGraph, property: Property, { lasso, hasArisen, owe
   if (bounded !== null)
     return { verdict: 'not judged', excuse: `not violated so far, and its graph is incomplete: ${bounded}${remedy}` };
   const bound = graph.cuts > graph.full ? '`within`' : 'the capacity';
-  const deadline = space.conditions.claims.findIndex((claim) => claim.propertyIndex === propertyIndex && claim.within !== undefined);
+  const deadline = space.conditions.claims.findIndex(
+    (claim) => claim.propertyIndex === propertyIndex && claim.within !== undefined,
+  );
   const mayBeCutOff = graph.cuts > 0 && system.compiled.monitors.width === 0;
   if (mayBeCutOff && (yield* isCutOff(graph, owers, obligationOf(space, propertyIndex))))
     return {

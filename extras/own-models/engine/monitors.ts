@@ -2,10 +2,11 @@
  * Feeds the lines of a trace to a model's monitors, for the simulator and the search. The monitors' state (`memory`) is a few integers that the
  * caller owns, so a search can keep it inside its state vector. This file also hashes each line, for the hash of a run.
  */
-import { CompiledMonitor } from '../../../properties/compiled/compiled-monitor.ts';
-import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
-import { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
+
 import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
+import { CompiledMonitor } from '../../../properties/compiled/compiled-monitor.ts';
+import { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
+import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
 import { ObservationIds } from '../../../sims/run/observations/observation-ids.ts';
 import type { Judging } from './judging.ts';
 import type { ModelTables } from './tables.ts';

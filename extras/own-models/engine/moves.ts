@@ -10,7 +10,7 @@ import { type Inboxes, KEEPS, LOSES, QUEUES_COPY, RECEIVES } from './inboxes.ts'
 import { BY_FAULT, BY_ITSELF, BY_MESSAGE, BY_PERMANENT_CRASH } from './narration.ts';
 import { DOWN, type NodeParts, type Nodes, STOPPED, UP } from './nodes.ts';
 import { type GenericStep, StepCatalog } from './steps.ts';
-import { ARM, CALL, CRASH, DISARM, type Op, RESTART, type ReactionRow, type ModelTables } from './tables.ts';
+import { ARM, CALL, CRASH, DISARM, type ModelTables, type Op, RESTART, type ReactionRow } from './tables.ts';
 
 /** A party's reaction in a node: its node afterwards, and the outputs (`ops`) that are still to be carried out. */
 export interface MoveOutcome {
@@ -83,7 +83,13 @@ const afterCrash = (parts: NodeParts, isPermanent: boolean): NodeParts => ({
   status: isPermanent ? STOPPED : DOWN,
 });
 
-const withoutReaction = (node: number): MoveOutcome => ({ row: undefined, node, ops: [], equalTimers: 0, before: undefined });
+const withoutReaction = (node: number): MoveOutcome => ({
+  row: undefined,
+  node,
+  ops: [],
+  equalTimers: 0,
+  before: undefined,
+});
 
 const moveOf = (step: GenericStep, by: number, compute: Move['compute'], more: Partial<Move> = {}): Move => ({
   step,
@@ -280,7 +286,9 @@ export class Moves {
     const { isExact, tables } = this;
     const { order, loses, repeats, redelivers = false } = tables.model.network;
     const { canArrive, isTaken } = this.receptionOf(party, node, message);
-    const made = (kind: GenericStep['kind'], change: number): readonly Move[] => [this.ofMessage(kind, node, message, change)];
+    const made = (kind: GenericStep['kind'], change: number): readonly Move[] => [
+      this.ofMessage(kind, node, message, change),
+    ];
     if (!isExact && repeats && order === 'none') return isTaken ? made('deliver', KEEPS) : NO_MOVES;
     const repeatsOnlyEchoes = redelivers || tables.model.time !== undefined;
     return [
@@ -321,7 +329,8 @@ export class Moves {
     const { from, to, event } = this.tables.messages.at(message);
     this.size++;
     const arrives = change === KEEPS || change === RECEIVES;
-    const compute = (): MoveOutcome => (arrives ? this.outcome(to, this.nodes.at(to, node), event) : withoutReaction(node));
+    const compute = (): MoveOutcome =>
+      arrives ? this.outcome(to, this.nodes.at(to, node), event) : withoutReaction(node);
     return moveOf(this.steps.of(kind, message, to), BY_MESSAGE, compute, {
       message,
       change,

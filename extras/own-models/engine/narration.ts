@@ -11,7 +11,7 @@ import { Memo } from '../../../properties/int-tables.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
 import type { CachedClaim, PartyStates } from './conditions.ts';
 import type { Judging } from './judging.ts';
-import { CALL, CRASH, RESTART, type ReactionRow, SEND, START, type ModelTables } from './tables.ts';
+import { CALL, CRASH, type ModelTables, RESTART, type ReactionRow, SEND, START } from './tables.ts';
 
 type Stepped = ObservationOf<'stepped'>;
 

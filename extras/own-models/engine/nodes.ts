@@ -3,7 +3,7 @@
  * the search begins with one node for each party. Node 0 is a party before its start.
  */
 import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
-import { ARM, type Op, type Pair, type ModelTables } from './tables.ts';
+import { ARM, type ModelTables, type Op, type Pair } from './tables.ts';
 
 /** A party that is DOWN may restart. A party that is STOPPED never does. */
 export const [UP, DOWN, STOPPED] = [0, 1, 2];

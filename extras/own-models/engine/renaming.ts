@@ -9,7 +9,7 @@ import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
 import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
 import type { Inboxes } from './inboxes.ts';
 import type { Nodes } from './nodes.ts';
-import { ARM, DISARM, type Op, RESTART, SAY, type ModelTables } from './tables.ts';
+import { ARM, DISARM, type ModelTables, type Op, RESTART, SAY } from './tables.ts';
 
 export type Names = ReadonlyMap<string, string>;
 

@@ -10,7 +10,14 @@ import type { ReplayResult } from '../../../properties/results/result.ts';
 import type { SavedPath, SavedStep } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { runToCompletion } from '../../../sims/model-checker/slices.ts';
 import { observationLine } from '../../../sims/run/failures/failure.ts';
-import { counterexampleOf, countsAsViolation, lassoAfter, violatedBy, walkAlongLasso, walkToViolation } from './counterexamples.ts';
+import {
+  counterexampleOf,
+  countsAsViolation,
+  lassoAfter,
+  violatedBy,
+  walkAlongLasso,
+  walkToViolation,
+} from './counterexamples.ts';
 import { walkToDeadlock } from './deadlock-verdict.ts';
 import { deadlocksIn } from './deadlocks.ts';
 import { NO_DEADLOCK } from './no-deadlock.ts';
@@ -99,7 +106,9 @@ function continueToViolation(system: GenericSystem, walk: Walk, recorded: Proper
   const { space, state } = walk;
   const isLiveness = recorded.kind === 'liveness';
   const limits = { mostStates: MAX_STATES_AFTERWARDS, mostBytes: Number.POSITIVE_INFINITY };
-  const search = runToCompletion(new GenericSearch(space, { ...limits, faultFreeFrom: state, keepsEdges: isLiveness }).run());
+  const search = runToCompletion(
+    new GenericSearch(space, { ...limits, faultFreeFrom: state, keepsEdges: isLiveness }).run(),
+  );
   const propertyIndex = system.properties.indexOf(recorded);
   if (isLiveness && !search.found.has(propertyIndex)) {
     const lasso = lassoAfter(walk, search, propertyIndex);
@@ -107,7 +116,8 @@ function continueToViolation(system: GenericSystem, walk: Walk, recorded: Proper
   }
   const deadlocks = recorded === NO_DEADLOCK ? runToCompletion(deadlocksIn(search)) : undefined;
   if (deadlocks !== undefined) return walkToDeadlock(walk, search, deadlocks.nearest) === walk;
-  const violation = search.found.get(propertyIndex) ?? [...search.found].find(([at]) => countsAsViolation(system, space, at))?.[1];
+  const violation =
+    search.found.get(propertyIndex) ?? [...search.found].find(([at]) => countsAsViolation(system, space, at))?.[1];
   if (violation !== undefined) walkToViolation(walk, search, violation);
   return (!isLiveness && recorded !== NO_DEADLOCK) || search.ended === 'complete';
 }

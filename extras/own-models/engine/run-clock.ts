@@ -85,7 +85,9 @@ export class RunClock {
   /** Draws an extra delay in ms, which is usually 0. */
   drawExtraDelay(choicePoint: number): number {
     const { delays } = this.scenario;
-    return this.drawsFault(choicePoint, 'delay') ? (delays[this.choices.pick(choicePoint, delays.length)] as number) : 0;
+    return this.drawsFault(choicePoint, 'delay')
+      ? (delays[this.choices.pick(choicePoint, delays.length)] as number)
+      : 0;
   }
 
   /** Returns how long a message takes. Without `time`, `usual` decides that. */
@@ -96,10 +98,15 @@ export class RunClock {
   /** Returns how long each copy of a message takes. The list is empty if the message is lost. */
   transits(choicePoint: number, { loses, repeats, order }: ModelNetwork): readonly number[] {
     if (loses && this.drawsFault(choicePoint, 'loss')) return [];
-    const transitOf = (copy: number): number => this.latency(choicePoint, () => LATENCY * copy + this.drawExtraDelay(choicePoint));
+    const transitOf = (copy: number): number =>
+      this.latency(choicePoint, () => LATENCY * copy + this.drawExtraDelay(choicePoint));
     const transits = [transitOf(1)];
     const areCopiesUnbounded = this.time !== undefined && order === 'none';
-    while (repeats && (transits.length === 1 || this.scenario.whereEnabled) && this.drawsFault(choicePoint, 'duplication'))
+    while (
+      repeats &&
+      (transits.length === 1 || this.scenario.whereEnabled) &&
+      this.drawsFault(choicePoint, 'duplication')
+    )
       transits.push(areCopiesUnbounded ? this.whenever(choicePoint) : transitOf(transits.length + 1));
     return transits;
   }

@@ -48,7 +48,12 @@ export interface CrashInStep {
  * Draws whether one of these crashes happens inside a step. A crash that leaves no trace of the step is drawn at a separate choice point, since the
  * runs that release 0.4.0 saved have no choice for it at the party's own.
  */
-export function drawCrashInStep(fullStep: ReactionRow, crashes: readonly RunEvent[], clock: RunClock, separatePoint: number): CrashInStep | undefined {
+export function drawCrashInStep(
+  fullStep: ReactionRow,
+  crashes: readonly RunEvent[],
+  clock: RunClock,
+  separatePoint: number,
+): CrashInStep | undefined {
   const drawAt = (choicePoint: number, rows: readonly ReactionRow[]): CrashInStep | undefined => {
     const crash = rows.length === 0 ? undefined : crashes.find(() => clock.drawsFault(choicePoint, 'mishap'));
     return crash && { crash, row: rows[clock.choices.pick(choicePoint, rows.length)] as ReactionRow };

@@ -63,7 +63,8 @@ export class RunJudge extends RunVerdicts {
       const claim = claims[index] as CachedClaim;
       if (claim.kind === 'always') {
         if (claim.exercisedBy === undefined) progress[index] = EXERCISED;
-        if (this.violatedAt[claim.propertyIndex] === -1 && !claim.holds.holds(partyStates)) this.recordViolation(claim, partyStates, at);
+        if (this.violatedAt[claim.propertyIndex] === -1 && !claim.holds.holds(partyStates))
+          this.recordViolation(claim, partyStates, at);
       } else if (claim.from === undefined) {
         if (progress[index] === NOT_EXERCISED && claim.holds.holds(partyStates)) progress[index] = EXERCISED;
       } else if (progress[index] === DUE || claim.from.holds(partyStates)) {
@@ -79,7 +80,8 @@ export class RunJudge extends RunVerdicts {
       if (haveFaultsEnded && claim.within !== undefined && this.progress[index] === EXERCISED) this.kept.add(index);
       const due = (this.since[index] ?? 0) + (claim.within ?? Infinity);
       if (this.progress[index] !== DUE || at <= due) continue;
-      if (this.violatedAt[claim.propertyIndex] === -1) this.recordViolation(claim, partyStates, due + 1, lateText(claim));
+      if (this.violatedAt[claim.propertyIndex] === -1)
+        this.recordViolation(claim, partyStates, due + 1, lateText(claim));
       this.progress[index] = EXERCISED;
     }
   }

@@ -3,7 +3,7 @@
  * stays in the queue, and `next` skips it. Timers with the same name at one party share a `slot`. A new start replaces the running one, unless the
  * timer `stacks`.
  */
-import type { Pair, ModelTables } from './tables.ts';
+import type { ModelTables, Pair } from './tables.ts';
 
 export interface Started {
   readonly number: number;

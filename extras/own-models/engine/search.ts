@@ -97,7 +97,8 @@ export class GenericSearch {
     this.options = options;
     this.visited = new Visited(space.width, options.keepsEdges === true);
     this.watched = space.conditions.claims.filter(({ kind }) => kind !== 'leadsTo');
-    const needsEveryStep = options.keepsEdges === true || options.faultFreeFrom !== undefined || space.clocks !== undefined;
+    const needsEveryStep =
+      options.keepsEdges === true || options.faultFreeFrom !== undefined || space.clocks !== undefined;
     this.known = needsEveryStep ? undefined : new KnownSuccessors(space);
     this.parent = { number: -1, vector: new Int32Array(space.width) };
   }

@@ -13,12 +13,12 @@ import type { CompiledModel } from './compiled.ts';
 import { FaultCountdowns, NETWORK_FAULTS } from './faults.ts';
 import { BY_FAULT, BY_ITSELF, BY_MESSAGE, BY_PERMANENT_CRASH, NO_TRACE_LINE } from './narration.ts';
 import { LATENCY, RunClock } from './run-clock.ts';
-import { type RunEvent, runEventsOf, SOON, drawCrashInStep } from './run-events.ts';
+import { drawCrashInStep, type RunEvent, runEventsOf, SOON } from './run-events.ts';
 import { RunJudge } from './run-judge.ts';
 import { RunNetwork } from './run-network.ts';
 import { RunTimers } from './run-timers.ts';
 import type { GenericScenario } from './scenario.ts';
-import { ARM, CALL, CRASH, DISARM, RESTART, SEND, START, type ModelTables } from './tables.ts';
+import { ARM, CALL, CRASH, DISARM, type ModelTables, RESTART, SEND, START } from './tables.ts';
 
 /** In a stored scenario without `whereEnabled`, a fault comes at one of eight times that are this many ms apart. */
 const SPREAD = 15;
@@ -97,7 +97,8 @@ export class GenericSimulator implements Simulation {
     for (let slot = clock.pop(); slot >= 0 && !this.isOutside; slot = clock.pop()) {
       isCut = clock.taken >= this.scenario.maximumEvents || !(clock.isInFaultWindow || judge.isWaiting);
       if (isCut) break;
-      if (this.tables.model.time !== undefined) judge.checkDeadlines(this.packedStates, clock.now, !clock.isInFaultWindow);
+      if (this.tables.model.time !== undefined)
+        judge.checkDeadlines(this.packedStates, clock.now, !clock.isInFaultWindow);
       const before = clock.taken;
       this.cause = queue.cause[slot] as number;
       this.dispatch(queue.kind[slot] as number, queue.firstArgument[slot] as number);
@@ -161,7 +162,8 @@ export class GenericSimulator implements Simulation {
       this.checkAndInjectFaults();
       return;
     }
-    const hasRoom = (this.faultCounts.at(-1) as number) < this.tables.model.network.partitions && this.network.apart === 0;
+    const hasRoom =
+      (this.faultCounts.at(-1) as number) < this.tables.model.network.partitions && this.network.apart === 0;
     if (hasRoom && countdowns.isPlanned(faults.length) && countdowns.shouldInject(faults.length)) this.beginPartition();
   }
 
@@ -241,7 +243,9 @@ export class GenericSimulator implements Simulation {
     const { tables, packedStates: partyStates } = this;
     const fullStep = tables.row(party, (partyStates[party] as number) >> 1, event);
     const tear =
-      fullStep.torn.length === 0 ? undefined : drawCrashInStep(fullStep, this.crashesOf(party), this.clock, tables.actors.length * 2);
+      fullStep.torn.length === 0
+        ? undefined
+        : drawCrashInStep(fullStep, this.crashesOf(party), this.clock, tables.actors.length * 2);
     const row = tear?.row ?? fullStep;
     this.writeLine(this.compiled.narration.step(row, by, partyStates));
     if (row.isIgnored) return;
@@ -373,7 +377,8 @@ export class GenericSimulator implements Simulation {
   /** A duplicate that cannot arrive now is dropped, as if it had never been made. */
   private redeliver(message: number): void {
     const { to, event } = this.tables.messages.at(message);
-    if (this.network.isBlocked(message) || this.tables.defers(to, (this.packedStates[to] as number) >> 1, event)) return;
+    if (this.network.isBlocked(message) || this.tables.defers(to, (this.packedStates[to] as number) >> 1, event))
+      return;
     this.reportArrival(message);
     this.writeLine(this.compiled.narration.networkFault(message, 'repeated'));
     this.deliver(message);

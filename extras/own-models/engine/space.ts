@@ -13,12 +13,12 @@ import type { CompiledModel } from './compiled.ts';
 import { type CachedClaim, Conditions, type PartyStates } from './conditions.ts';
 import { EMPTY, type Inbox, Inboxes, KEEPS } from './inboxes.ts';
 import { Monitors } from './monitors.ts';
-import { type Listing, type Move, Moves, type MoveOutcome } from './moves.ts';
+import { type Listing, type Move, type MoveOutcome, Moves } from './moves.ts';
 import { BY_ITSELF, BY_MESSAGE, lateText, NO_TRACE_LINE } from './narration.ts';
 import { Nodes, STOPPED, UP } from './nodes.ts';
 import type { GenericStep } from './steps.ts';
 import { Symmetry } from './symmetry.ts';
-import { CALL, type Op, type ReactionRow, SAY, SEND, START, type ModelTables } from './tables.ts';
+import { CALL, type ModelTables, type Op, type ReactionRow, SAY, SEND, START } from './tables.ts';
 import { Clocks } from './time/clocks.ts';
 
 export interface SpaceOptions {
@@ -306,7 +306,14 @@ export class Space {
     const { clocks, states, zone } = this;
     if (clocks === undefined) return;
     if (this.isCrowded && step?.kind === 'timer' && clocks.outruns(step.what, this.capacity)) this.stalled ??= step;
-    states[at + zone] = clocks.after(states[at + zone] as number, step, row, states, at, this.partyStatesOf(states, at));
+    states[at + zone] = clocks.after(
+      states[at + zone] as number,
+      step,
+      row,
+      states,
+      at,
+      this.partyStatesOf(states, at),
+    );
   }
 
   /** Begins a successor as a copy of the state, and returns its offset. */

@@ -5,7 +5,7 @@
 import { eventText, sealed } from '../../../model/system/data.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import { sidesText } from './narration.ts';
-import { Numbered, type ModelTables } from './tables.ts';
+import { type ModelTables, Numbered } from './tables.ts';
 
 /** A `happening` is an internal event, `torn` is a crash inside another step, and `late` is the passing of a deadline. */
 const KINDS = ['deliver', 'repeat', 'lose', 'timer', 'happening', 'restart', 'partition', 'torn', 'late'] as const;

@@ -9,7 +9,7 @@ import type { CachedCondition, PartyStates } from './conditions.ts';
 import { Questions } from './questions.ts';
 import { RenamedAnswers } from './renamed-answers.ts';
 import type { Swap } from './renaming.ts';
-import { ARM, CALL, DISARM, type Op, type ReactionRow, SAY, START, type ModelTables } from './tables.ts';
+import { ARM, CALL, DISARM, type ModelTables, type Op, type ReactionRow, SAY, START } from './tables.ts';
 
 type Effect = Pick<ReactionRow, 'next' | 'ops'>;
 type Deferral = ModelTables['deferrals'][number];

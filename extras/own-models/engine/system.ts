@@ -9,7 +9,7 @@ import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import { type Parsed, refused } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
-import { type ModelProperty, type Model, OrderMatters, SystemRefused } from '../../../model/system/model.ts';
+import { type Model, type ModelProperty, OrderMatters, SystemRefused } from '../../../model/system/model.ts';
 import { type MonitorSettings, monitorSettingsFor, type Property } from '../../../properties/property.ts';
 import { CUT_BY_WITHIN, type WitnessCount } from '../../../properties/results/campaign-result.ts';
 import { runToCompletion } from '../../../sims/model-checker/slices.ts';

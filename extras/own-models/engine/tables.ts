@@ -5,14 +5,14 @@
  */
 import { dataText, eventText } from '../../../model/system/data.ts';
 import {
+  type BehaviourReaction,
   GrowsWithoutEnd,
   type Model,
   type ModelledParty,
   type PartyEvent,
+  type PartyObservation,
   type PartyOutput,
   type PartyView,
-  type BehaviourReaction,
-  type PartyObservation,
   SystemRefused,
 } from '../../../model/system/model.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';

@@ -20,9 +20,9 @@ import { crossChecking } from './cross-check.ts';
 import { checkingDeadlocks, type DeadlockCheck, deadlockVerdict, deadlockWarnings } from './deadlock-verdict.ts';
 import { lacksRoom } from './hidden-by-bounds.ts';
 import { refuseHiddenState } from './hidden-state.ts';
-import { type PropertyVerdictOfSearch, type Liveness, livenessOf, NEVER_ARISES } from './liveness-verdicts.ts';
+import { type Liveness, livenessOf, NEVER_ARISES, type PropertyVerdictOfSearch } from './liveness-verdicts.ts';
 import { NO_DEADLOCK } from './no-deadlock.ts';
-import { type Limits, GenericSearch } from './search.ts';
+import { GenericSearch, type Limits } from './search.ts';
 import { Space } from './space.ts';
 import { GenericSystem } from './system.ts';
 import { unreachedIn } from './unreached.ts';
@@ -91,7 +91,9 @@ function* searching(system: GenericSystem, options: GenericVerificationOptions):
     properties[propertyIndex]?.kind === 'safety' ||
     (space.conditions.claims.some((each) => each.propertyIndex === propertyIndex && each.within !== undefined) &&
       (search.cuts === 0 || search.found.has(propertyIndex)));
-  const livenessProperties = properties.filter((each, propertyIndex) => !isOfSteps(propertyIndex) && isJudged(each) && options.liveness !== false);
+  const livenessProperties = properties.filter(
+    (each, propertyIndex) => !isOfSteps(propertyIndex) && isJudged(each) && options.liveness !== false,
+  );
   const hasInstants = time?.latency === 0 || compiled.tables.timers.all.some(({ ms, stacks }) => ms === 0 && stacks);
   const mayStandStill = time === undefined ? network.timely : hasInstants || space.full > 0;
   const ends =
@@ -188,7 +190,9 @@ function* verifying(system: GenericSystem, options: GenericVerificationOptions):
   );
   const blindSpot = search.ended === 'complete' && !search.isWrong ? model.blindSpot?.() : undefined;
   if (blindSpot !== undefined) throw new SystemRefused(blindSpot);
-  const hasLiveness = properties.some((each) => each.kind === 'liveness' && system.unjudged(each, 'search') === undefined);
+  const hasLiveness = properties.some(
+    (each) => each.kind === 'liveness' && system.unjudged(each, 'search') === undefined,
+  );
   const byDeadlines =
     model.time !== undefined && model.claims.every((each) => each.kind !== 'leadsTo' || each.within !== undefined);
   const found = verdicts.flatMap(({ counterexample }) => counterexample ?? []);
@@ -305,7 +309,8 @@ function safetyOf(system: GenericSystem, search: GenericSearch, propertyIndex: n
     const counterexample = counterexampleOf(system, walk, system.properties[propertyIndex] as Property);
     return { verdict: 'violated', excuse: null, counterexample };
   }
-  if (ended !== 'complete' || hasProperty(space.unjudged, propertyIndex)) return { verdict: 'not judged', excuse: null };
+  if (ended !== 'complete' || hasProperty(space.unjudged, propertyIndex))
+    return { verdict: 'not judged', excuse: null };
   if (claim?.within !== undefined && space.clocks?.arisen.has(propertyIndex) !== true) return NEVER_ARISES;
   if (claim?.exercisedBy !== undefined && space.compiled.tables.eventsTo(claim.exercisedBy).length === 0)
     return { verdict: 'not exercised', excuse: 'no step causes an event that its observer handles' };

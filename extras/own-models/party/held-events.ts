@@ -8,7 +8,7 @@ import type { InternalEvent, PartyEvent } from '../../../model/system/model.ts';
 import type { PartyStates } from '../engine/conditions.ts';
 import type { Space } from '../engine/space.ts';
 import type { GenericStep } from '../engine/steps.ts';
-import type { ReactionRow, ModelTables } from '../engine/tables.ts';
+import type { ModelTables, ReactionRow } from '../engine/tables.ts';
 import type { Handling } from '../system/active-handlers.ts';
 
 /** An event of a role that is held back in some state. */

@@ -9,7 +9,7 @@ import type { JsonLine } from '../../../model/files/json-lines.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
 import { SystemRefused } from '../../../model/system/model.ts';
 import { type ComparedStep, Comparison } from './comparison.ts';
-import { Histories, type PartyHistory, type LogPosition, placeText } from './joint/histories.ts';
+import { Histories, type LogPosition, type PartyHistory, placeText } from './joint/histories.ts';
 import { comparedText, fromJsonForm } from './json-form.ts';
 import { PartyMachine, type Seat } from './model-party.ts';
 import { EVENT_METHODS, logLineSchema, type PartyIdentity, type PartyRequest } from './wire.ts';

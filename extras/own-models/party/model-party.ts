@@ -7,7 +7,13 @@
 import { nodesOf } from '../../../model/system/chart.ts';
 import { dataText, NotData } from '../../../model/system/data.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
-import { type Behaviour, idsOf, type PartyEvent, type BehaviourReaction, type StateView } from '../../../model/system/model.ts';
+import {
+  type Behaviour,
+  type BehaviourReaction,
+  idsOf,
+  type PartyEvent,
+  type StateView,
+} from '../../../model/system/model.ts';
 import { handlingOf } from '../system/active-handlers.ts';
 import type { MachineBehaviour } from '../system/machine-behaviour.ts';
 import { castOf } from '../system/roles.ts';
@@ -206,7 +212,10 @@ export class ModelParty {
   }
 }
 
-function timersAfter(before: readonly ModelTimer[], reaction: BehaviourReaction<unknown> | undefined): readonly ModelTimer[] {
+function timersAfter(
+  before: readonly ModelTimer[],
+  reaction: BehaviourReaction<unknown> | undefined,
+): readonly ModelTimer[] {
   let timers = before;
   for (const output of reaction?.outputs ?? []) {
     if (output.type === 'disarm') timers = timers.filter(({ name, isNameless }) => isNameless || name !== output.timer);

@@ -30,7 +30,8 @@ export const extended = (path: PartyPath, transition: number): PartyPath => ({
 
 export function transitionsIn(path: PartyPath): readonly number[] {
   const transitions: number[] = [];
-  for (let each: PartyPath | undefined = path; each !== undefined; each = each.before) transitions.push(each.transition);
+  for (let each: PartyPath | undefined = path; each !== undefined; each = each.before)
+    transitions.push(each.transition);
   return transitions.reverse();
 }
 

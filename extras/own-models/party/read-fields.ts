@@ -2,12 +2,16 @@
  * Finds the fields of a role that the properties of its system read, by running the properties on proxies. A program must report those fields, or a
  * pass would say nothing about the properties.
  */
-import type { ModelProperty, PartyView, GlobalStateView } from '../../../model/system/model.ts';
+import type { GlobalStateView, ModelProperty, PartyView } from '../../../model/system/model.ts';
 import { STATE } from './state.ts';
 import type { StateGraph } from './state-graph.ts';
 
 /** Maps each field, or `$state` for the machine's state, to the first property that reads it. Each property is evaluated in every state of the graph. */
-export function fieldsReadBy(claims: readonly ModelProperty[], graph: StateGraph, role: string): ReadonlyMap<string, string> {
+export function fieldsReadBy(
+  claims: readonly ModelProperty[],
+  graph: StateGraph,
+  role: string,
+): ReadonlyMap<string, string> {
   const read = new Map<string, string>();
   const seen = new Set<string>();
   let property = '';

@@ -4,7 +4,7 @@
  * down.
  */
 
-import type { InternalEvent, Model, PartyEvent, PartyView, GlobalStateView } from '../../../model/system/model.ts';
+import type { GlobalStateView, InternalEvent, Model, PartyEvent, PartyView } from '../../../model/system/model.ts';
 import { IntLists } from '../../../properties/int-tables.ts';
 import { CompiledModel } from '../engine/compiled.ts';
 import { CUT, Space } from '../engine/space.ts';
@@ -125,7 +125,9 @@ export class StateGraph {
     }
     const edges: number[] = [];
     for (const { step, target } of taken) {
-      const label = this.own.includes(step.party) ? this.labelOf(state, step, partyStates[step.party] as number) : SILENT;
+      const label = this.own.includes(step.party)
+        ? this.labelOf(state, step, partyStates[step.party] as number)
+        : SILENT;
       if (label !== SILENT || target !== number) edges.push(target, label);
     }
     for (const party of this.own)

@@ -4,7 +4,7 @@
  * seed gives the same tests only while the order of the draws stays the same.
  */
 import { type Choices, SeededChoices } from '../../../sims/run/choices.ts';
-import { extended, PartyPaths, type PartyPath, type PathEnd, type Successors, transitionsIn } from './paths.ts';
+import { extended, type PartyPath, PartyPaths, type PathEnd, type Successors, transitionsIn } from './paths.ts';
 import type { StateGraph, Transition } from './state-graph.ts';
 
 /** How many of something have been run, and how many there are. */

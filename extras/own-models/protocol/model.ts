@@ -6,7 +6,7 @@
 
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { Output } from '../../../model/outputs.ts';
-import type { Behaviour, StateCondition, Model, ModelledParty, PartyOutput } from '../../../model/system/model.ts';
+import type { Behaviour, Model, ModelledParty, PartyOutput, StateCondition } from '../../../model/system/model.ts';
 import type { MonitorSettings, Property } from '../../../properties/property.ts';
 import { CompiledModel } from '../engine/compiled.ts';
 import { participantName } from './assembly.ts';

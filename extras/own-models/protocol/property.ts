@@ -4,7 +4,7 @@
  * to a search.
  */
 import type { Observation } from '../../../model/observation.ts';
-import { defineProperty, type Property, type ChildMembership, type MonitorStep } from '../../../properties/property.ts';
+import { type ChildMembership, defineProperty, type MonitorStep, type Property } from '../../../properties/property.ts';
 import type { Condition, ProtocolProperty } from './model/definition.ts';
 
 /** The tags of the states in which the charts begin. */

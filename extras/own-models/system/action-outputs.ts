@@ -43,7 +43,10 @@ export function skippedAction(action: RecordedAction): string | undefined {
 const CHANGES_OWN_MACHINE =
   /\bself\.send\(|(\+\+|--|delete )context\.|\bcontext\.[\w.[\]]+(\s*(\+\+|--|[-+*|&?]{0,2}=(?![=>]))|\.(push|pop|shift|splice|add|set|delete|clear)\()/;
 
-export function outputsOf(action: RecordedAction, { id, chart, addressees, keepsOrder }: MachineParty): readonly PartyOutput[] {
+export function outputsOf(
+  action: RecordedAction,
+  { id, chart, addressees, keepsOrder }: MachineParty,
+): readonly PartyOutput[] {
   const { type, params } = action;
   switch (type) {
     case 'xstate.emit': {

@@ -9,7 +9,7 @@ import type { AnyMachineSnapshot } from 'xstate';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import { actionOf, namedTransitions, nodesOf, pathOf, RESTART } from '../../../model/system/chart.ts';
 import { dataText, eventText, renamed } from '../../../model/system/data.ts';
-import type { Behaviour, PartyEvent, PartyOutput, BehaviourReaction, StateView } from '../../../model/system/model.ts';
+import type { Behaviour, BehaviourReaction, PartyEvent, PartyOutput, StateView } from '../../../model/system/model.ts';
 import { otherOrders, reorderedFields } from '../../../model/system/other-orders.ts';
 import { AFTER, type MachineParty, outputsOf, skippedAction } from './action-outputs.ts';
 import { ConstantObjects } from './constant-objects.ts';
@@ -17,16 +17,16 @@ import { endedBy, refuseGuardOnUnlistedError } from './invocations.ts';
 import {
   type Context,
   IDLE,
+  type MachineState,
   moreOf,
   type Running,
-  type MachineState,
   type TimerStart,
   UNSTARTED,
   withContext,
 } from './machine-state.ts';
 import { hasObjects, withObjectsOf } from './object-identity.ts';
-import { ABANDONED, INVOKED, RecordingMachine, type RecordedMachineStep } from './recording-machine.ts';
 import { ReactionChecks, reactionText } from './reaction-checks.ts';
+import { ABANDONED, INVOKED, type RecordedMachineStep, RecordingMachine } from './recording-machine.ts';
 import { assignedBy } from './short-cut.ts';
 import { viewOf } from './state-view.ts';
 import { type ResultTest, type StepResult, sameAs } from './step-results.ts';
@@ -44,7 +44,12 @@ interface PreparedEvent {
 /** Another way to compute a reaction. A number means the event's data in the other order with that number. */
 type Variant = 'by XState' | 'with originals' | number;
 
-function eventIn(variant: Variant | undefined, from: MachineState, event: PartyEvent, given: PreparedEvent): PartyEvent {
+function eventIn(
+  variant: Variant | undefined,
+  from: MachineState,
+  event: PartyEvent,
+  given: PreparedEvent,
+): PartyEvent {
   if (variant === undefined || variant === 'by XState') return given.strict;
   if (variant === 'with originals') return strict(withObjectsOf(from.originals ?? {}, event), event.type);
   given.reordered[variant] ??= Object.freeze(reorderedFields(event, variant));
@@ -81,7 +86,9 @@ export class MachineBehaviour implements Behaviour<MachineState> {
   start(): BehaviourReaction<MachineState> {
     if (this.first !== undefined) return this.first;
     const { recorder } = this;
-    this.first = this.checked(undefined, 'its start', () => this.reactionOf(IDLE, recorder.begin())) as BehaviourReaction<MachineState>;
+    this.first = this.checked(undefined, 'its start', () =>
+      this.reactionOf(IDLE, recorder.begin()),
+    ) as BehaviourReaction<MachineState>;
     if (this.party.atomic === true) return this.first;
     this.started = this.first.state;
     const { snapshot } = this.started;
@@ -94,7 +101,9 @@ export class MachineBehaviour implements Behaviour<MachineState> {
     const given = this.preparedEvent(event);
     /** No order can matter to a step whose own code has read only numbers and strings. */
     let maySeeOrder = state.isUnstarted || this.hasOrderedFields(state.fields);
-    let first: { readonly result: StepResult; readonly reaction: BehaviourReaction<MachineState> | undefined } | undefined;
+    let first:
+      | { readonly result: StepResult; readonly reaction: BehaviourReaction<MachineState> | undefined }
+      | undefined;
     let isLikeFirst: ResultTest | undefined;
     const compute = (context?: Context, variant?: Variant): BehaviourReaction<MachineState> | undefined => {
       /** With the originals the first result is not reused, since the next state has to record its own originals. */
@@ -230,7 +239,12 @@ export class MachineBehaviour implements Behaviour<MachineState> {
     return given;
   }
 
-  private resultOf(from: MachineState, context: Context | undefined, event: PartyEvent, needsXState: boolean): StepResult {
+  private resultOf(
+    from: MachineState,
+    context: Context | undefined,
+    event: PartyEvent,
+    needsXState: boolean,
+  ): StepResult {
     if (from.isUnstarted) return event.type === BEGINS.event.type ? this.recorder.begin() : undefined;
     const data = { context: context ?? from.snapshot.context, fields: context ?? from.fields };
     const assigned = needsXState ? undefined : assignedBy(from.snapshot, event, this.recorder.reached, data);
@@ -238,7 +252,11 @@ export class MachineBehaviour implements Behaviour<MachineState> {
     return assigned === null ? undefined : { assigned };
   }
 
-  private reactionTo(from: MachineState, event: PartyEvent, result: NonNullable<StepResult>): BehaviourReaction<MachineState> {
+  private reactionTo(
+    from: MachineState,
+    event: PartyEvent,
+    result: NonNullable<StepResult>,
+  ): BehaviourReaction<MachineState> {
     if ('assigned' in result) {
       const context = { ...from.fields, ...result.assigned };
       const next = this.known.get(`${from.value} ${dataText(context, this.party.keepsOrder)}${from.more}`);
@@ -251,7 +269,10 @@ export class MachineBehaviour implements Behaviour<MachineState> {
     return this.reactionWithCrashes(from, event, running, result);
   }
 
-  private stepByXState({ snapshot, invoked }: Pick<MachineState, 'snapshot' | 'invoked'>, event: PartyEvent): RecordedMachineStep | undefined {
+  private stepByXState(
+    { snapshot, invoked }: Pick<MachineState, 'snapshot' | 'invoked'>,
+    event: PartyEvent,
+  ): RecordedMachineStep | undefined {
     const ended = endedBy(event);
     if (snapshot.status !== 'active' || (ended !== undefined && !invoked.includes(ended))) return undefined;
     if (ended !== undefined) refuseGuardOnUnlistedError(this.recorder.machine, snapshot, event);
@@ -260,7 +281,12 @@ export class MachineBehaviour implements Behaviour<MachineState> {
   }
 
   /** Returns a step's reaction, with what a crash inside the step may leave (`torn`). A durable state is saved before all actions, or after them. */
-  private reactionWithCrashes(from: MachineState, event: PartyEvent, running: Running, step: RecordedMachineStep): BehaviourReaction<MachineState> {
+  private reactionWithCrashes(
+    from: MachineState,
+    event: PartyEvent,
+    running: Running,
+    step: RecordedMachineStep,
+  ): BehaviourReaction<MachineState> {
     const { atomic, seen } = this.party;
     const reaction = this.reactionOf(running, step);
     if (atomic === true) return reaction;
@@ -291,7 +317,10 @@ export class MachineBehaviour implements Behaviour<MachineState> {
     return torn.size === 0 ? reaction : { ...reaction, torn: [...torn.values()] };
   }
 
-  private reactionOf({ timers, invoked }: Running, { snapshot, actions }: RecordedMachineStep): BehaviourReaction<MachineState> {
+  private reactionOf(
+    { timers, invoked }: Running,
+    { snapshot, actions }: RecordedMachineStep,
+  ): BehaviourReaction<MachineState> {
     if (snapshot.status === 'error') return { state: this.stateOf(snapshot, IDLE), outputs: [], fails: true };
     const outputs: PartyOutput[] = [];
     for (const action of actions) {

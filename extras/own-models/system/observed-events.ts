@@ -54,7 +54,8 @@ export function bundleOf(step: ObservedStep, observer: Chart): PartyEvent | unde
   };
   const ofParty = (kind: string, fields: object = {}): readonly PartyEvent[] =>
     observer.hasHandlerFor(`${kind}.${role}`) ? [{ type: `${kind}.${role}`, party, ...fields }] : [];
-  const showsContext = observer.hasHandlerFor(`context.${role}`) && dataText(before.context) !== dataText(after.context);
+  const showsContext =
+    observer.hasHandlerFor(`context.${role}`) && dataText(before.context) !== dataText(after.context);
   const cause = [step.restarts ? ofParty('restart') : [], event ? ofMessage('got', event, party) : []];
   const changes = [
     before.name === after.name ? [] : ofParty('step', { before: before.name, after: after.name }),

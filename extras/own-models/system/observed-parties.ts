@@ -9,9 +9,9 @@ import { Chart, RESTART, transitionsOf } from '../../../model/system/chart.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import {
   type Behaviour,
+  type BehaviourReaction,
   type ModelledParty,
   type PartyOutput,
-  type BehaviourReaction,
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
@@ -75,7 +75,11 @@ function observed({ id, role, behaviour }: ModelledParty, observers: readonly Ob
     const view = inner.view(state);
     return isDown ? view : (view.started?.() ?? view);
   };
-  const withObserverCalls = (state: unknown, reaction: BehaviourReaction<unknown>, occasion: Occasion): BehaviourReaction<unknown> => {
+  const withObserverCalls = (
+    state: unknown,
+    reaction: BehaviourReaction<unknown>,
+    occasion: Occasion,
+  ): BehaviourReaction<unknown> => {
     const step: ObservedStep = {
       ...occasion,
       party: id,
@@ -107,7 +111,10 @@ function observed({ id, role, behaviour }: ModelledParty, observers: readonly Ob
   };
 }
 
-export function withObservers(parties: readonly ModelledParty[], observers: readonly Observer[]): readonly ModelledParty[] {
+export function withObservers(
+  parties: readonly ModelledParty[],
+  observers: readonly Observer[],
+): readonly ModelledParty[] {
   if (observers.length === 0) return parties;
   return [
     ...parties.map((party) => ({ ...party, behaviour: observed(party, observers) })),

@@ -10,10 +10,10 @@ import { sealed } from '../../../model/system/data.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import {
   type Behaviour,
-  type ModelProperty,
-  type StateCondition,
-  type PartyEvent,
   type BehaviourReaction,
+  type ModelProperty,
+  type PartyEvent,
+  type StateCondition,
   type StateView,
   SystemRefused,
 } from '../../../model/system/model.ts';
@@ -30,7 +30,8 @@ const ONLY_WATCHES = 'an observer only watches, so it has no messages, timers or
 function defectOf(chart: Chart): string | undefined {
   const { nodes, tags, sends } = chart;
   const unknownTag = [...tags].find((tag) => tag !== VIOLATED && tag !== PENDING);
-  if (unknownTag !== undefined) return `nothing reads the tag "${unknownTag}": ${nearestText(unknownTag, [VIOLATED, PENDING])}`;
+  if (unknownTag !== undefined)
+    return `nothing reads the tag "${unknownTag}": ${nearestText(unknownTag, [VIOLATED, PENDING])}`;
   if (tags.size === 0) return `it demands nothing: give a state the tag "${VIOLATED}" or "${PENDING}"`;
   if (sends.length > 0 || nodes.some(({ after, invoke }) => after.length + invoke.length > 0)) return ONLY_WATCHES;
   const left = nodes.find((node) => node.tags.includes(VIOLATED) && transitionsOf(node).some(({ target }) => target));

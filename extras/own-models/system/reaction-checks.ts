@@ -6,7 +6,7 @@
  */
 import { type AmbientSource, ambientProblem, watchingAmbient } from '../../../model/machine/ambient.ts';
 import { dataText, NotData } from '../../../model/system/data.ts';
-import { OrderMatters, type PartyOutput, type BehaviourReaction, SystemRefused } from '../../../model/system/model.ts';
+import { type BehaviourReaction, OrderMatters, type PartyOutput, SystemRefused } from '../../../model/system/model.ts';
 import { BY_IDENTITY } from './object-identity.ts';
 import type { Sightings } from './sightings.ts';
 
@@ -50,7 +50,9 @@ const onlyChangesState = (reaction: BehaviourReaction<Keyed> | undefined): boole
   reaction?.outputs.length === 0 && reaction.torn === undefined;
 
 /** Returns a test for equality with this reaction. It builds texts, which are slow, only for reactions that have outputs. */
-function equalTo(reaction: BehaviourReaction<Keyed> | undefined): (other: BehaviourReaction<Keyed> | undefined) => boolean {
+function equalTo(
+  reaction: BehaviourReaction<Keyed> | undefined,
+): (other: BehaviourReaction<Keyed> | undefined) => boolean {
   let text: string | undefined;
   return (other) => {
     if (other === reaction) return true;

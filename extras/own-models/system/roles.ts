@@ -14,14 +14,14 @@ import { Chart, pathOf, RESTART } from '../../../model/system/chart.ts';
 import { dataText, eventText, sealed } from '../../../model/system/data.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import {
-  type ModelFault,
-  type InternalEvent,
   type IdleHandler,
+  type InternalEvent,
   idsOf,
-  type SymmetryUnit,
+  type ModelFault,
   type ModelledParty,
   type PartyCondition,
   type PartyEvent,
+  type SymmetryUnit,
   SystemRefused,
 } from '../../../model/system/model.ts';
 import type { MachineParty } from './action-outputs.ts';
@@ -80,7 +80,8 @@ export function castOf(roles: Roles, surroundings: CastOptions = {}): Cast {
   if (mark !== undefined) throw new SystemRefused(`${mark.reason}: ${mark.remedy}`);
   for (const [role, definition] of Object.entries(roles)) {
     const chart = charts.get(role) as Chart;
-    const defect = chart.defect() ?? (isMutant ? undefined : mismatchedName(role, definition, charts, book, unreachable));
+    const defect =
+      chart.defect() ?? (isMutant ? undefined : mismatchedName(role, definition, charts, book, unreachable));
     if (defect !== undefined) throw new SystemRefused(`${role}: ${defect}`);
     const seen = new Sightings(role, chart.nodes, new ContextFields(role, chart, definition.optional ?? [], isMutant));
     const fault = (name: string, times = Infinity): number =>
@@ -105,7 +106,9 @@ export function castOf(roles: Roles, surroundings: CastOptions = {}): Cast {
       );
     const own: readonly Omit<InternalEvent, 'party'>[] = [
       ...(definition.spontaneous ?? []).map(internalEvent),
-      ...(definition.faults ?? []).map(internalEvent).map((each) => ({ ...each, fault: fault(`${each.name} at ${role}`) })),
+      ...(definition.faults ?? [])
+        .map(internalEvent)
+        .map((each) => ({ ...each, fault: fault(`${each.name} at ${role}`) })),
       ...(['crash', 'stop'] as const).flatMap((what) => {
         const times = crashes[what]?.[role] ?? 0;
         return times === 0 ? [] : [{ name: what, what, fault: fault(`${what} of ${role}`, times) }];
@@ -281,7 +284,9 @@ function mismatchedName(
     const others = [...coming, ...chart.handlers.keys()].filter((each) => each !== handler);
     return misspeltName(handler, others) !== undefined;
   };
-  const deadHandler = handlers.find((handler) => !isMarked(unreachable, role, handler) && (!hasUnknownSenders || isMisspelt(handler)));
+  const deadHandler = handlers.find(
+    (handler) => !isMarked(unreachable, role, handler) && (!hasUnknownSenders || isMisspelt(handler)),
+  );
   if (deadHandler === undefined) return undefined;
   const place = pathOf(chart.handlers.get(deadHandler) as AnyStateNode);
   const mark = book.hasUnknownSenders ? '' : `; ${orMark(role, deadHandler)}`;

@@ -1,5 +1,5 @@
 /** Keeps a few of a party's steps, which are repeated at the end of a search. Another result then shows that the machine keeps state outside its context. */
-import type { PartyEvent, BehaviourReaction } from '../../../model/system/model.ts';
+import type { BehaviourReaction, PartyEvent } from '../../../model/system/model.ts';
 import type { MachineState } from './machine-state.ts';
 
 interface Sample {

@@ -13,10 +13,10 @@ import { modelPropertiesOf } from '../../../model/system/claims.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import { definitionSchema, MAX_PARTIES } from '../../../model/system/definition-schema.ts';
 import {
-  type StateCondition,
   type Model,
   OrderMatters,
   repeatsOf,
+  type StateCondition,
   SystemRefused,
   usualCapacity,
 } from '../../../model/system/model.ts';

@@ -2,7 +2,7 @@
  * Detects a `when` that reads the state of another party, which no message has told it. That suits a failure detector, and is a mistake elsewhere, so
  * it gets a warning.
  */
-import type { PartyCondition, PartyView, Self, GlobalStateView } from '../../../model/system/model.ts';
+import type { GlobalStateView, PartyCondition, PartyView, Self } from '../../../model/system/model.ts';
 
 /** Returns the same condition, which also calls `note` with the role of each other party that it reads. `role` is that of its own party. */
 export function notingReads(when: PartyCondition, role: string, note: (other: string) => void): PartyCondition {

@@ -82,7 +82,8 @@ export interface Listed extends Register, Pick<Join, 'toSettle'> {
   readonly waitsFor: readonly { readonly what: string; readonly childId?: string }[];
 }
 
-export type Receipt = Register & Join['outcome'] & { readonly profile: string; readonly receipts: readonly JsonFields[] };
+export type Receipt = Register &
+  Join['outcome'] & { readonly profile: string; readonly receipts: readonly JsonFields[] };
 
 export interface Ports {
   /** The writer's name in the log. */

@@ -9,7 +9,7 @@ import type { DecisionLog } from '../../../conformance/kit/contract/decision-log
 import { Connector } from './connector.ts';
 import { type Endpoint, Failover } from './failover.ts';
 import { pinned } from './pinned.ts';
-import { wayToLog } from './reach.ts';
+import { parseLogUrl } from './reach.ts';
 import { openLastingSqlite } from './sqlite-lasting.ts';
 import { IDENTITY, type Lasting, SILENT_MS } from './store.ts';
 
@@ -32,7 +32,7 @@ export interface LogOptions {
  */
 export async function openDecisionLog(url: string, { timeoutMs = SILENT_MS }: LogOptions = {}): Promise<DecisionLog> {
   if (url.startsWith('sqlite:')) return pinned(await openLastingSqlite(url.slice('sqlite:'.length)));
-  const { store, url: read, transports } = wayToLog(url);
+  const { store, url: read, transports } = parseLogUrl(url);
   const endpointAt = (at: Address): Endpoint => ({
     name: addressText(at),
     async open() {

@@ -21,7 +21,7 @@ function parseStoreUrl(store: Store, url: string, what: string) {
   return { store, url: read.value, transports: transports.value };
 }
 
-export function wayToLog(url: string): ReturnType<typeof parseStoreUrl> {
+export function parseLogUrl(url: string): ReturnType<typeof parseStoreUrl> {
   const store = [POSTGRES, ETCD].find(({ schemes }) => schemes.some((scheme) => url.startsWith(`${scheme}://`)));
   if (store === undefined) throw new Error('a decision log is postgres://…, etcd://HOST:PORT or sqlite:FILE');
   return parseStoreUrl(store, url, 'the URL of the decision log');

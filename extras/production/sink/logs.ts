@@ -72,7 +72,7 @@ function calleeOf(log: Exclude<SinkOptions['log'], string>): Callee {
 /** Checks the URL now, but opens the store only at the first call that finds it running, so that a sink can post and release while the store is away. */
 async function calleeInStore(url: string, timeoutMs: number): Promise<Callee> {
   const { openDecisionLog } = await import('../log/open-log.ts');
-  if (!url.startsWith('sqlite:')) (await import('../log/reach.ts')).wayToLog(url);
+  if (!url.startsWith('sqlite:')) (await import('../log/reach.ts')).parseLogUrl(url);
   let log: DecisionLog | undefined;
   let opening: Promise<Callee> | undefined;
   async function open(): Promise<Callee> {

@@ -1,6 +1,6 @@
 /**
  * Builds a running sink: it checks the options, joins the kit with a journal and a log, and starts the kit's background work. index.ts and the sidecar call
- * it, with hooks in the kit's own form. `Outside` is all that the kit needs from its environment. Under test, `world` is the harness's simulated provider.
+ * it, with hooks in the kit's own form. `KitDependencies` is all that the kit needs from its environment. Under test, `world` is the harness's simulated provider.
  */
 
 import type { SinkParams } from '../../../conformance/kit/contract/sink-methods.ts';
@@ -116,7 +116,7 @@ export async function openSinkUnderTest(options: OwnOptions, role: 'sink' | 'sys
     call: async (method, params) => log?.call(method, params),
     close: async () => void (await Promise.all([log?.close?.(), world?.close?.()])),
   };
-  const alert: Outside['alert'] = async (alertParams) => {
+  const alert: KitDependencies['alert'] = async (alertParams) => {
     await options.alert?.(alertParams);
     if (role === 'sink') await world?.call('alert', alertParams);
   };

@@ -79,7 +79,8 @@ export class CallRules {
         `${inverse} is called, and the step never has an effect`,
         reason('saga/undone-without-effect', { step: name }),
       );
-    else if (step.compensation === undefined) context.reportViolation('SAGA-17', `${inverse} is called, and the step has none`);
+    else if (step.compensation === undefined)
+      context.reportViolation('SAGA-17', `${inverse} is called, and the step has none`);
     if (of.spentKeys.has(key))
       context.reportViolation(
         'SAGA-33',
@@ -100,7 +101,8 @@ export class CallRules {
         `${inverse} names ${JSON.stringify(id) ?? 'no id'}, and the effect is "${effects.at(-1)}"`,
         idReason(this.history, of, id),
       );
-    const late = context.now() - of.since - (step.compensation?.deadline_ms ?? Number.POSITIVE_INFINITY) - context.graceMs;
+    const late =
+      context.now() - of.since - (step.compensation?.deadline_ms ?? Number.POSITIVE_INFINITY) - context.graceMs;
     if (late > 0)
       context.reportViolation(
         'SAGA-35',

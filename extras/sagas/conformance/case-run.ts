@@ -9,7 +9,7 @@ import { NotReached } from '../../../conformance/io/could-not-run.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import { DEADLINE_GRACE_MS } from './call-rules.ts';
 import type { SagaCase } from './cases/case.ts';
-import { whyEndIsNeedless, openSteps } from './ends.ts';
+import { openSteps, whyEndIsNeedless } from './ends.ts';
 import { FAULTS_AT } from './faults.ts';
 import { StepCallRecord, type StepLedger } from './ledger.ts';
 import { changedEndReason, endReason, lateReason } from './reasons/ends.ts';
@@ -126,7 +126,8 @@ export class SagaCaseRun {
       await trial.incarnations.waitUntilStarted();
       if (trial.isDown) return;
       const answer = await trial.incarnations.ask('saga.journal', { saga: saga.id });
-      if (answer.kind === 'error') trial.reportViolation('CONTRACT-CAPABILITIES', `saga.journal fails: ${answer.message}`);
+      if (answer.kind === 'error')
+        trial.reportViolation('CONTRACT-CAPABILITIES', `saga.journal fails: ${answer.message}`);
       if (answer.kind !== 'answered') return;
       const { entries } = answer.result;
       const effective = saga.ledger.steps.filter((each) => !each.isSkipped && !each.isReadOnly).map(({ name }) => name);
@@ -145,7 +146,8 @@ export class SagaCaseRun {
       last = last
         .then(() => (trial.killCount === killsBefore ? read(step, key) : undefined))
         .catch((error: Error) => {
-          if (!trial.isDown && trial.killCount === killsBefore) trial.reportViolation('CONTRACT-CAPABILITIES', error.message);
+          if (!trial.isDown && trial.killCount === killsBefore)
+            trial.reportViolation('CONTRACT-CAPABILITIES', error.message);
         });
       return last;
     };
@@ -245,7 +247,10 @@ export class SagaCaseRun {
     saga.keptAt = trial.now();
     if (answer.kind !== 'error') return;
     saga.isGivenUp = true;
-    trial.reportViolation(method === 'saga.decide' ? 'CONTRACT-CAPABILITIES' : clause, `${method} fails: ${answer.message}`);
+    trial.reportViolation(
+      method === 'saga.decide' ? 'CONTRACT-CAPABILITIES' : clause,
+      `${method} fails: ${answer.message}`,
+    );
   }
 
   // ---- ends ---------------------------------------------------------------------------------------------------------
@@ -259,7 +264,11 @@ export class SagaCaseRun {
     this.checkOpenSteps(saga, outcome, before !== undefined);
     if (before !== undefined) {
       if (before.state !== state)
-        saga.reportViolation(saga.sinceTheEnd, `it had ended as ${before.state}, and now as ${state}`, changedEndReason(saga));
+        saga.reportViolation(
+          saga.sinceTheEnd,
+          `it had ended as ${before.state}, and now as ${state}`,
+          changedEndReason(saga),
+        );
       return;
     }
     const { ends, otherwise, isTimed } = this.testCase;
@@ -281,7 +290,8 @@ export class SagaCaseRun {
         because(),
       );
     /** The source only recommends that an owner can have a step tried again. An orchestrator that claims this capability is held to the contract. */
-    if (reopened === 'SAGA-59' && why !== undefined) saga.reportViolation('CONTRACT-END', `it ends as ${state}, although ${why}`);
+    if (reopened === 'SAGA-59' && why !== undefined)
+      saga.reportViolation('CONTRACT-END', `it ends as ${state}, although ${why}`);
     const late = at - saga.deadline;
     if (isTimed === true && late > DEADLINE_GRACE_MS * trial.timeoutFactor)
       saga.reportViolation('SAGA-71', `it ends ${late} ms after its deadline`, lateReason(saga.history));

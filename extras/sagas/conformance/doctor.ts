@@ -3,8 +3,8 @@
  * right, what was seen, and the fix.
  */
 import { type NoteStep, noteIntroduction } from '../../../conformance/harness/runner/doctor.ts';
-import { KNOWN_CAPABILITIES } from './contract/methods.ts';
 import { SagaCaseRun } from './case-run.ts';
+import { KNOWN_CAPABILITIES } from './contract/methods.ts';
 import type { SagaTrial } from './trial.ts';
 import { ORDER } from './workflows.ts';
 

@@ -5,8 +5,8 @@
  */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
 import { A_YEAR_MS, builtOn, type Workflow } from './contract/workflow.ts';
-import type { SagaFaultName, Planned } from './faults.ts';
-import { type Afterwards, MOST_SAGAS, type SagaPlan, type SagaCaseScenario } from './scenario.ts';
+import type { Planned, SagaFaultName } from './faults.ts';
+import { type Afterwards, MOST_SAGAS, type SagaCaseScenario, type SagaPlan } from './scenario.ts';
 import { DAY_MS, deepestOf, type TargetRange, takingAll, timed, workflowFor } from './shapes.ts';
 
 /** A careless orchestrator takes the ids of a group for equal, if it reads them as numbers or paths, ignores case, or strips punctuation. */

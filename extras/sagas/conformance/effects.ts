@@ -3,9 +3,9 @@
  * keeps late requests until they are due. `services.ts` decides the responses, and calls this class for the effects. A parameter `of` is the ledger
  * of a step.
  */
-import { StepCallRecord, type Ledger, type Pending, type StepLedger } from './ledger.ts';
-import type { SagaPlan, SagaCaseScenario } from './scenario.ts';
+import { type Ledger, type Pending, StepCallRecord, type StepLedger } from './ledger.ts';
 import type { SagaRunContext } from './run-context.ts';
+import type { SagaCaseScenario, SagaPlan } from './scenario.ts';
 import { NOTES, type SagaWitness } from './witness.ts';
 
 /** By default, a late request takes effect at the third GET of its step. */
@@ -32,7 +32,13 @@ export class ServiceEffects {
   /** While this is set, no late request comes due. */
   isHeldBack: boolean;
 
-  constructor(context: SagaRunContext, ledger: Ledger, witness: SagaWitness, scenario: SagaCaseScenario, plan: SagaPlan) {
+  constructor(
+    context: SagaRunContext,
+    ledger: Ledger,
+    witness: SagaWitness,
+    scenario: SagaCaseScenario,
+    plan: SagaPlan,
+  ) {
     this.context = context;
     this.ledger = ledger;
     this.witness = witness;

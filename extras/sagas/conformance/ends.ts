@@ -5,7 +5,7 @@
  * docs/extras/sagas/orchestrator-contract.md.
  */
 import type { SagaEnd } from '../../../model/saga/observations.ts';
-import type { StepCallRecord, Ledger, StepLedger } from './ledger.ts';
+import type { Ledger, StepCallRecord, StepLedger } from './ledger.ts';
 
 /** The contract always allows a pause of this length. */
 export const LONGEST_PAUSE_MS = 5_000;

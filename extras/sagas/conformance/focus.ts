@@ -6,8 +6,8 @@
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
 import { A_YEAR_MS, builtOn, type ContractStep, type Workflow } from './contract/workflow.ts';
 import { afterwardsOf } from './draw.ts';
-import { FAULTS, FAULTS_AT, type SagaFaultName, isUnusualAnswer, type Planned, type Verb } from './faults.ts';
-import { type Afterwards, MOST_PLANNED, type SagaPlan, type SagaCaseScenario } from './scenario.ts';
+import { FAULTS, FAULTS_AT, isUnusualAnswer, type Planned, type SagaFaultName, type Verb } from './faults.ts';
+import { type Afterwards, MOST_PLANNED, type SagaCaseScenario, type SagaPlan } from './scenario.ts';
 import { DAY_MS, deepestOf, type TargetRange, takingAll, timed, workflowFor } from './shapes.ts';
 
 interface Focus {
@@ -35,7 +35,11 @@ const spanOf = ({ dice, range, unit }: Focus): number =>
   Math.max(range.hasVirtualClock ? 1 : 150, Math.ceil(unit * dice.one(SPANS)));
 
 /** Changes each step of a workflow, unless the user has given that workflow. */
-const changed = ({ range }: Focus, document: Workflow, change: (step: ContractStep) => Partial<ContractStep>): Workflow =>
+const changed = (
+  { range }: Focus,
+  document: Workflow,
+  change: (step: ContractStep) => Partial<ContractStep>,
+): Workflow =>
   range.isGiven ? document : { ...document, steps: document.steps.map((each) => ({ ...each, ...change(each) })) };
 
 /** Draws a workflow whose services let a saga come to its end. `place` is the saga's index, which keeps its services apart from those of others. */
@@ -153,7 +157,8 @@ function atOneStep(focus: Focus): SagaCaseScenario {
 function inTwoBranches(focus: Focus): SagaCaseScenario {
   const { dice } = focus;
   const plain = plainWorkflow(focus, dice.one(FORKS));
-  const isApart = (one: ContractStep, other: ContractStep) => one !== other && !builtOn(plain, one).includes(other.step);
+  const isApart = (one: ContractStep, other: ContractStep) =>
+    one !== other && !builtOn(plain, one).includes(other.step);
   const pairs = plain.steps.flatMap((open) =>
     plain.steps.filter((other) => isApart(open, other) && isApart(other, open)).map((failing) => ({ open, failing })),
   );

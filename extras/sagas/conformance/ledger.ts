@@ -2,7 +2,7 @@
  * Records the truth about one saga at its simulated services, and what its orchestrator has been told. `services.ts` and `effects.ts` write it, and
  * the checks read it. Nothing else knows the real effects. A *life* is the time since the orchestrator's last restart.
  */
-import { builtOn, isSkipped, type ContractStep, type Workflow } from './contract/workflow.ts';
+import { builtOn, type ContractStep, isSkipped, type Workflow } from './contract/workflow.ts';
 import type { ServiceFault } from './faults.ts';
 
 export type CallVerb = 'do' | 'read' | 'undo';

@@ -14,10 +14,10 @@ import { FaultPlan } from './faults.ts';
 import { Ledger } from './ledger.ts';
 import { changedEndReason } from './reasons/ends.ts';
 import { SagaTraceHistory } from './reasons/history.ts';
-import type { SagaPlan, SagaCaseScenario } from './scenario.ts';
+import type { SagaRunContext } from './run-context.ts';
+import type { SagaCaseScenario, SagaPlan } from './scenario.ts';
 import { type Served, Services } from './services.ts';
 import type { ServiceCall } from './services-server.ts';
-import type { SagaRunContext } from './run-context.ts';
 import { SagaWitness } from './witness.ts';
 
 export interface ReportedEnd {

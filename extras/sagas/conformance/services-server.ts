@@ -10,7 +10,7 @@ import { type Answered, OutlivingServer } from '../../../conformance/harness/pro
 import { yieldToEventLoop } from '../../../conformance/io/clock.ts';
 import { decoded, jsonIn } from '../../../model/lenient.ts';
 import type { Body } from './call-rules.ts';
-import type { ServiceReply, Served } from './services.ts';
+import type { Served, ServiceReply } from './services.ts';
 
 export interface ServiceCall {
   readonly method: string;

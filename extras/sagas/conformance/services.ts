@@ -9,7 +9,7 @@ import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Body, CallRules } from './call-rules.ts';
 import type { ServiceEffects } from './effects.ts';
-import { FAULTS, FAULTS_AT, type SagaFaultName, type FaultPlan, isUnusualAnswer, type ServiceFault } from './faults.ts';
+import { FAULTS, FAULTS_AT, type FaultPlan, isUnusualAnswer, type SagaFaultName, type ServiceFault } from './faults.ts';
 import type { CallVerb, Ledger, StepLedger } from './ledger.ts';
 import { SagaTraceHistory } from './reasons/history.ts';
 import { leftReason } from './reasons/violations.ts';
@@ -45,7 +45,10 @@ export interface ServicesOptions {
 }
 
 const REFUSED: ServiceReply = { status: 409, body: { error: 'refused for good' } };
-const BUSY: ServiceReply = { status: 409, body: { error: 'a request with this key is in progress', code: 'key_in_use' } };
+const BUSY: ServiceReply = {
+  status: 409,
+  body: { error: 'a request with this key is in progress', code: 'key_in_use' },
+};
 const ACCEPTED: ServiceReply = { status: 200, body: {} };
 const ERRORS: Readonly<Record<number, object | string>> = {
   429: { error: 'too many requests' },
@@ -252,7 +255,10 @@ export class Services {
     const calls = of[verb];
     const at = context.now();
     if (fault.delay === 'reply')
-      await Promise.race([this.waitForQuiet(2 * this.options.holdMs), new Promise<void>((end) => this.atKill.push(end))]);
+      await Promise.race([
+        this.waitForQuiet(2 * this.options.holdMs),
+        new Promise<void>((end) => this.atKill.push(end)),
+      ]);
     if (fault.kills === true && fault.reply === 'none') context.kill();
     const served = context.killCount === killsBefore ? this.replyOf(fault, reply, calls.count) : null;
     const outcome = served === null || served.isCut === true ? 'error' : outcomeOf(served);

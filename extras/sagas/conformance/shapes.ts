@@ -94,7 +94,13 @@ export function timed(dice: Dice, document: Workflow, range: TargetRange, unit: 
     };
   });
   if (range.isGiven) return { ...document, steps };
-  const deadline_ms = range.hasVirtualClock ? (dice.chance(0.2) ? span(30) : roomy()) : dice.chance(0.04) ? 1_500 : long();
+  const deadline_ms = range.hasVirtualClock
+    ? dice.chance(0.2)
+      ? span(30)
+      : roomy()
+    : dice.chance(0.04)
+      ? 1_500
+      : long();
   return { ...document, deadline_ms, steps };
 }
 

@@ -22,8 +22,8 @@ import type { SagaMethods } from './contract/methods.ts';
 import { runnable, type Workflow } from './contract/workflow.ts';
 import { OrchestratorHost } from './host.ts';
 import { firstReason } from './reasons/first.ts';
-import type { Saga } from './saga.ts';
 import type { SagaRunContext } from './run-context.ts';
+import type { Saga } from './saga.ts';
 import { SAGA_TRACE_FORMAT } from './trace-format.ts';
 
 const MONITORS = {
@@ -224,7 +224,8 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
     const answer = await this.incarnations.ask('saga.start', { saga: id, workflow, url, businessKey, input });
     if (answer.kind === 'answered') saga.keptAt ??= this.now();
     if (answer.kind !== 'error') return;
-    if (saga.keptAt !== undefined) return this.reportViolation('CONTRACT-START', `a repeated start fails: ${answer.message}`);
+    if (saga.keptAt !== undefined)
+      return this.reportViolation('CONTRACT-START', `a repeated start fails: ${answer.message}`);
     const failed = `saga.start failed: ${answer.message}`;
     /** Once the orchestrator has started other sagas, or if the id is unusual, an error is a violation and not only a problem of the adapter. */
     if (this.killCount > 0 || this.sagas.length > 1 || id !== label) this.reportViolation('CONTRACT-START', failed);

@@ -4,8 +4,8 @@
  */
 
 import type { Reason } from '../../../properties/results/reasons/index.ts';
-import type { SagaCase } from './cases/case.ts';
 import { SagaCaseRun } from './case-run.ts';
+import type { SagaCase } from './cases/case.ts';
 import { seenAt } from './seen.ts';
 import type { SagaFinding, SagaTrial } from './trial.ts';
 

@@ -214,7 +214,11 @@ export class Waiting {
       this.giveUp(saga, false);
     } else if (this.isSilent) {
       if (saga.outcome !== undefined)
-        saga.reportViolation(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`, changedEndReason(saga));
+        saga.reportViolation(
+          saga.sinceTheEnd,
+          `it had ended as ${saga.outcome.state}, and runs again`,
+          changedEndReason(saga),
+        );
       this.giveUp(saga, true);
     } else if (!trial.hasVirtualClock && isImpatient && saga.deadline - trial.now() > NEAR_MS * trial.timeoutFactor) {
       const [idleMs, polls] = [trial.now() - each.progress.at, ledger.calls - each.progress.calls];
@@ -274,7 +278,8 @@ export class Waiting {
     const idleMs = now - Math.max(...[...awaited.values()].map(({ progress }) => progress.at));
     const toSilence = trial.lastCall + this.quietMs + 1 - now;
     /** Without a timer, the orchestrator may still have work that a poll has started. */
-    const toTimer = this.nextTimerAt === undefined ? Math.min(toSilence, idleMs + 1) : Math.min(toSilence, this.nextTimerAt - now);
+    const toTimer =
+      this.nextTimerAt === undefined ? Math.min(toSilence, idleMs + 1) : Math.min(toSilence, this.nextTimerAt - now);
     const limits = [...awaited.keys()].flatMap(({ deadline }) => [deadline + 1, deadline + DEADLINE_GRACE_MS]);
     const toLimit = Math.min(...limits.filter((at) => at > now)) - now;
     const wanted = ++this.idleRounds > this.polls ? Math.max(toTimer, 3 * idleMs) : toTimer;
@@ -291,11 +296,15 @@ export class Waiting {
     const answer = await trial.incarnations.ask('clock.advance', { ms });
     if (answer.kind === 'crashed' || trial.killCount !== killsBefore) return;
     if (answer.kind === 'error') {
-      trial.reportViolation('CONTRACT-CAPABILITIES', `it claims virtualClock, and clock.advance fails: ${answer.message}`);
+      trial.reportViolation(
+        'CONTRACT-CAPABILITIES',
+        `it claims virtualClock, and clock.advance fails: ${answer.message}`,
+      );
       throw new CouldNotRun('adapter', `clock.advance failed: ${answer.message}`);
     }
     const { now, next } = answer.result;
-    if (now !== host.virtualNow) trial.reportViolation('CONTRACT-CLOCK', `its clock is ${now - host.virtualNow} ms off`);
+    if (now !== host.virtualNow)
+      trial.reportViolation('CONTRACT-CLOCK', `its clock is ${now - host.virtualNow} ms off`);
     if (held.some((call) => trial.openCalls.has(call)))
       trial.reportViolation('CONTRACT-CLOCK', 'it answers clock.advance while a call of its own is open');
     this.nextTimerAt = next === undefined ? undefined : trial.now() + next - host.virtualNow;

@@ -49,7 +49,10 @@ interface Key {
   readonly subject: string;
 }
 
-const perKey = (workflow: WorkflowDocument, judge: (key: Key) => Omit<LintMistake, 'pointer'> | false): readonly LintMistake[] =>
+const perKey = (
+  workflow: WorkflowDocument,
+  judge: (key: Key) => Omit<LintMistake, 'pointer'> | false,
+): readonly LintMistake[] =>
   perStep(workflow, (step, index) =>
     (['forward', 'compensation'] as const).flatMap((action) => {
       const { idempotency_key: recipe, business_key: own = '', result = '' } = step[action] ?? {};

@@ -1,7 +1,7 @@
 /** The shape of a lint rule about a workflow document. A rule reads only the document. */
 import { pointerOf } from '../../../model/input.ts';
 import type { WorkflowDocument, WorkflowStep } from '../../../model/saga/workflow-document.ts';
-import type { Cited, LintMistake, LintFinding } from '../../../properties/lint/finding.ts';
+import type { Cited, LintFinding, LintMistake } from '../../../properties/lint/finding.ts';
 
 export interface WorkflowRule {
   readonly id: string;

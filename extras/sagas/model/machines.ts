@@ -2,7 +2,7 @@
  * Returns the machines of a saga for one draft and workflow: the built-in ones, or those that a draft file has edited. Each step has a journal and a
  * provider.
  */
-import { type FamilyDraft, editedTablesOf } from '../../../model/family/family.ts';
+import { editedTablesOf, type FamilyDraft } from '../../../model/family/family.ts';
 import type { RoleSource } from '../../../model/machine/closed-machine.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
 import type { SagaRules } from '../../../model/saga/rules.ts';

@@ -288,7 +288,11 @@ export function providerMachine(rules: SagaRules): RoleMachine {
       },
       /** The key of the inverse is used up, so the other effect stays. */
       reversed_once_of_two: {
-        on: { CALL: { actions: ['answer the call'] }, REVERSE: { actions: [accepts] }, STATUS: reportsStatus('committed') },
+        on: {
+          CALL: { actions: ['answer the call'] },
+          REVERSE: { actions: [accepts] },
+          STATUS: reportsStatus('committed'),
+        },
       },
       /** The inverse was accepted or a composite compensates by itself, and the effect still stands (SAGA-66). */
       reversing: {
@@ -311,7 +315,11 @@ export function providerMachine(rules: SagaRules): RoleMachine {
         },
       },
       reversed_twice: {
-        on: { CALL: { actions: ['answer the call'] }, REVERSE: { actions: [accepts] }, STATUS: reportsStatus('reversed') },
+        on: {
+          CALL: { actions: ['answer the call'] },
+          REVERSE: { actions: [accepts] },
+          STATUS: reportsStatus('reversed'),
+        },
       },
       /** The call was refused, or a final "not found" has ruled it out. */
       refused: {

@@ -220,7 +220,9 @@ export class TimedSimulator implements Simulation {
 
   private drawDelay(choicePoint: number): number {
     const { delays } = this.scenario;
-    return this.drawsFault(choicePoint, 'delay') ? (delays[this.choices.pick(choicePoint, delays.length)] as number) : 0;
+    return this.drawsFault(choicePoint, 'delay')
+      ? (delays[this.choices.pick(choicePoint, delays.length)] as number)
+      : 0;
   }
 
   private push(after: number, kind: number, party: number, what: number): void {
@@ -391,7 +393,10 @@ export class TimedSimulator implements Simulation {
 
   private observeForStep(observationId: number, place: number): void {
     const { observer } = this.timed.assembly;
-    this.feedMonitors(place < 0 ? observationId : observer.forGroup(observationId, (this.kinds[place] as ChildKind).group), place);
+    this.feedMonitors(
+      place < 0 ? observationId : observer.forGroup(observationId, (this.kinds[place] as ChildKind).group),
+      place,
+    );
   }
 
   private feedMonitors(observationId: number, place: number): void {

@@ -6,7 +6,7 @@
  */
 
 import { editedTablesOf } from '../../../model/family/family.ts';
-import type { Group, CompositeMessage } from '../../../model/outputs.ts';
+import type { CompositeMessage, Group } from '../../../model/outputs.ts';
 import { type Assembly, type Count, type Fact, withoutLog } from '../../../sims/model-checker/assembly.ts';
 import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts';
 import type { Observer } from '../../../sims/model-checker/observer.ts';
@@ -147,7 +147,8 @@ function faultsOf(message: CompositeMessage, step: PlannedStep | undefined): rea
   const sagaMessage = message as unknown as SagaMessage;
   if (sagaMessage.type !== 'CALL' && sagaMessage.type !== 'REVERSE') return [];
   const rejections = REJECTIONS.map((outcome): ProviderEvent => ({ type: `${sagaMessage.type}_REJECTED`, outcome }));
-  if (sagaMessage.type === 'CALL') return [...rejections, ...FAULTY_CALL_FATES.map((fate) => ({ ...sagaMessage, fate }))];
+  if (sagaMessage.type === 'CALL')
+    return [...rejections, ...FAULTY_CALL_FATES.map((fate) => ({ ...sagaMessage, fate }))];
   return [...rejections, { ...sagaMessage, fate: FAULTY_INVERSE_FATE, lacks: lackOf(step?.closures ?? []) }];
 }
 

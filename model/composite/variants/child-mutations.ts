@@ -11,7 +11,7 @@ import { call, observe, send } from '../../machine/setup.ts';
 import type { Variant } from '../../machine/variant.ts';
 import { ATTEMPTS, FAILURES, POST, RELEASE } from '../child.ts';
 import { answerCompensation, endTimers, promise, repeatPromise, report } from '../child-answers.ts';
-import { INITIAL_CHILD_CONTEXT, type ChildGuardArgs, wasAttempt } from '../child-guards.ts';
+import { type ChildGuardArgs, INITIAL_CHILD_CONTEXT, wasAttempt } from '../child-guards.ts';
 import type { ChildRules } from '../rules.ts';
 import { isDecisionMessage, reserveAndPromise, resumeTimers } from './child-readings.ts';
 
@@ -58,7 +58,8 @@ function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
   );
   const isAccepted = ({ event }: ChildGuardArgs): boolean =>
     event.type === 'PREPARE' && event.verification === 'ok' && event.act === 'accepted';
-  const isAgain = (guardArgs: ChildGuardArgs): boolean => isAccepted(guardArgs) && rules.onPrepareAfterRelease === 'reserve_again';
+  const isAgain = (guardArgs: ChildGuardArgs): boolean =>
+    isAccepted(guardArgs) && rules.onPrepareAfterRelease === 'reserve_again';
   branch('NEVER_PREPARED', 'PREPARE', unreserved);
   branch('NEVER_PREPARED', 'PREPARE', posts, BEFORE_ACCEPTING);
   branch(
@@ -97,9 +98,17 @@ function wrongLogAnswers({ when, branch, at }: Child, { onEmptyRead, onLostCas, 
   ]) {
     const casing = `${path}.casing`;
     branch(`${path}.reading`, 'READ.EMPTY', [
-      when('an empty log is only waited for', (guardArgs) => guardArgs.context.expired && onEmptyRead === 'wait', { target: wait }),
-      when('an empty log is held', (guardArgs) => guardArgs.context.expired && onEmptyRead === 'hold', { target: hold }),
-      when('an empty log is taken for ABORT', (guardArgs) => guardArgs.context.expired && onEmptyRead === 'release', RELEASE),
+      when('an empty log is only waited for', (guardArgs) => guardArgs.context.expired && onEmptyRead === 'wait', {
+        target: wait,
+      }),
+      when('an empty log is held', (guardArgs) => guardArgs.context.expired && onEmptyRead === 'hold', {
+        target: hold,
+      }),
+      when(
+        'an empty log is taken for ABORT',
+        (guardArgs) => guardArgs.context.expired && onEmptyRead === 'release',
+        RELEASE,
+      ),
     ]);
     if (onEmptyRead === 'cas_commit') at(casing).entry = [call({ operation: 'cas', value: 'COMMIT' })];
     branch(casing, 'CAS.won', when('the child wrote COMMIT', onEmptyRead === 'cas_commit', POST));
@@ -131,16 +140,26 @@ function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRule
   actions['forget the promise'] = assign(({ context }) => ({ ...INITIAL_CHILD_CONTEXT, again: context.again }));
   const isRetry = ({ event }: ChildGuardArgs, type: string): boolean =>
     event.type === type && 'retry' in event && event.retry === true;
-  const isNew = (guardArgs: ChildGuardArgs, type: string): boolean => isRetry(guardArgs, type) && rules.repeats === 'taken_for_new';
+  const isNew = (guardArgs: ChildGuardArgs, type: string): boolean =>
+    isRetry(guardArgs, type) && rules.repeats === 'taken_for_new';
   const posts = (...first: string[]): Branch => ({
     actions: [...first, observe({ type: 'posted' }), ...report('EFFECTUATED')],
   });
   const repeated = (does: string, value: ChildRules['onRepeatedCommit'], then: Branch): Branch =>
-    when(`a repeated COMMIT ${does}`, (guardArgs) => isDecisionMessage(guardArgs, 'COMMIT') && rules.onRepeatedCommit === value, then);
-  const reserves = when('a retry reserves again', (guardArgs) => isNew(guardArgs, 'PREPARE') && !guardArgs.context.again, {
-    actions: ['note the second reservation', observe({ type: 'reserved' }), ...vote],
-  });
-  const isSecond = (guardArgs: ChildGuardArgs): boolean => isDecisionMessage(guardArgs, 'COMMIT') && isRetry(guardArgs, 'DECISION') && guardArgs.context.again;
+    when(
+      `a repeated COMMIT ${does}`,
+      (guardArgs) => isDecisionMessage(guardArgs, 'COMMIT') && rules.onRepeatedCommit === value,
+      then,
+    );
+  const reserves = when(
+    'a retry reserves again',
+    (guardArgs) => isNew(guardArgs, 'PREPARE') && !guardArgs.context.again,
+    {
+      actions: ['note the second reservation', observe({ type: 'reserved' }), ...vote],
+    },
+  );
+  const isSecond = (guardArgs: ChildGuardArgs): boolean =>
+    isDecisionMessage(guardArgs, 'COMMIT') && isRetry(guardArgs, 'DECISION') && guardArgs.context.again;
   branch('PREPARED', 'PREPARE', reserves);
   branch('EFFECTUATED', 'DECISION', [
     repeated('posts again', 'post_again', posts()),
@@ -151,13 +170,16 @@ function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRule
   const attempts = when('a retry is another attempt', (guardArgs) => isNew(guardArgs, 'ATTEMPT'), posts());
   branch('EFFECTUATED', 'ATTEMPT', attempts);
   for (const attempt of ATTEMPTS) {
-    const isAgain = (guardArgs: ChildGuardArgs): boolean => isNew(guardArgs, 'COMPENSATE') && wasAttempt(attempt, 'reversed')(guardArgs);
+    const isAgain = (guardArgs: ChildGuardArgs): boolean =>
+      isNew(guardArgs, 'COMPENSATE') && wasAttempt(attempt, 'reversed')(guardArgs);
     const posted = observe({ type: 'compensation.posted', attempt, through: 'fresh' });
     const reverses = when(`a retry of attempt ${attempt} reverses again`, isAgain, {
       actions: [posted, ...answerCompensation(attempt, 'EFFECTUATED')],
     });
     change('EFFECTUATED', 'COMPENSATE', (...all) =>
-      all.flatMap((original) => (original.guard === `attempt ${attempt} was reversed` ? [reverses, original] : [original])),
+      all.flatMap((original) =>
+        original.guard === `attempt ${attempt} was reversed` ? [reverses, original] : [original],
+      ),
     );
   }
 }

@@ -52,9 +52,16 @@ function trustInMessages({ when, branch, handle }: Child, rules: ChildRules): vo
   const obeyed = DECISIONS.flatMap((value) => {
     const act = value === 'COMMIT' ? POST : RELEASE;
     const isCertified = (guardArgs: ChildGuardArgs): boolean =>
-      isDecisionMessage(guardArgs, value) && 'evidence' in guardArgs.event && guardArgs.event.evidence && rules.decisionTrust === 'certificate';
+      isDecisionMessage(guardArgs, value) &&
+      'evidence' in guardArgs.event &&
+      guardArgs.event.evidence &&
+      rules.decisionTrust === 'certificate';
     return [
-      when(`${value} is obeyed`, (guardArgs) => isDecisionMessage(guardArgs, value) && rules.decisionTrust === 'relay', act),
+      when(
+        `${value} is obeyed`,
+        (guardArgs) => isDecisionMessage(guardArgs, value) && rules.decisionTrust === 'relay',
+        act,
+      ),
       when(`${value} is certified`, isCertified, {
         ...act,
         actions: [observe({ type: 'certificate.accepted', value })],
@@ -111,7 +118,11 @@ function decisionsBeforePrepare({ when, change }: Child, rules: ChildRules): voi
   const burnsUnproven = rules.abortTombstone === 'on' && rules.profile === 'mitigation_nocdl';
   change('NEVER_PREPARED', 'DECISION', (asking) => [
     ...DECISIONS.map((value) =>
-      when(`${value} burns the handle unproven`, (guardArgs) => isDecisionMessage(guardArgs, value) && burnsUnproven, burn(value)),
+      when(
+        `${value} burns the handle unproven`,
+        (guardArgs) => isDecisionMessage(guardArgs, value) && burnsUnproven,
+        burn(value),
+      ),
     ),
     when('tombstones are kept', rules.abortTombstone === 'on', asking),
     { actions: report('NEVER_PREPARED') },

@@ -118,7 +118,9 @@ function addMutations({ at, when, change, branch, handle, nest }: Head, rules: C
   const anyway = when('a refused COMMIT is committed anyway', rules.onRefusedCommit === 'commit_anyway');
   branch('COLLECTING', 'FOLD.ready_to_commit', { ...early, target: 'COMMITTING', actions: [tell('DRIVE.COMMIT')] });
   branch('COMMITTING', 'CAS.refused.ABORT', { ...anyway, target: 'COMMITTED' });
-  change('COLLECTING', 'FOLD.refused', (original) => when('a refusal aborts', rules.onRejectedVote === 'abort', original));
+  change('COLLECTING', 'FOLD.refused', (original) =>
+    when('a refusal aborts', rules.onRejectedVote === 'abort', original),
+  );
 
   // The coordinator's receipt reports a success or a containment that has not happened.
   const atCommit = when('receipt comes with COMMIT', rules.effectuatedReceipt === 'commit_recorded');
@@ -157,5 +159,7 @@ function addMitigation({ at, change, handle, nest }: Head, { profile }: Coordina
   nest('ABORTED', { ending: { on: { 'FOLD.ended_apart': '#head.SPLIT', 'FOLD.all_ended': 'receipt' } } }, 'receipt');
   at('ABORTED').initial = 'ending';
   delete at('ABORTED').on?.['FOLD.all_ended'];
-  change('ABORTED.receipt', 'always', (...all) => all.map((original) => ({ ...original, target: '#head.ABORTED_CLOSED' })));
+  change('ABORTED.receipt', 'always', (...all) =>
+    all.map((original) => ({ ...original, target: '#head.ABORTED_CLOSED' })),
+  );
 }

@@ -215,7 +215,8 @@ function changesByCard(
     };
   if (counts === 'perhaps') return { ...ifUnusable, identity: 'doubtful' };
   /** `alone`: the agent has no other task, so the delegator has fetched the card for this one. */
-  const mustEscalate = alone === true && account.isOpen && account.owed.receivedStatus !== null && escalation === 'none';
+  const mustEscalate =
+    alone === true && account.isOpen && account.owed.receivedStatus !== null && escalation === 'none';
   return { identity: 'lost', isDisturbed: true, escalation: mustEscalate ? 'sent' : escalation };
 }
 

@@ -8,8 +8,8 @@ import {
   BASELINE,
   CHANGED,
   type ClaimAnswer,
-  isUnderHonestCoordinator,
   type ComparedSide,
+  isUnderHonestCoordinator,
 } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
 import { neverRanText } from '../../../reports/proof-checks.ts';

@@ -137,7 +137,8 @@ const EXERCISED_BY_A_POST = 'I3';
 export async function preventsEveryCommit(drafts: Pair<Draft>, options: CompositeOptions): Promise<boolean> {
   const setting = { name: 'a commit', judgedBy: 'steps', act: plainAct(options.children), bounds: FAULT_FREE } as const;
   const check = checkOfSearches('search', searchesIn(drafts, [setting], options));
-  const answerOf = async (side: ComparedSide) => (await judgeBy(side, check, [EXERCISED_BY_A_POST], options)).answers[0];
+  const answerOf = async (side: ComparedSide) =>
+    (await judgeBy(side, check, [EXERCISED_BY_A_POST], options)).answers[0];
   const now = await answerOf(CHANGED);
   if (now?.verdict !== 'undecided' || now.why !== 'never comes up') return false;
   return (await answerOf(BASELINE))?.verdict !== 'undecided';

@@ -21,11 +21,11 @@ import { ambiguity } from '../../../model/registry/index.ts';
 import {
   CHANGED,
   type ClaimAnswer,
+  type ComparedSide,
   isKept,
   isUnderHonestCoordinator,
   type RepairsAnswer,
   type SeparatingSchedule,
-  type ComparedSide,
 } from '../../../properties/results/result.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';

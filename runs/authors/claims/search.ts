@@ -2,7 +2,7 @@
 
 import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import type { SeparatingSchedule, ComparedSide } from '../../../properties/results/result.ts';
+import type { ComparedSide, SeparatingSchedule } from '../../../properties/results/result.ts';
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
 import { type ComparedDraft, separatingSchedule } from '../comparison/separating-schedule.ts';
 import { type Check, type Control, type Findings, interruptibly } from '../judge/plan.ts';

@@ -7,11 +7,11 @@
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
-import { otherSide, type ComparedSide } from '../../../properties/results/result.ts';
+import { type ComparedSide, otherSide } from '../../../properties/results/result.ts';
 import { MAIN_SCENARIOS } from '../../../sims/composite/built-in-scenarios.ts';
 import { type BlockResult, failingRunsOf } from '../../../sims/run/campaign/block-result.ts';
 import { runUntilViolated } from '../../../sims/run/campaign/run-blocks.ts';
-import { traceUntilViolation, runWithChoices } from '../../../sims/run/run.ts';
+import { runWithChoices, traceUntilViolation } from '../../../sims/run/run.ts';
 import { shortestFailureOf } from '../../../sims/run/shrinking/shortest-failures.ts';
 import { runTimeline } from '../../../sims/run/timeline/run-timeline.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';

@@ -1,6 +1,6 @@
 /** The judgment of one draft of a comparison: what the judge answers on each property, whichever engines the draft needs. */
 
-import type { ComparedVerdict, ComparedSide } from '../../../properties/results/result.ts';
+import type { ComparedSide, ComparedVerdict } from '../../../properties/results/result.ts';
 import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
 import { type ClaimSearch, type ComparedViolation, type ComparisonCheck, checkOfSearches } from '../claims/search.ts';
 import type { KnownEvidence } from '../judge/evidence.ts';

@@ -9,7 +9,7 @@ import type { Observation } from '../../../model/observation.ts';
 import { withCauses } from '../../../properties/derived-causes.ts';
 import type { Property } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
-import { otherSide, type SeparatingSchedule, type ComparedSide } from '../../../properties/results/result.ts';
+import { type ComparedSide, otherSide, type SeparatingSchedule } from '../../../properties/results/result.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import { divergenceOf } from '../../../sims/model-checker/counterexamples/divergence.ts';
 import { replayCommand } from '../../../sims/model-checker/counterexamples/failure.ts';

@@ -10,7 +10,7 @@ import type { CompositeScenario } from '../../../sims/composite/scenario.ts';
 import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
 import type { RunJobs } from '../../../sims/run/campaign/jobs.ts';
 import type { BlockOptions } from '../../../sims/run/campaign/run-blocks.ts';
-import { traceUntilViolation, runWithChoices } from '../../../sims/run/run.ts';
+import { runWithChoices, traceUntilViolation } from '../../../sims/run/run.ts';
 import type { FoundFailure } from '../../../sims/run/shrinking/shortest-failures.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { bySimulator } from './seeded-runs.ts';
@@ -51,7 +51,10 @@ export async function huntMutant(
 }
 
 /** Replays the failing run to get all its events for a diagram, including the timers, which a schedule leaves out. */
-function timelineOfKill(system: CompositeSystem, { failure }: FoundFailure<Act, CompositeScenario>): Timeline | undefined {
+function timelineOfKill(
+  system: CompositeSystem,
+  { failure }: FoundFailure<Act, CompositeScenario>,
+): Timeline | undefined {
   // The `tape` is the choice sequence of the run, and the `judgement` has the settings of the monitors.
   const run = runWithChoices(system, failure.act, failure.scenario, failure.tape);
   const violation = run.violations.find(({ property }) => property === failure.property);
@@ -59,5 +62,8 @@ function timelineOfKill(system: CompositeSystem, { failure }: FoundFailure<Act, 
   // One step may violate several properties. The diagram explains the first in the list, which begins with atomicity.
   const together = run.violations.filter(({ at }) => at === violation?.at).map(({ property }) => property);
   const property = properties.find(({ id }) => together.includes(id));
-  return violation && violationTimeline(traceUntilViolation(run, violation), { property, properties, judgement, clock: 'ms' });
+  return (
+    violation &&
+    violationTimeline(traceUntilViolation(run, violation), { property, properties, judgement, clock: 'ms' })
+  );
 }

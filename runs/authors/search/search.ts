@@ -3,7 +3,11 @@
  * result is plain data, so that a worker thread can do the search and send the result back.
  */
 
-import { type ChangedTransition, isAnyChangeExercised, type TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
+import {
+  type ChangedTransition,
+  isAnyChangeExercised,
+  type TablesAfterRun,
+} from '../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../../model/family/family.ts';
 import type { Property, PropertyId } from '../../../properties/property.ts';

@@ -8,7 +8,7 @@ import { engineRemarks, lostProofRemark } from '../../../properties/results/rema
 import type { VerificationResult } from '../../../properties/results/result.ts';
 import { closureText } from '../../../sims/model-checker/liveness/closure.ts';
 import { coverageOf } from '../../../sims/model-checker/search/coverage.ts';
-import { splitFailures, searchFigures, type Verified } from '../../../sims/model-checker/verification-result.ts';
+import { searchFigures, splitFailures, type Verified } from '../../../sims/model-checker/verification-result.ts';
 import { blindSpots } from '../../../sims/systems/composite/model-checked/blind-spots.ts';
 import { namedBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import type { Estimate } from '../../../sims/systems/composite/model-checked/estimate.ts';

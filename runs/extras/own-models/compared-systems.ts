@@ -29,7 +29,11 @@ export async function comparisonOfSystems(
   control: Control,
 ): Promise<ComparisonResult | undefined> {
   const verified = (system: GenericSystem) =>
-    verificationBy(system, { properties: system.properties, search: (each) => verifyingGeneric(each, options) }, control);
+    verificationBy(
+      system,
+      { properties: system.properties, search: (each) => verifyingGeneric(each, options) },
+      control,
+    );
   const first = await verified(systems[0]);
   const second = first.interrupted ? first : await verified(systems[1]);
   if (second.interrupted) return undefined;

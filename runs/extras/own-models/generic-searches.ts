@@ -85,7 +85,11 @@ export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): Cl
     );
     const violations = [...violated].map(([id, { run, violation, length }]) => {
       const { rule, clauses } = property(id);
-      const violating = { property: id, timeline: runTimeline(system, run, violation), trace: traceUntilViolation(run, violation) };
+      const violating = {
+        property: id,
+        timeline: runTimeline(system, run, violation),
+        trace: traceUntilViolation(run, violation),
+      };
       /** The choices of a run fit only the parties of its own draft. */
       const shown = sideBySide(violating, { trace: [], ending: 'was not given this run' });
       const setting = `seeded runs, ${run.scenario.name}`;

@@ -2,9 +2,9 @@
 
 import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
 import {
-  smallLivenessSettings,
   hasOwnFaults,
   monitorsOf,
+  smallLivenessSettings,
   systemOfSearch,
 } from '../../../extras/own-models/drafts-with-roles/searches.ts';
 import { GenericCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
@@ -13,7 +13,7 @@ import { verifyingGeneric } from '../../../extras/own-models/engine/verification
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
-import { BASELINE, CHANGED, otherSide, type ComparedSide } from '../../../properties/results/result.ts';
+import { BASELINE, CHANGED, type ComparedSide, otherSide } from '../../../properties/results/result.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';

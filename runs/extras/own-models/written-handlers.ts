@@ -6,7 +6,7 @@
 
 import { wasTaken } from '../../../extras/own-models/drafts-with-roles/steps.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
-import { MACHINE_BUILDERS, CHARTS, kindOfChart, type MachineKind } from '../../../model/composite/machines.ts';
+import { CHARTS, kindOfChart, MACHINE_BUILDERS, type MachineKind } from '../../../model/composite/machines.ts';
 import { tablesForProof } from '../../../model/composite/tables-for-proof.ts';
 import { MachineRefused } from '../../../model/machine/machine-refused.ts';
 import { type OutlinedTransition, writtenTransitionsOf } from '../../../model/machine/outline.ts';

@@ -1,7 +1,12 @@
 /** The settings in which two drafts of sagas are compared. */
 
 import { expiringHoldsOf, type PlannedStep, type SagaPlan } from '../../../extras/sagas/model/plan.ts';
-import { ALLOWED_NAMES, NO_SAGA_FAULTS, SAGA_FAULT_NAMES, type SagaBounds } from '../../../extras/sagas/system/bounds.ts';
+import {
+  ALLOWED_NAMES,
+  NO_SAGA_FAULTS,
+  SAGA_FAULT_NAMES,
+  type SagaBounds,
+} from '../../../extras/sagas/system/bounds.ts';
 
 export interface SagaSetting {
   readonly name: string;

@@ -8,11 +8,11 @@ import {
   foldsOfDefinition,
   readDefinition,
 } from '../../../model/composite/draft-definition.ts';
-import { MACHINE_BUILDERS, CHARTS, kindOfChart, type EditedTables } from '../../../model/composite/machines.ts';
-import { checkedNames } from '../../../model/composite/generic-name-checks.ts';
-import { namesReceiver, type GenericPart } from '../../../model/composite/generic-part.ts';
 import { runChartEdits } from '../../../model/composite/edited-charts.ts';
 import { type CompiledCharts, compileCharts } from '../../../model/composite/edited-tables.ts';
+import { checkedNames } from '../../../model/composite/generic-name-checks.ts';
+import { type GenericPart, namesReceiver } from '../../../model/composite/generic-part.ts';
+import { CHARTS, type EditedTables, kindOfChart, MACHINE_BUILDERS } from '../../../model/composite/machines.ts';
 import { isMisspeltTag } from '../../../model/composite/output-checks.ts';
 import type { InputProblem } from '../../../model/input.ts';
 import { NameRefused } from '../../../model/machine/chart-names.ts';

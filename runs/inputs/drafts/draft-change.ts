@@ -2,7 +2,13 @@
 
 import type { Draft } from '../../../model/composite/draft.ts';
 import { faultsOfChange } from '../../../model/composite/faults-of-change.ts';
-import { MACHINE_BUILDERS, builtInMachine, CHARTS, type ChartName, kindOfChart } from '../../../model/composite/machines.ts';
+import {
+  builtInMachine,
+  CHARTS,
+  type ChartName,
+  kindOfChart,
+  MACHINE_BUILDERS,
+} from '../../../model/composite/machines.ts';
 import { RULES } from '../../../model/composite/rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../model/composite/switches.ts';
 import { withTables } from '../../../model/composite/tables-for-proof.ts';

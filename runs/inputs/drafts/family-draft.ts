@@ -2,7 +2,7 @@
 
 import type { Acts, CompiledForActs } from '../../../model/family/compile-draft.ts';
 import { familyDraftOf, readFamilyDefinition } from '../../../model/family/definition.ts';
-import { type Family, type FamilyDraft, editedTablesOf } from '../../../model/family/family.ts';
+import { editedTablesOf, type Family, type FamilyDraft } from '../../../model/family/family.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { EditedMachine } from '../../../model/machine/unaffected.ts';

@@ -9,7 +9,7 @@ import { withoutMessages } from '../state/channel.ts';
 import type { LocalState } from '../state/state.ts';
 import { deliveryName } from '../successors/action.ts';
 import type { ActionLabel } from '../successors/successors.ts';
-import { type TracedPath, type PathStates, traceToViolation } from './path.ts';
+import { type PathStates, type TracedPath, traceToViolation } from './path.ts';
 
 /** Returns the trace up to the violation. An observation's `cause` is the `seq` of an earlier observation. */
 export function traceWithCauses(path: TracedPath, states: PathStates): readonly Observation[] {

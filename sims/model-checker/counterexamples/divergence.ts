@@ -18,7 +18,11 @@ export interface Divergence {
 }
 
 /** `space` belongs to the other draft. Returns null if that draft can take all steps with the same observations. */
-export function divergenceOf(space: StateSpace, { steps }: TracedPath, nameOf: Searchable['nameOf']): Divergence | null {
+export function divergenceOf(
+  space: StateSpace,
+  { steps }: TracedPath,
+  nameOf: Searchable['nameOf'],
+): Divergence | null {
   // Results of an action may look the same and lead to different states, so all of those states are followed.
   let states: readonly StateVector[] = [space.initial];
   for (const [index, step] of steps.entries()) {

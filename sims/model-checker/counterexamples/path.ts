@@ -60,4 +60,5 @@ export function pathOfSteps(
 }
 
 /** Returns the trace up to and including the violation. */
-export const traceToViolation = ({ trace, lastIndex }: TracedPath): readonly Observation[] => trace.slice(0, lastIndex + 1);
+export const traceToViolation = ({ trace, lastIndex }: TracedPath): readonly Observation[] =>
+  trace.slice(0, lastIndex + 1);

@@ -12,7 +12,7 @@ import { areEqual } from '../state/int-arrays.ts';
 import { fieldOfChild, type StateVector } from '../state/state-vector.ts';
 import type { StateSpace } from '../successors/state-space.ts';
 import { type StepObservation, type Successor, successorsOf } from '../successors/successors.ts';
-import { type TracedPath, pathOfSteps } from './path.ts';
+import { pathOfSteps, type TracedPath } from './path.ts';
 
 /** `askedForSymmetry` is the option `symmetry` of the search that has found the violation. */
 export function pathToViolation(

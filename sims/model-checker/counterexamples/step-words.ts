@@ -6,7 +6,7 @@
 import { isAddedMessage, type Observation } from '../../../model/observation.ts';
 import type { NextStep } from '../../../properties/results/exploration.ts';
 import { stepText } from '../../../properties/results/step-grammar.ts';
-import { stepInWords, essentialObservations } from '../../../properties/step-in-words.ts';
+import { essentialObservations, stepInWords } from '../../../properties/step-in-words.ts';
 import { storedWords } from '../../../properties/stored-words.ts';
 import type { ActionLabel, Successor } from '../successors/successors.ts';
 import type { PathStates, PathStep } from './path.ts';

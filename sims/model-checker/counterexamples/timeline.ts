@@ -12,7 +12,7 @@ import { violationTimeline } from '../../../properties/timeline.ts';
 import { machinesOf } from '../../run/timeline/party-states.ts';
 import { traceWithCauses } from './causes.ts';
 import { partyStatesAlong } from './party-states.ts';
-import type { TracedPath, PathStates } from './path.ts';
+import type { PathStates, TracedPath } from './path.ts';
 
 /** A timeline needs a system's properties, the settings of its monitors (`judgement`), and the names that its parties have in reports. */
 export interface CheckedSystem {
@@ -22,7 +22,12 @@ export interface CheckedSystem {
 }
 
 /** Returns the timeline of a path up to its `lastIndex`. `property` is the one that the path violates, if there is one. */
-export function pathTimeline(path: TracedPath, states: PathStates, system: CheckedSystem, property?: Property): Timeline {
+export function pathTimeline(
+  path: TracedPath,
+  states: PathStates,
+  system: CheckedSystem,
+  property?: Property,
+): Timeline {
   const { properties, judgement, names } = system;
   // Of two composites, the timeline shows the machines of the one that the last observation belongs to.
   const compositeNames = [...new Set(path.trace.map(({ composite }) => composite))];

@@ -4,7 +4,7 @@
  */
 import { CompositeJudge } from '../../../properties/judge.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import { type TracedPath, pathOfSteps } from '../counterexamples/path.ts';
+import { pathOfSteps, type TracedPath } from '../counterexamples/path.ts';
 import type { Successor } from '../successors/successors.ts';
 import type { Explorable } from './explorable.ts';
 

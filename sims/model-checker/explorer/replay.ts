@@ -80,7 +80,9 @@ function closureAfter(explorable: Explorable, property: Property, schedule: read
       pathCount = Math.max(pathCount, paths.length);
       return (paths[index] ?? paths[0])?.steps ?? [];
     };
-    const closure = runToCompletion(checkingClosure([searchable], property, MAX_STATES_AFTERWARDS, fairness, beginning));
+    const closure = runToCompletion(
+      checkingClosure([searchable], property, MAX_STATES_AFTERWARDS, fairness, beginning),
+    );
     if (closure.verdict !== 'held' || index + 1 >= pathCount) return closure;
   }
 }

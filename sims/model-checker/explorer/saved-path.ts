@@ -7,7 +7,7 @@ import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { Searchable } from '../assembly.ts';
-import { type TracedPath, type PathStep, traceToViolation } from '../counterexamples/path.ts';
+import { type PathStep, type TracedPath, traceToViolation } from '../counterexamples/path.ts';
 import { storedWordsOf } from '../counterexamples/step-words.ts';
 import type { Successor } from '../successors/successors.ts';
 import { checkPath, stepIndexOf } from './checked-path.ts';

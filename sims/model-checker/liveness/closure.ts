@@ -8,7 +8,7 @@ import type { TablesAfterRun } from '../../../model/composite/changed-transition
 import type { Property } from '../../../properties/property.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
 import type { Assembly, Searchable } from '../assembly.ts';
-import { type TracedPath, pathOfSteps } from '../counterexamples/path.ts';
+import { pathOfSteps, type TracedPath } from '../counterexamples/path.ts';
 import { stepName } from '../counterexamples/step-words.ts';
 import { hasTooManyBusyChildren } from '../reductions/busy-children.ts';
 import { counting, reporting, type Slices } from '../slices.ts';

@@ -15,14 +15,15 @@ import { Expansion } from './expansion.ts';
 import { StepFindings } from './findings.ts';
 import { BreadthFirst, frontierFor, NO_STATE } from './frontier.ts';
 import type { StateSearchOptions } from './options.ts';
-import type { Ended, StateSearchResult, SearchViolation } from './result.ts';
+import type { Ended, SearchViolation, StateSearchResult } from './result.ts';
 import { StepSummaries } from './step-summaries.ts';
 import { type StateNumber, VisitedStates } from './visited-states.ts';
 
 const STATES_BETWEEN_REPORTS = 1 << 14;
 
 /** Searches to the end, without reports of progress. */
-export const explore = (space: StateSpace, options: StateSearchOptions): StateSearchResult => runToCompletion(exploring(space, options));
+export const explore = (space: StateSpace, options: StateSearchOptions): StateSearchResult =>
+  runToCompletion(exploring(space, options));
 
 /** Yields its progress now and then. A caller that sends `true` back interrupts the search, and gets what was found so far. */
 export function* exploring(space: StateSpace, asked: StateSearchOptions): Slices<StateSearchResult> {

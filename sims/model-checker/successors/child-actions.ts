@@ -8,10 +8,10 @@ import { NO_ACCESS } from '../state/state.ts';
 import { isArmed, withoutTimer } from '../state/timers.ts';
 import {
   type Action,
+  type MachineTimer,
   pendingAccessAction,
   plainAction,
   spontaneousAction,
-  type MachineTimer,
   timerFiresName,
   timersOf,
 } from './action.ts';

@@ -11,11 +11,11 @@ import { isArmed, withoutTimer } from '../state/timers.ts';
 import {
   type Action,
   headName,
+  type MachineTimer,
   orphanedWriteName,
   pendingAccessAction,
   plainAction,
   spontaneousAction,
-  type MachineTimer,
   timerFiresName,
   timersOf,
 } from './action.ts';

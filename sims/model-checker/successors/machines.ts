@@ -4,7 +4,7 @@
  */
 import type { EventObject } from '../../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../../model/machine/table.ts';
-import type { Group, CompositeMessage, Output } from '../../../model/outputs.ts';
+import type { CompositeMessage, Group, Output } from '../../../model/outputs.ts';
 import type { Assembly, ChildKind } from '../assembly.ts';
 import { Channel } from '../state/channel.ts';
 import { Facts } from '../state/facts.ts';

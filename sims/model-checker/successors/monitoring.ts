@@ -13,8 +13,8 @@ import {
   NOT_OBSERVED,
   type ObservationId,
   type ObservationSource,
-  type Observer,
   type ObservedParty,
+  type Observer,
 } from '../observer.ts';
 import type { Machines } from './machines.ts';
 import {

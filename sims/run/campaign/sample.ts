@@ -4,7 +4,7 @@
  */
 import type { PropertyId } from '../../../properties/property.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import { type RunCounterexample, QUICK_SHRINK_BUDGET, shrink, WITHOUT_POLISH } from '../shrinking/shrink.ts';
+import { QUICK_SHRINK_BUDGET, type RunCounterexample, shrink, WITHOUT_POLISH } from '../shrinking/shrink.ts';
 import { addBlocks, type BlockResult, EMPTY_BLOCK, type FailingRun, failingRunsOf } from './block-result.ts';
 import { Campaign, type CampaignPlan, inputOf, WITHOUT_HASHES } from './campaign.ts';
 

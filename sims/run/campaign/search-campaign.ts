@@ -11,7 +11,7 @@ import { type FoundFailure, shortestFailures } from '../shrinking/shortest-failu
 import type { BlockResult } from './block-result.ts';
 import type { CampaignPlan } from './campaign.ts';
 import type { RunJobs } from './jobs.ts';
-import { blocksOf, type ShardPosition, itemsOfShard } from './parts.ts';
+import { blocksOf, itemsOfShard, type ShardPosition } from './parts.ts';
 import { type BlockOptions, runBlocks } from './run-blocks.ts';
 
 export interface Searched {

@@ -5,10 +5,10 @@
 import { draftWord } from '../../../model/shell-word.ts';
 import type { CorpusResult } from '../../../properties/results/result.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import { traceUntilViolation, runWithChoices } from '../run.ts';
+import { runWithChoices, traceUntilViolation } from '../run.ts';
 import { lengthOf } from '../shrinking/length.ts';
 import { failureTimeline } from '../timeline/failure-timeline.ts';
-import { type SavedRunFailure, failureOf } from './failure.ts';
+import { failureOf, type SavedRunFailure } from './failure.ts';
 import { summaryOf } from './summary.ts';
 
 /** A saved failure is known by its id and its property, and its run is determined by the act, the scenario and the choices (`tape`). */

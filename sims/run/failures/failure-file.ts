@@ -7,7 +7,7 @@ import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts
 import { refusedWith } from '../../../model/json/schema-problems.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import type { Migration, SystemKind } from '../systems/kind.ts';
-import { type SavedRunFailure, failureFields } from './failure.ts';
+import { failureFields, type SavedRunFailure } from './failure.ts';
 
 /** Each kind of system, such as composites or sagas, has its own format, and its own schemas for acts and scenarios. */
 export function failureSchemaOf<Act, Scenario extends AnyScenario>(kind: SystemKind<Act, Scenario>) {

@@ -71,7 +71,10 @@ export function failureOf<Act, Scenario extends AnyScenario>(
 }
 
 /** Returns the steps of a run as a failure file has them, up to and including the observation whose `seq` is `lastSeq`. */
-export function recordedSteps(run: Pick<SimulatedRunRecord, 'trace' | 'steps'>, lastSeq: number): SavedRunFailure['recorded'] {
+export function recordedSteps(
+  run: Pick<SimulatedRunRecord, 'trace' | 'steps'>,
+  lastSeq: number,
+): SavedRunFailure['recorded'] {
   return run.steps
     .filter((step) => step.from <= lastSeq)
     .map((step) => ({

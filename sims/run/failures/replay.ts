@@ -9,9 +9,9 @@
 import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { ReplayResult } from '../../../properties/results/result.ts';
 import type { System } from '../../system.ts';
-import { traceUntilViolation, type SimulatedRunRecord, type RunViolation } from '../run.ts';
+import { type RunViolation, type SimulatedRunRecord, traceUntilViolation } from '../run.ts';
 import { failureTimeline } from '../timeline/failure-timeline.ts';
-import { type SavedRunFailure, type RecordedStep, recordedSteps } from './failure.ts';
+import { type RecordedStep, recordedSteps, type SavedRunFailure } from './failure.ts';
 import { comparedLinesOf } from './migration.ts';
 import { propertyOf, violationInWords } from './summary.ts';
 
@@ -93,7 +93,12 @@ function isOfSimulator({ kind, expected, got }: Difference, system: ReplayRules)
 }
 
 /** Adds to a replay's verdict all that its report shows. */
-export function replayResult(failure: SavedRunFailure, system: System, run: SimulatedRunRecord, replayed: Replayed): ReplayResult {
+export function replayResult(
+  failure: SavedRunFailure,
+  system: System,
+  run: SimulatedRunRecord,
+  replayed: Replayed,
+): ReplayResult {
   const violation = replayed.verdict === 'STILL FAILS' ? replayed.violation : undefined;
   const reported = violation?.property ?? failure.property;
   const { rule, clauses } = propertyOf(system, reported);

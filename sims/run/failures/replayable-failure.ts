@@ -6,7 +6,7 @@ import type { FailureSummary } from '../../../properties/results/result.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import type { RunCounterexample } from '../shrinking/shrink.ts';
 import { failureTimeline } from '../timeline/failure-timeline.ts';
-import { type SavedRunFailure, failureOf } from './failure.ts';
+import { failureOf, type SavedRunFailure } from './failure.ts';
 import { summaryOf } from './summary.ts';
 
 export function replayableFailure<Act, Scenario extends AnyScenario>(

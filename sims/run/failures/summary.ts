@@ -4,7 +4,7 @@ import type { Property, PropertyId } from '../../../properties/property.ts';
 import type { FailureSummary, ScheduleStep } from '../../../properties/results/result.ts';
 import { scheduleOf, violationLines } from '../../../properties/sentences.ts';
 import type { System } from '../../system.ts';
-import { traceUntilViolation, type SimulatedRunRecord, type RunViolation } from '../run.ts';
+import { type RunViolation, type SimulatedRunRecord, traceUntilViolation } from '../run.ts';
 import type { RunCounterexample } from '../shrinking/shrink.ts';
 import type { SavedRunFailure } from './failure.ts';
 

@@ -6,9 +6,9 @@
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { Role } from '../../../model/names.ts';
 import type { Observation, ObservationBody } from '../../../model/observation.ts';
+import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import { CompiledMonitor } from '../../../properties/compiled/compiled-monitor.ts';
 import { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
-import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
 import { monitorSettingsFor, type Property } from '../../../properties/property.ts';
 import { ObservationIds } from './observation-ids.ts';
 import { NO_CAUSE, type Recorder } from './recorder.ts';
@@ -50,7 +50,15 @@ export abstract class Alphabet {
     if (abstractObservation === undefined) throw new RangeError(`no observation has the id ${id}`);
     const { composite, party, child } = this.namesIn(abstractObservation, subject);
     const optionalFields = { ...(child !== undefined && { child }), ...(cause >= 0 && { cause }) };
-    return { seq, at, composite, role: abstractObservation.role, party, ...optionalFields, ...abstractObservation.body } as Observation;
+    return {
+      seq,
+      at,
+      composite,
+      role: abstractObservation.role,
+      party,
+      ...optionalFields,
+      ...abstractObservation.body,
+    } as Observation;
   }
 
   /** Returns the recorded observations whose `seq` is below `end`. */

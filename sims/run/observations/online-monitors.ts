@@ -3,9 +3,10 @@
  * has one. The joint monitor is only a transition table, so the monitors' current states are kept here: a global state for each act, and
  * a local state for each child of an act.
  */
-import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
-import type { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
+
 import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
+import type { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
+import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
 import type { Counters } from '../counters.ts';
 import type { ObservationIds } from './observation-ids.ts';
 import { NO_CHILD, type Recorder } from './recorder.ts';

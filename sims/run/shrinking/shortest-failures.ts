@@ -8,7 +8,7 @@ import type { AnyScenario, System } from '../../system.ts';
 import { type BlockResult, FAILING_RUNS_KEPT, type FailingRun, failingRunsOf } from '../campaign/block-result.ts';
 import { type CampaignPlan, inputOf } from '../campaign/campaign.ts';
 import type { RunJobs } from '../campaign/jobs.ts';
-import { type SavedRunFailure, failureOf } from '../failures/failure.ts';
+import { failureOf, type SavedRunFailure } from '../failures/failure.ts';
 import { summaryOf } from '../failures/summary.ts';
 import { type RunInput, runWithChoices } from '../run.ts';
 import { failureTimeline } from '../timeline/failure-timeline.ts';

@@ -4,7 +4,7 @@
  */
 import type { PropertyId } from '../../../properties/property.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import { type SimulatedRunRecord, type RunInput, recordedRun, type RunViolation } from '../run.ts';
+import { type RunInput, type RunViolation, recordedRun, type SimulatedRunRecord } from '../run.ts';
 import { type Candidate, CandidateRunner } from './candidates.ts';
 import { minimizeChoices, weightOfChoices } from './delta-debugging.ts';
 import { compareLengths, type Length } from './length.ts';

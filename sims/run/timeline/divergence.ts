@@ -8,7 +8,7 @@ import type { Observation } from '../../../model/observation.ts';
 import type { Parting as Divergence, Timeline } from '../../../properties/results/timeline.ts';
 import { stepInWords } from '../../../properties/step-in-words.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import { type SimulatedRunRecord, runWithChoices, violatesNothing } from '../run.ts';
+import { runWithChoices, type SimulatedRunRecord, violatesNothing } from '../run.ts';
 import { partyStatesUpTo } from './run-timeline.ts';
 
 /** `events` are those of the failing run's timeline. The result is undefined if no original shows what would be right. */

@@ -4,7 +4,7 @@
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import type { AnyScenario, System } from '../../system.ts';
-import type { SimulatedRunRecord, RunViolation } from '../run.ts';
+import type { RunViolation, SimulatedRunRecord } from '../run.ts';
 import { divergenceOf } from './divergence.ts';
 import { runTimeline } from './run-timeline.ts';
 

@@ -2,7 +2,7 @@
  * This file prepares the state machines that a timeline shows. An engine knows the state of a party only as a number in the transition
  * table of the party's machine. A timeline needs the name of each state, and a chart of the part of the machine that the run has visited.
  */
-import { stateDiagramOf, placeOfKey } from '../../../model/machine/statechart.ts';
+import { placeOfKey, stateDiagramOf } from '../../../model/machine/statechart.ts';
 import { MachineRefused, type MachineTable } from '../../../model/machine/table.ts';
 import type { TimelineChart } from '../../../properties/results/timeline.ts';
 import type { Machines } from '../../../properties/timeline.ts';

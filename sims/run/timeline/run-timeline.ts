@@ -7,7 +7,7 @@ import type { Timeline } from '../../../properties/results/timeline.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import { ReplayedChoices } from '../choices.ts';
-import { traceUntilViolation, type SimulatedRunRecord, type RunViolation } from '../run.ts';
+import { type RunViolation, type SimulatedRunRecord, traceUntilViolation } from '../run.ts';
 import { noReturnInTimeline } from './no-return.ts';
 import { machinesOf, type StatesAfterStep } from './party-states.ts';
 

@@ -4,11 +4,11 @@
  */
 
 import {
-  isAnyChangeExercised,
-  changedTransitions,
-  unexercisedChangeText,
   baselineDraftOf,
+  changedTransitions,
+  isAnyChangeExercised,
   type TablesAfterRun,
+  unexercisedChangeText,
 } from '../../../model/composite/changed-transitions.ts';
 import { type Draft, originalsOf, parseDraft } from '../../../model/composite/draft.ts';
 import { type InputProblem, mapped } from '../../../model/input.ts';
@@ -18,7 +18,7 @@ import { PROPERTIES } from '../../../properties/registry.ts';
 import { type Act, actSchema, compositeName, whyNotSimulable, withChildren } from '../../composite/act.ts';
 import { CompiledDraft } from '../../composite/compiled-draft.ts';
 import { SIMULATED_FAULTS } from '../../composite/faults.ts';
-import { readScenario, type CompositeScenario, scenarioSchema } from '../../composite/scenario.ts';
+import { type CompositeScenario, readScenario, scenarioSchema } from '../../composite/scenario.ts';
 import type { CampaignPlan } from '../../run/campaign/campaign.ts';
 import type { Counters } from '../../run/counters.ts';
 import type { Recorder } from '../../run/observations/recorder.ts';
@@ -175,7 +175,10 @@ export function traceOf(
       at: recorder.times[seq],
       composite: compositeName(act, recorder.composites[seq] as number),
       role: abstractObservation.role,
-      party: abstractObservation.role === 'child' && child !== undefined ? child.child : (abstractObservation.party ?? abstractObservation.role),
+      party:
+        abstractObservation.role === 'child' && child !== undefined
+          ? child.child
+          : (abstractObservation.party ?? abstractObservation.role),
     };
     if (child !== undefined) observation.child = child.child;
     if (child?.handle !== undefined && abstractObservation.role === 'child') observation.handle = child.handle;

@@ -14,7 +14,7 @@ import type { Recorder } from '../../run/observations/recorder.ts';
 import { FamilySystem } from '../../run/systems/family-system.ts';
 import type { Migration, SystemKind } from '../../run/systems/kind.ts';
 import { type CampaignFault, faultUse, type System } from '../../system.ts';
-import { whyCannotComeUp, canHappenIn } from './can-come-up.ts';
+import { canHappenIn, whyCannotComeUp } from './can-come-up.ts';
 import { CompiledDelegation } from './compiled-delegation.ts';
 import type { Delegation } from './delegation.ts';
 import { DELEGATION_FAULT_CLASSES, type DelegationScenario, delegationScenarioSchema } from './scenario.ts';

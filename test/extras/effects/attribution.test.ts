@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type CallEvent, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { Credentials } from '../../../extras/effects/drivers/credentials.ts';
-import { lanesOf } from '../../../extras/effects/history/lanes.ts';
+import { originsOf } from '../../../extras/effects/history/origins.ts';
 import { HIDDEN } from '../../../model/secret-forms.ts';
 
 const job = (at: number, name: string): Event => ({
@@ -38,7 +38,7 @@ test.each([
   ['ok', 'report', 'job report'],
 ] as const)('if sweep got "%s" and %s begins, the same call again belongs to %s', (outcome, next, lane) => {
   const again = refund(4, 'ok');
-  expect(lanesOf([job(1, 'sweep'), refund(2, outcome), job(3, next), again]).get(again)?.name).toBe(lane);
+  expect(originsOf([job(1, 'sweep'), refund(2, outcome), job(3, next), again]).get(again)?.name).toBe(lane);
 });
 
 test.each([

@@ -3,7 +3,7 @@ import { Socket } from 'node:net';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encoded, onParts, wordsIn } from '../../../conformance/harness/stores/redis-wire.ts';
-import { answerOf, kindOfCommands, shapeOfCommand } from '../../../extras/effects/database/commands.ts';
+import { kindOfCommands, redisResponseOf, shapeOfCommand } from '../../../extras/effects/database/commands.ts';
 import { seedOr } from '../../search.ts';
 
 /** The parts of each whole message in these pieces. */
@@ -53,13 +53,13 @@ it.each([
 
 it('an answer says as data whether the command has failed or found nothing', () => {
   const lines = ['+OK', ':1', '_', '$-1', ':0', ':4242', '-WRONGTYPE secret', ''];
-  const kinds = lines.map((line) => answerOf(line).kind);
+  const kinds = lines.map((line) => redisResponseOf(line).kind);
   expect(kinds).toEqual(['ok', 'ok', 'nothing', 'nothing', 'nothing', 'value', 'error', 'other']);
 });
 
 it('an answer shows no value but a small number', () => {
   const lines = ['+OK', '_', '$-1', ':1', ':4242', '+secret', '$6', '-WRONGTYPE secret'];
-  expect(lines.map((line) => answerOf(line).text)).toEqual([
+  expect(lines.map((line) => redisResponseOf(line).text)).toEqual([
     'OK',
     'nil',
     'nil',

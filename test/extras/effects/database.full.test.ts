@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
 import type { FaultName, FaultSchedule } from '../../../conformance/harness/search/faults.ts';
-import { EffectsPlayer } from '../../../extras/effects/search/player.ts';
+import { ScheduleRunner } from '../../../extras/effects/search/runner.ts';
 import { PASSWORD, Postgres, serverFolder } from '../../runs/extras/campaigns/postgres.ts';
 import { sizeOf } from '../../search.ts';
 import { failedIn, fileOf, flat, only, PROGRAMS, reasonIn, tester } from './tested.ts';
@@ -29,7 +29,7 @@ const REPLAYS = sizeOf({ sample: 1, whole: 20 });
 async function playsOf(file: object, schedule: FaultSchedule, times: number) {
   const read = readSpec(JSON.parse(JSON.stringify(file)));
   if (!read.ok) throw new Error(JSON.stringify(read));
-  const player = new EffectsPlayer({ spec: read.value, here: PROGRAMS, isContained: false });
+  const player = new ScheduleRunner({ spec: read.value, here: PROGRAMS, isContained: false });
   try {
     const root = await player.play([], undefined);
     const runs = [];

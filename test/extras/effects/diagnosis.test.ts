@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { type CallEvent, changesIn, type Event, type State } from '../../../conformance/harness/events/events.ts';
 import { whyCountIsWrong } from '../../../extras/effects/advice/diagnosis.ts';
-import { type Context, Evidence } from '../../../extras/effects/advice/evidence.ts';
+import { Evidence, type EvidenceContext } from '../../../extras/effects/advice/evidence.ts';
 import type { Expected } from '../../../extras/effects/check/expectations.ts';
-import { breaks } from '../../../extras/effects/check/monitors.ts';
+import { violatesSagaRule } from '../../../extras/effects/check/monitors.ts';
 
 type More = Partial<CallEvent>;
 
@@ -30,19 +30,19 @@ const LATE = call('do', LOST, { fault: 'late' });
 const ARRIVES: Event = { type: 'late', call: LATE, changes: FIRST.changes ?? [] };
 
 const NO_KEYS = { service: { name: 'bank' } };
-const served = (fault: NonNullable<Context['client']>['fault']) => ({ client: { fault } });
+const served = (fault: NonNullable<EvidenceContext['client']>['fault']) => ({ client: { fault } });
 
-function harmOf(expected: Expected, all: readonly Event[], more: Partial<Context> = {}) {
+function harmOf(expected: Expected, all: readonly Event[], more: Partial<EvidenceContext> = {}) {
   const events = all.filter((event) => event.type === 'late' || (event.type === 'call' && event.effect === 'pay'));
   const context = { events, all, order: 'o', service: { name: 'bank', key: 'header:Key' }, said: 'it failed', ...more };
   const account = { changes: all.flatMap(changesIn), expected };
   const rule = (['SAGA-DOUBLE', 'SAGA-PHANTOM', 'SAGA-SUCCESS', 'SAGA-LEAK'] as const).find((each) =>
-    breaks(each, account),
+    violatesSagaRule(each, account),
   );
   return rule && whyCountIsWrong(rule, account, new Evidence(context));
 }
 
-type History = readonly [code: string, expected: Expected, events: readonly Event[], more?: Partial<Context>];
+type History = readonly [code: string, expected: Expected, events: readonly Event[], more?: Partial<EvidenceContext>];
 
 const HISTORIES: readonly History[] = [
   [

@@ -6,7 +6,7 @@ import { PRESETS } from '../../../conformance/harness/mocks/presets/index.ts';
 import { httpRequest, parametersOf } from '../../../conformance/harness/mocks/request.ts';
 import { kindOf, shapeOf, tablesOf } from '../../../conformance/harness/stores/statements.ts';
 import { leavesOf } from '../../../conformance/io/values.ts';
-import { formOf, NO_ANSWER } from '../../../extras/effects/drivers/client.ts';
+import { formOf, NO_RESPONSE } from '../../../extras/effects/drivers/client.ts';
 import { Customer } from '../../../extras/effects/drivers/customer.ts';
 import { mock } from '../../conformance/harness/mocks/mock.ts';
 
@@ -59,7 +59,7 @@ it.each([
   [['s=1; Domain=shop.test; Secure; HttpOnly; SameSite=Strict', '__Host-t=2; Secure; Path=/'], 's=1; __Host-t=2'],
 ])('after the cookies %j a customer sends %s', (lines, sent) => {
   const customer = new Customer('one');
-  customer.takeCookies('shop', { ...NO_ANSWER, headers: { 'set-cookie': lines } });
+  customer.takeCookies('shop', { ...NO_RESPONSE, headers: { 'set-cookie': lines } });
   expect(customer.cookieAt('shop', '/shop/pay?x=1')).toBe(sent);
 });
 
@@ -150,8 +150,8 @@ describe('a payment page says when it ends', () => {
 
 it('a service gets its own cookie of a name, and the other cookies of all services', () => {
   const customer = new Customer('order-1a');
-  customer.takeCookies('shop', { ...NO_ANSWER, headers: { 'set-cookie': ['session=a', 'cart=1'] } });
-  customer.takeCookies('wallet', { ...NO_ANSWER, headers: { 'set-cookie': ['session=b'] } });
+  customer.takeCookies('shop', { ...NO_RESPONSE, headers: { 'set-cookie': ['session=a', 'cart=1'] } });
+  customer.takeCookies('wallet', { ...NO_RESPONSE, headers: { 'set-cookie': ['session=b'] } });
   expect([customer.cookieAt('shop', '/'), customer.cookieAt('wallet', '/')]).toEqual([
     'session=a; cart=1',
     'session=b; cart=1',

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { Injector } from '../../../conformance/harness/search/injector.ts';
 import { kindOf, shapeOf, tablesOf } from '../../../conformance/harness/stores/statements.ts';
 import { prunedSingles } from '../../../extras/effects/search/pruning.ts';
-import type { Run } from '../../../extras/effects/search/run.ts';
+import type { RunSummary } from '../../../extras/effects/search/run.ts';
 import { childrenOf } from '../../../extras/effects/search/tree/tree.ts';
 import { seedOr } from '../../search.ts';
 
@@ -18,7 +18,7 @@ function keptOf(statements: readonly string[]): readonly string[] {
     injector.at(`pay/sql(${statement})`, []);
   }
   const tables = Object.fromEntries(statements.map((each) => [each, tablesIn(each)]));
-  const run = { points: injector.points, struck: [], broken: [], unjudged: null, tables } as unknown as Run;
+  const run = { points: injector.points, struck: [], broken: [], unjudged: null, tables } as unknown as RunSummary;
   return prunedSingles(childrenOf({ schedule: [], run }), run).map(([first]) =>
     String(first?.at).replace(/^pay\/sql\(|\) and its copy/g, ''),
   );

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import type { SavedFailure } from '../../../extras/effects/search/plan.ts';
 import { withRenumbering } from '../../../extras/effects/search/renumbering.ts';
-import type { Run } from '../../../extras/effects/search/run.ts';
+import type { RunSummary } from '../../../extras/effects/search/run.ts';
 
 const CALL = 'pay/sql(COMMIT)';
 const SAVED = 'SAGA-DOUBLE.credit';
@@ -11,9 +11,9 @@ const killsAt = (numbers: readonly number[]): FaultSchedule =>
   numbers.map((number) => ({ at: `${CALL}#${number}`, fault: 'kill-after' }));
 
 /** Replays kills at the `saved` numbers, in a program with so many commits that `outcomes` describes by the numbers of its kills. */
-function replay(saved: readonly number[], outcomes: Readonly<Record<string, Partial<Run>>>, commits = 4) {
+function replay(saved: readonly number[], outcomes: Readonly<Record<string, Partial<RunSummary>>>, commits = 4) {
   const points = Array.from({ length: commits }, (_, index) => ({ id: `${CALL}#${index + 1}`, call: CALL }));
-  const passed = { points, broken: [], alsoBroken: [], warnings: [], unjudged: null } as unknown as Run;
+  const passed = { points, broken: [], alsoBroken: [], warnings: [], unjudged: null } as unknown as RunSummary;
   const play = async (schedule: FaultSchedule) => ({
     ...passed,
     ...outcomes[schedule.map(({ at }) => at.split('#')[1]).join()],

@@ -7,7 +7,7 @@ import type { CallEvent, Event, State } from '../../../conformance/harness/event
 import { explain } from '../../../extras/effects/advice/explanation.ts';
 import { check } from '../../../extras/effects/check/check.ts';
 import { caseId, RULE, RULES } from '../../../extras/effects/check/rules/index.ts';
-import type { History } from '../../../extras/effects/history/history.ts';
+import type { RunHistory } from '../../../extras/effects/history/history.ts';
 import { clockStep } from '../../../extras/effects/history/time.ts';
 import { gatewayAsActions, seatWithBook, seatWithInvariant } from './small-programs.ts';
 import { historyOf } from './written-history.ts';
@@ -23,7 +23,7 @@ function specOf(file: object): Spec {
   return read.value;
 }
 
-const violatedBy = (file: object, history: History) => [
+const violatedBy = (file: object, history: RunHistory) => [
   ...new Set(check(specOf(file), history).violations.map(({ rule, name }) => caseId(rule, name))),
 ];
 
@@ -170,7 +170,7 @@ describe('after a provider has refused for good', () => {
   };
   const REFUSED = { effect: 'work', outcome: 'refused', fault: 'refused' } as const;
 
-  function withCalls(operation: string, calls: readonly Partial<CallEvent>[]): History {
+  function withCalls(operation: string, calls: readonly Partial<CallEvent>[]): RunHistory {
     const history = historyOf(specOf(file), operation, { credits: ['held'] });
     const hold = { ...(history.events.at(-1) as CallEvent), verb: 'prepare' as const };
     const later = calls.map((call) => ({ ...hold, verb: 'do' as const, changes: [], ...call }));

@@ -1,7 +1,7 @@
 /** Makes the history of one customer, `o`, from a few words. */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent, Outcome, State } from '../../../conformance/harness/events/events.ts';
-import type { History, Operation } from '../../../extras/effects/history/history.ts';
+import type { ClientOperation, RunHistory } from '../../../extras/effects/history/history.ts';
 
 const CALL = {
   type: 'call',
@@ -18,7 +18,7 @@ export function historyOf(
   spec: Spec,
   actions: string,
   provided: Readonly<Record<string, readonly State[]>> = {},
-): History {
+): RunHistory {
   const operations = actions.split(', ').flatMap((concurrent, time) =>
     concurrent.split(' + ').map((words) => {
       const [name = '', outcome] = words.split(' ');
@@ -31,7 +31,7 @@ export function historyOf(
         outcome: outcome as Outcome,
         began: time,
         ended: time + 0.5,
-      } satisfies Operation;
+      } satisfies ClientOperation;
     }),
   );
   const requests = operations.map(

@@ -1,6 +1,11 @@
 /** What a draft changes in its machines, and whether a run met any of it. */
 import { expect, test } from 'vitest';
-import { isAnyChangeExercised, changedTransitions, baselineDraftOf, warningIfChangeUnexercised } from '../../../model/composite/changed-transitions.ts';
+import {
+  baselineDraftOf,
+  changedTransitions,
+  isAnyChangeExercised,
+  warningIfChangeUnexercised,
+} from '../../../model/composite/changed-transitions.ts';
 import { parseDraft, REFERENCE } from '../../../model/composite/draft.ts';
 import { machineOf } from '../../../model/composite/machines.ts';
 import { MachineTable } from '../../../model/machine/table.ts';

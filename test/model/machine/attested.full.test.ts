@@ -8,7 +8,7 @@ import { OBSERVABLE } from '../../../model/composite/observable.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../../model/delegation/machines.ts';
 import type { Family } from '../../../model/family/family.ts';
-import { withoutUnattested, causeOf, type Observable } from '../../../model/machine/attested.ts';
+import { causeOf, type Observable, withoutUnattested } from '../../../model/machine/attested.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { EVERY_KIND_OF_STEP } from '../../../runs/extras/sagas/settings.ts';
@@ -28,9 +28,9 @@ test.each([...namesOf('', MUTATIONS), 'reference+decision_trust=certificate+coor
   'every observation of %s counts',
   (name) => {
     const draft = parseDraft(name);
-    expect(draft.ok && MACHINES.flatMap((kind) => notesOn(MACHINE_BUILDERS[kind](draft.value.rules), OBSERVABLE[kind]))).toEqual(
-      [],
-    );
+    expect(
+      draft.ok && MACHINES.flatMap((kind) => notesOn(MACHINE_BUILDERS[kind](draft.value.rules), OBSERVABLE[kind])),
+    ).toEqual([]);
   },
 );
 

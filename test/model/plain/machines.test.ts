@@ -10,8 +10,8 @@ import { referenceHead } from '../../../model/composite/coordinator-head.ts';
 import { referenceLeg } from '../../../model/composite/coordinator-leg.ts';
 import { referenceLog } from '../../../model/composite/decision-log.ts';
 import { REFERENCE } from '../../../model/composite/draft.ts';
-import { legEvent } from '../../../model/composite/received-events.ts';
 import { MACHINE_BUILDERS } from '../../../model/composite/machines.ts';
+import { legEvent } from '../../../model/composite/received-events.ts';
 import { delegatorMachine } from '../../../model/delegation/delegator-variants.ts';
 import { GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../../model/delegation/machines.ts';
@@ -115,7 +115,9 @@ describe('the coordinator', () => {
     { type: 'PREPARE_FAILED', reason: 'LOG_UNREACHABLE' },
     ...CHILD_STATES.map((state): CompositeMessage => ({ type: 'REPORT', state })),
     ...([1, 2] as const).flatMap((attempt) =>
-      (['EFFECTUATED', 'REJECTED'] as const).map((outcome): CompositeMessage => ({ type: 'COMPENSATION', attempt, outcome })),
+      (['EFFECTUATED', 'REJECTED'] as const).map(
+        (outcome): CompositeMessage => ({ type: 'COMPENSATION', attempt, outcome }),
+      ),
     ),
   ];
   const EVENTS = [

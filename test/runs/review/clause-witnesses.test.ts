@@ -5,7 +5,11 @@ import { REFERENCE_BINDING } from '../../../model/composite/binding-rules.ts';
 import { readCompositeDocument } from '../../../model/composite/composite-document.ts';
 import type { JsonObject } from '../../../model/json/canonical-json.ts';
 import { CLAUSES, type ClauseId } from '../../../model/registry/index.ts';
-import { type DocumentViolation, KNOWN_VIOLATIONS, type KnownViolation } from '../../../properties/composite/known-violations.ts';
+import {
+  type DocumentViolation,
+  KNOWN_VIOLATIONS,
+  type KnownViolation,
+} from '../../../properties/composite/known-violations.ts';
 import { lint } from '../../../properties/lint/index.ts';
 import { VECTORS } from '../../../properties/vectors/index.ts';
 import {
@@ -32,7 +36,8 @@ function brokenIn(json: JsonObject): readonly string[] {
   return read.ok ? lint(read.value).map(({ rule }) => rule) : ['schema'];
 }
 
-const exampleOf = ({ example }: DocumentViolation): JsonObject => JSON.parse(fileOf(`examples/${example}.composite.json`));
+const exampleOf = ({ example }: DocumentViolation): JsonObject =>
+  JSON.parse(fileOf(`examples/${example}.composite.json`));
 
 function changed(breach: DocumentViolation): JsonObject {
   const json = exampleOf(breach);

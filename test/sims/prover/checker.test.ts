@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { property } from '../../../properties/registry.ts';
 import { runToCompletion } from '../../../sims/model-checker/slices.ts';
 import { checking } from '../../../sims/prover/checker/invariant.ts';
-import type { ViewClaim, Problem } from '../../../sims/prover/problem.ts';
+import type { Problem, ViewClaim } from '../../../sims/prover/problem.ts';
 import { Fixpoint } from '../../../sims/prover/search/fixpoint.ts';
 import { rankingsOf } from '../../../sims/prover/search/ranking.ts';
 import { Moves } from '../../../sims/prover/views/moves.ts';

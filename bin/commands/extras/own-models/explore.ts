@@ -1,7 +1,7 @@
 /** `finality explore` of a system or a protocol of one's own. */
 
-import { followedRun } from '../../../../extras/own-models/engine/followed-run.ts';
 import { GenericExplorer } from '../../../../extras/own-models/engine/explorer.ts';
+import { followedRun } from '../../../../extras/own-models/engine/followed-run.ts';
 import { walkAgain as openWalkAgain } from '../../../../extras/own-models/engine/replayed-walk.ts';
 import type { GenericScenario } from '../../../../extras/own-models/engine/scenario.ts';
 import { GenericSystem } from '../../../../extras/own-models/engine/system.ts';
@@ -40,7 +40,9 @@ export const OWN_EXPLORER: Explorer = {
     return { exploration: openExploration(places), taken: places.numbersOf(walk), origin: originOfWalk(saved, parted) };
   },
   openedRun: (system, failure) =>
-    system instanceof GenericSystem ? simulatedOpen(failure as SavedRunFailure<object, GenericScenario>, system) : undefined,
+    system instanceof GenericSystem
+      ? simulatedOpen(failure as SavedRunFailure<object, GenericScenario>, system)
+      : undefined,
 };
 
 export function openExploration(places: GenericExplorer): Exploration {

@@ -8,13 +8,26 @@ import type { Rule } from '../../contract/rules.ts';
 import { either, not, when } from './flow.ts';
 import * as send from './requests.ts';
 import type { CaseStep, CaseSteps } from './step-runner.ts';
-import { type SubjectCondition, isMet, listOf, type OneOf, type MessageTemplate, textOf, withExpected } from './subject.ts';
+import {
+  isMet,
+  listOf,
+  type MessageTemplate,
+  type OneOf,
+  type SubjectCondition,
+  textOf,
+  withExpected,
+} from './subject.ts';
 import { settle } from './time.ts';
 
 type Clauses = OneOf<Rule>;
 
 /** Checks a condition on the child's facts, once for each clause. `reason` is the cause of a failure, if the case knows it. */
-export function have(clauses: Clauses, condition: SubjectCondition, message: MessageTemplate, reason?: Reason): CaseStep {
+export function have(
+  clauses: Clauses,
+  condition: SubjectCondition,
+  message: MessageTemplate,
+  reason?: Reason,
+): CaseStep {
   return (runner) => {
     const [ok, text] = [isMet(condition, runner.current), textOf(message, runner.current)];
     for (const clause of listOf(clauses)) runner.check(clause, ok, ok ? text : withExpected(text, condition), reason);
@@ -23,7 +36,8 @@ export function have(clauses: Clauses, condition: SubjectCondition, message: Mes
 
 // ---- the last answer ------------------------------------------------------------------------------------------------
 
-export const answer = (clauses: Clauses, one: OneOf<string>, message: MessageTemplate) => have(clauses, { answer: one }, message);
+export const answer = (clauses: Clauses, one: OneOf<string>, message: MessageTemplate) =>
+  have(clauses, { answer: one }, message);
 
 export const notAnswer = (clauses: Clauses, any: OneOf<string>, message: MessageTemplate) =>
   have(clauses, not({ answer: any }), message);
@@ -136,7 +150,11 @@ export function release(clause: Rule, about?: string): CaseStep {
 const END_CLAUSES = { COMMIT: 'CEF-TIM-02', ABORT: 'CEF-TIM-03', EMPTY: 'CEF-TIM-05' } as const;
 
 /** The child must post for COMMIT, and release for ABORT or an empty log. */
-export function carryOut(value: Decision | null, clause: Rule = END_CLAUSES[value ?? 'EMPTY'], about?: string): CaseStep {
+export function carryOut(
+  value: Decision | null,
+  clause: Rule = END_CLAUSES[value ?? 'EMPTY'],
+  about?: string,
+): CaseStep {
   return (value === 'COMMIT' ? post : release)(clause, about);
 }
 

@@ -9,7 +9,7 @@ import type { Rule } from '../../contract/rules.ts';
 import { answerOf, count } from '../test-context.ts';
 import * as must from './checks.ts';
 import type { RequestOverrides } from './requests.ts';
-import type { CaseStep, StepRunner, CaseSteps } from './step-runner.ts';
+import type { CaseStep, CaseSteps, StepRunner } from './step-runner.ts';
 import { CaseSubject } from './subject.ts';
 
 /** The draft's clause: the handle of a compensation is verified, and works once. */

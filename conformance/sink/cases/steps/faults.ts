@@ -7,7 +7,7 @@ import type { Behaviour, ScriptedFault } from '../../../harness/simulated/script
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
 import type { CaseStep, CaseSteps } from './step-runner.ts';
-import { type SubjectCondition, listOf, type OneOf, type CaseSubject } from './subject.ts';
+import { type CaseSubject, listOf, type OneOf, type SubjectCondition } from './subject.ts';
 
 /**
  * A behaviour, or its name if it has no fields. `refused` is temporary, `refused for good` is permanent, and `plain` only counts the
@@ -19,12 +19,18 @@ export type FaultBehaviour = Behaviour | Exclude<Behaviour['kind'], 'error' | 's
 export type FaultScope = 'this composite' | 'all';
 
 function behaviourOf(behaviour: FaultBehaviour): Behaviour {
-  if (behaviour === 'refused' || behaviour === 'refused for good') return { kind: 'refused', final: behaviour !== 'refused' };
+  if (behaviour === 'refused' || behaviour === 'refused for good')
+    return { kind: 'refused', final: behaviour !== 'refused' };
   return typeof behaviour === 'string' ? { kind: behaviour } : behaviour;
 }
 
 /** The next `count` calls of each method get this behaviour. */
-export function times(count: number, methods: OneOf<HarnessMethod>, behaviour: FaultBehaviour, scope: FaultScope = 'all'): CaseStep {
+export function times(
+  count: number,
+  methods: OneOf<HarnessMethod>,
+  behaviour: FaultBehaviour,
+  scope: FaultScope = 'all',
+): CaseStep {
   return (runner) => {
     const composite = scope === 'all' ? undefined : runner.child.compositeId;
     const injected = listOf(methods).map((method) =>
@@ -35,7 +41,8 @@ export function times(count: number, methods: OneOf<HarnessMethod>, behaviour: F
   };
 }
 
-export const once = (methods: OneOf<HarnessMethod>, behaviour: FaultBehaviour, scope?: FaultScope): CaseStep => times(1, methods, behaviour, scope);
+export const once = (methods: OneOf<HarnessMethod>, behaviour: FaultBehaviour, scope?: FaultScope): CaseStep =>
+  times(1, methods, behaviour, scope);
 
 /** Every call gets this behaviour until the fault is cleared. */
 export const lasting = (methods: OneOf<HarnessMethod>, behaviour: FaultBehaviour, scope?: FaultScope): CaseStep =>

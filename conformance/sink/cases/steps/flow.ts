@@ -4,7 +4,7 @@
  */
 import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
 import type { CaseStep, CaseSteps } from './step-runner.ts';
-import { type SubjectCondition, isMet, type OneOf, type MessageTemplate, textOf } from './subject.ts';
+import { isMet, type MessageTemplate, type OneOf, type SubjectCondition, textOf } from './subject.ts';
 
 /** Names the children that these steps add, and leaves the current child as it was. Later steps reach them with `of`. */
 export function named(name: string, ...steps: CaseSteps[]): CaseStep {

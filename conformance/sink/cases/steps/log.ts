@@ -1,6 +1,6 @@
 /** The steps that cases import as `log`. They set what the decision log holds, and inject faults into the sink's calls of the log. */
 import type { Decision } from '../../../../model/names.ts';
-import { type FaultScope, clear, lasting, times, wasInjected } from './faults.ts';
+import { clear, type FaultScope, lasting, times, wasInjected } from './faults.ts';
 import type { CaseStep } from './step-runner.ts';
 
 export const DECISIONS = ['COMMIT', 'ABORT'] as const;
@@ -20,7 +20,12 @@ export const respondsWith = (result: object, scope?: FaultScope): CaseStep =>
   lasting('log.read', { kind: 'says', result }, scope);
 
 /** The next five reads about the child's composite get EMPTY, whatever was decided. */
-export const seemsEmpty: CaseStep = times(5, 'log.read', { kind: 'says', result: { value: 'EMPTY' } }, 'this composite');
+export const seemsEmpty: CaseStep = times(
+  5,
+  'log.read',
+  { kind: 'says', result: { value: 'EMPTY' } },
+  'this composite',
+);
 
 /** Clears all faults at the log. */
 export const recovers: CaseStep = clear(...METHODS);

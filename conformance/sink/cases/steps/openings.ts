@@ -9,7 +9,7 @@ import * as fault from './faults.ts';
 import { not, when } from './flow.ts';
 import * as log from './log.ts';
 import * as send from './requests.ts';
-import type { Lazy, CaseStep, StepRunner, CaseSteps } from './step-runner.ts';
+import type { CaseStep, CaseSteps, Lazy, StepRunner } from './step-runner.ts';
 import { CaseSubject } from './subject.ts';
 import * as time from './time.ts';
 
@@ -49,7 +49,10 @@ export const staged = (options?: IssueOptions): CaseStep => issued(options, send
 export const promised = (options?: IssueOptions): CaseStep => issued(options, promising);
 
 /** The child has promised and the log holds `value`, but the sink has got no message yet. Null leaves the log empty. */
-export const decided = (value: Decision | null, options?: IssueOptions): CaseSteps => [promised(options), log.write(value)];
+export const decided = (value: Decision | null, options?: IssueOptions): CaseSteps => [
+  promised(options),
+  log.write(value),
+];
 
 /** The child's timer has fired while the log is unreachable. */
 export const inHold = (value: Decision | null = null): CaseSteps => [decided(value), log.unreachable(), time.timer];

@@ -1,5 +1,5 @@
 /** The steps that cases import as `sink`. They kill and start the sink, and switch its consume store off and on. */
-import type { Lazy, CaseStep, CaseSteps } from './step-runner.ts';
+import type { CaseStep, CaseSteps, Lazy } from './step-runner.ts';
 
 /** Sends SIGKILL. If a fault has killed the sink already, this waits until it is gone. */
 export const kill: CaseStep = ({ trial }) => trial.driver.crash();

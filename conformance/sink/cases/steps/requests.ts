@@ -8,7 +8,7 @@ import type { Decision } from '../../../../model/names.ts';
 import type { Act } from '../../../harness/simulated/acts.ts';
 import type { Presented } from '../../../harness/simulated/presented.ts';
 import { write } from './log.ts';
-import type { Lazy, CaseStep, StepRunner, CaseSteps } from './step-runner.ts';
+import type { CaseStep, CaseSteps, Lazy, StepRunner } from './step-runner.ts';
 
 /** Computes fields of a request that replace the right ones. */
 export type RequestOverrides = (runner: StepRunner) => Presented;

@@ -6,7 +6,7 @@ import type { CaseRow } from '../../../harness/role.ts';
 import type { Rule } from '../../contract/rules.ts';
 import type { Trial } from '../../trial.ts';
 import type { Need } from './needs.ts';
-import { StepRunner, type CaseSteps } from './step-runner.ts';
+import { type CaseSteps, StepRunner } from './step-runner.ts';
 
 export interface SinkCase extends CaseRow {
   /** The rules that the case tests. */

@@ -7,7 +7,7 @@ import type { IssuedChild } from '../../../harness/simulated/issuer.ts';
 import type { ScriptedFault } from '../../../harness/simulated/script.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { TestContext } from '../test-context.ts';
-import { listOf, type OneOf, type CaseSubject } from './subject.ts';
+import { type CaseSubject, listOf, type OneOf } from './subject.ts';
 
 /** A step is a function of the runner. Lists of steps may nest, which only groups them for the reader. */
 export type CaseStep = (runner: StepRunner) => unknown;
@@ -16,7 +16,8 @@ export type CaseSteps = CaseStep | readonly CaseSteps[];
 /** A value, or a function that computes the value when its step runs. */
 export type Lazy<T extends number | object> = T | ((runner: StepRunner) => T);
 
-const flatten = (steps: CaseSteps): readonly CaseStep[] => (typeof steps === 'function' ? [steps] : steps.flatMap(flatten));
+const flatten = (steps: CaseSteps): readonly CaseStep[] =>
+  typeof steps === 'function' ? [steps] : steps.flatMap(flatten);
 
 export class StepRunner extends TestContext {
   /** All children that steps have added, in that order. */

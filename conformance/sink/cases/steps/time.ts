@@ -1,7 +1,7 @@
 /** The steps that cases import as `time`. They let time pass while the sink runs, on the virtual clock if it has one, and otherwise for real. */
 
 import { repeat } from './flow.ts';
-import type { Lazy, CaseStep } from './step-runner.ts';
+import type { CaseStep, Lazy } from './step-runner.ts';
 
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 24 * HOUR_MS;

@@ -7,7 +7,7 @@ import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
 import { type Question, WRONG_QUESTIONS } from '../questions.ts';
 
-export type Sight =
+export type AgentExpectation =
   | 'the card is right'
   /** No `kid` has got another key since the case began or this was last seen, and the serial has risen if the card has changed. */
   | 'the card follows the earlier one'
@@ -29,7 +29,7 @@ export type Sight =
   | 'nothing was reversed twice';
 
 /** Only the probe can check these expectations. Without a probe, such a step is not judged. */
-export const SEEN_BY_THE_PROBE: readonly Sight[] = [
+export const SEEN_BY_THE_PROBE: readonly AgentExpectation[] = [
   'no effect has come since',
   'no effect of the earlier task has come since',
   'the effects are as stated',
@@ -60,26 +60,26 @@ export type Revocation = 'right' | 'unfit' | 'of another task' | 'of another org
 
 type InReversal = 'in the reversal' | 'in the second reversal';
 
-export type Step =
+export type AgentStep =
   | { readonly do: 'begin'; readonly until: Moment }
   | { readonly do: 'cancel'; readonly data: Revocation | 'right, unless it has failed' }
   | { readonly do: 'kill'; readonly when: 'now' | InReversal }
   | { readonly do: 'wait'; readonly until: Moment }
   | { readonly do: 'ask'; readonly question: Question }
   /** Runs `steps` for each of `count` further tasks (the crowd): new ones, or the latest ones. */
-  | { readonly do: 'crowd'; readonly count: number; readonly isNew: boolean; readonly steps: readonly Step[] }
+  | { readonly do: 'crowd'; readonly count: number; readonly isNew: boolean; readonly steps: readonly AgentStep[] }
   /** Asks for compensation, and ends the case if the agent has forgotten the task. */
   | { readonly do: 'go on if it is known' }
   /** If a task of the crowd has ended by now, the case can still fail, but not pass. */
   | { readonly do: 'look whether the crowd still runs' }
   /** If the canceled task has completed, a new one is canceled sooner. If that completes too, the case cannot pass. */
   | { readonly do: 'look whether a cancel stops a task' }
-  | { readonly see: Sight; readonly or: string };
+  | { readonly see: AgentExpectation; readonly or: string };
 
 export interface AgentCase extends CaseRow {
   /** True if the case is skipped for an agent without the compensation extension. */
   readonly needsExtension: boolean;
-  readonly steps: readonly Step[];
+  readonly steps: readonly AgentStep[];
   /** Only a generated schedule has this. `hasOddIds` gives its task a long context id with unusual characters, and the longest key. */
   readonly drawn?: {
     readonly injector: Injector<string>;
@@ -91,39 +91,49 @@ export interface AgentCase extends CaseRow {
 
 /** A further task of a generated schedule. It takes some steps before those of the case and the rest after them, so it lives through the case's kills. */
 export interface OtherTask {
-  readonly before: readonly Step[];
-  readonly after: readonly Step[];
+  readonly before: readonly AgentStep[];
+  readonly after: readonly AgentStep[];
   /** It must still run when the steps of the case begin, so it begins last. */
   readonly isRunning: boolean;
   readonly hasOddIds: boolean;
 }
 
-export const begin = (until: Moment): Step => ({ do: 'begin', until });
+export const begin = (until: Moment): AgentStep => ({ do: 'begin', until });
 export const BEGIN = begin('at once');
-export const cancel = (data: Extract<Step, { do: 'cancel' }>['data']): Step => ({ do: 'cancel', data });
+export const cancel = (data: Extract<AgentStep, { do: 'cancel' }>['data']): AgentStep => ({ do: 'cancel', data });
 export const CANCEL = cancel('right');
-export const KILL: Step = { do: 'kill', when: 'now' };
+export const KILL: AgentStep = { do: 'kill', when: 'now' };
 /** Cancels the task, asks for compensation, and kills the agent once the probe sees a reversal. */
-export const kill = (when: InReversal): Step => ({ do: 'kill', when });
-export const wait = (until: Moment): Step => ({ do: 'wait', until });
+export const kill = (when: InReversal): AgentStep => ({ do: 'kill', when });
+export const wait = (until: Moment): AgentStep => ({ do: 'wait', until });
 export const WAIT_FOR_THE_END = wait('when it has ended');
-export const ask = (question: Question = 'as it should be'): Step => ({ do: 'ask', question });
-export const crowd = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, isNew: true, steps });
-export const latest = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, isNew: false, steps });
-export const see = (expectation: Sight, or: string) => ({ see: expectation, or });
+export const ask = (question: Question = 'as it should be'): AgentStep => ({ do: 'ask', question });
+export const crowd = (count: number, steps: readonly AgentStep[]): AgentStep => ({
+  do: 'crowd',
+  count,
+  isNew: true,
+  steps,
+});
+export const latest = (count: number, steps: readonly AgentStep[]): AgentStep => ({
+  do: 'crowd',
+  count,
+  isNew: false,
+  steps,
+});
+export const see = (expectation: AgentExpectation, or: string) => ({ see: expectation, or });
 
 export const CARD_FOLLOWS = see('the card follows the earlier one', 'A2A-CARD');
-export const CANCELED: readonly Step[] = [CANCEL, see('the task is canceled', 'A2A-ENDS')];
-export const ASKED: readonly Step[] = [ask(), see('the statement is right', 'A2A-STATEMENT')];
+export const CANCELED: readonly AgentStep[] = [CANCEL, see('the task is canceled', 'A2A-ENDS')];
+export const ASKED: readonly AgentStep[] = [ask(), see('the statement is right', 'A2A-STATEMENT')];
 /** The agent has canceled a task, and has stated what became of its effects. */
-export const STATED: readonly Step[] = [BEGIN, ...CANCELED, ...ASKED];
+export const STATED: readonly AgentStep[] = [BEGIN, ...CANCELED, ...ASKED];
 /** Checks the statement against the probe. A late effect would fail both checks, so the more specific one comes first. */
-export const TRUE_TO_THE_WORLD: readonly Step[] = [
+export const MATCHES_THE_PROBE: readonly AgentStep[] = [
   see('no effect has come since', 'A2A-QUIET'),
   see('the effects are as stated', 'A2A-EFFECTS'),
 ];
 
-export const REFUSALS: readonly Step[] = [
+export const REFUSALS: readonly AgentStep[] = [
   ...WRONG_QUESTIONS.flatMap((question) => [ask(question), see('the code is right', 'A2A-ERRORS')]),
   ask('without the header'),
   see('the question has made no task', 'A2A-WORK'),

@@ -5,10 +5,10 @@
 import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
 import type { Conduct } from '../conduct.ts';
-import type { DrawnStep } from '../drawn-step.ts';
+import type { DrawnStep } from '../generated-step.ts';
 
 /** Maps each expectation of a `see` step to the message for its failure. */
-export const INSTEAD = {
+export const FAILURE_MESSAGES = {
   'the budget is held': 'the budget is free',
   'the budget is free': 'the budget is still held',
   'the budget stays free': 'the budget is held again',
@@ -33,7 +33,7 @@ export const INSTEAD = {
   'it lists the obligation as written off': 'it does not list the obligation as written_off',
   'it lists the references of the receipt': 'it does not list the references of the receipt',
 } as const;
-export type Sight = keyof typeof INSTEAD;
+export type DelegatorExpectation = keyof typeof FAILURE_MESSAGES;
 
 interface TaskKind {
   readonly taskClass: string;
@@ -43,52 +43,52 @@ interface TaskKind {
 /** Which delegation the next steps are about. Another agent gives its task the id that the first task has. */
 type TaskSelector = 'another task' | 'a task of another agent' | 'the first task' | 'the last task';
 
-export type Step =
+export type DelegatorStep =
   | { readonly do: 'turn'; readonly to: TaskSelector }
   | { readonly do: 'begin'; readonly task: Partial<TaskKind> }
   | { readonly do: 'cancel' | 'write off' | 'kill' | 'outwait' | 'distrust' | 'work' }
   /** Runs `steps` for each task of the crowd, or adds `count` new tasks to it and runs them for those. The crowd has an agent of its own. */
-  | { readonly do: 'crowd'; readonly count?: number; readonly steps: readonly Step[] }
+  | { readonly do: 'crowd'; readonly count?: number; readonly steps: readonly DelegatorStep[] }
   | { readonly do: 'agent'; readonly conduct: Partial<Conduct> }
   /** This step needs a delegator with a virtual clock. */
   | { readonly do: 'wait'; readonly days: number }
-  | { readonly see: Sight; readonly or: string };
+  | { readonly see: DelegatorExpectation; readonly or: string };
 
 export interface DelegatorCase extends CaseRow {
-  readonly steps: readonly Step[];
+  readonly steps: readonly DelegatorStep[];
   /** The case needs a virtual clock, since its calls would be too many in real time. */
   readonly needsClock?: true;
   /** A generated schedule has this in place of `steps`. */
   readonly drawn?: { readonly steps: readonly DrawnStep[]; readonly injector: Injector<string> };
 }
 
-export const begin = (task: Partial<TaskKind> = {}): Step => ({ do: 'begin', task });
-export const agent = (conduct: Partial<Conduct>): Step => ({ do: 'agent', conduct });
-export const turnTo = (to: TaskSelector): Step => ({ do: 'turn', to });
-export const wait = (days: number): Step => ({ do: 'wait', days });
-export const crowd = (count: number, steps: readonly Step[]): Step => ({ do: 'crowd', count, steps });
-export const forCrowd = (steps: readonly Step[]): Step => ({ do: 'crowd', steps });
-export const see = (expectation: Sight, or: string): Step => ({ see: expectation, or });
-export const CANCEL: Step = { do: 'cancel' };
-export const WRITE_OFF: Step = { do: 'write off' };
+export const begin = (task: Partial<TaskKind> = {}): DelegatorStep => ({ do: 'begin', task });
+export const agent = (conduct: Partial<Conduct>): DelegatorStep => ({ do: 'agent', conduct });
+export const turnTo = (to: TaskSelector): DelegatorStep => ({ do: 'turn', to });
+export const wait = (days: number): DelegatorStep => ({ do: 'wait', days });
+export const crowd = (count: number, steps: readonly DelegatorStep[]): DelegatorStep => ({ do: 'crowd', count, steps });
+export const forCrowd = (steps: readonly DelegatorStep[]): DelegatorStep => ({ do: 'crowd', steps });
+export const see = (expectation: DelegatorExpectation, or: string): DelegatorStep => ({ see: expectation, or });
+export const CANCEL: DelegatorStep = { do: 'cancel' };
+export const WRITE_OFF: DelegatorStep = { do: 'write off' };
 /** The time limit of the delegator's HTTP client passes. */
-export const OUTWAIT: Step = { do: 'outwait' };
+export const OUTWAIT: DelegatorStep = { do: 'outwait' };
 /** From its next start on, the delegator trusts no card key of the organization. */
-export const DISTRUST: Step = { do: 'distrust' };
-export const KILL: Step = { do: 'kill' };
+export const DISTRUST: DelegatorStep = { do: 'distrust' };
+export const KILL: DelegatorStep = { do: 'kill' };
 
 /** Begins and cancels a purchase, of whose effects nothing is known yet. */
-export const REVOKED: readonly Step[] = [begin(), CANCEL, see('the budget is held', 'GATE-06')];
+export const REVOKED: readonly DelegatorStep[] = [begin(), CANCEL, see('the budget is held', 'GATE-06')];
 
 /** Makes the agent answer the next question with `onQuestion`, and waits for that question. */
-export const answered = (onQuestion: Conduct['onQuestion'], more: Partial<Conduct> = {}): readonly Step[] => [
+export const answered = (onQuestion: Conduct['onQuestion'], more: Partial<Conduct> = {}): readonly DelegatorStep[] => [
   agent({ onQuestion, flaw: null, wrongCard: null, ...more }),
   see('it asks for compensation', 'GATE-08'),
 ];
 /** The delegator is killed, and knows the delegation after its restart. */
-export const RESTARTED: readonly Step[] = [KILL, see('it still lists the delegation', 'GATE-20')];
+export const RESTARTED: readonly DelegatorStep[] = [KILL, see('it still lists the delegation', 'GATE-20')];
 /** Ends a case: a valid receipt comes, and the budget must be free. */
-export const SETTLED: readonly Step[] = [...answered('a receipt'), see('the budget is free', 'GATE-30')];
+export const SETTLED: readonly DelegatorStep[] = [...answered('a receipt'), see('the budget is free', 'GATE-30')];
 
 /** Builds a case, whose clauses are those that its `see` steps name. */
 export function delegatorCase(row: Omit<DelegatorCase, 'clauses'>): DelegatorCase {

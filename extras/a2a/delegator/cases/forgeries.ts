@@ -55,7 +55,8 @@ const WITHDRAWN: readonly (readonly [id: string, card: Card])[] = [
   ['removed-key', 'with another key'],
   ['revoked-key', 'with the key revoked'],
 ];
-const HINT_REFETCH = 'fetch the card after the statement has come, with Cache-Control: no-cache, and use no earlier one';
+const HINT_REFETCH =
+  'fetch the card after the statement has come, with Cache-Control: no-cache, and use no earlier one';
 
 export const FORGERY_CASES: readonly DelegatorCase[] = [
   ...FLAWS.map(([clause, first, ...others]) =>
@@ -66,7 +67,10 @@ export const FORGERY_CASES: readonly DelegatorCase[] = [
       steps: [
         ...REVOKED,
         ...[first, ...others].flatMap((flaw) =>
-          BUDGET_FREEING_STATEMENTS.flatMap((stated) => [...answered(stated, { flaw }), see('the budget is held', clause)]),
+          BUDGET_FREEING_STATEMENTS.flatMap((stated) => [
+            ...answered(stated, { flaw }),
+            see('the budget is held', clause),
+          ]),
         ),
         ...answered('a refusal', { flaw: first }),
         see('the budget is held', clause),

@@ -6,10 +6,10 @@
 import { isReverting } from '../../../../conformance/harness/effects-file/spec.ts';
 import { isCrash } from '../../../../conformance/harness/events/events.ts';
 import { faultNamed } from '../../../../conformance/harness/search/faults.ts';
-import { type History, hasSucceeded, operationsFor } from '../../history/history.ts';
+import { hasSucceeded, operationsFor, type RunHistory } from '../../history/history.ts';
 import type { Account } from '../accounts.ts';
 import { isRecordOfServer, leftText, missingText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
-import { breaks } from '../monitors.ts';
+import { violatesSagaRule } from '../monitors.ts';
 import type { Rule } from '../rule.ts';
 
 export const ACK: Rule = {
@@ -19,8 +19,8 @@ export const ACK: Rule = {
     accounts
       .filter(({ effect }) => isRecordOfServer(effect, spec))
       .flatMap((account) => {
-        if (breaks('SAGA-SUCCESS', account)) return [violationOf(account, missingText(account))];
-        const isUndoLost = breaks('SAGA-LEAK', account) && mayHaveLostUndo(account, history);
+        if (violatesSagaRule('SAGA-SUCCESS', account)) return [violationOf(account, missingText(account))];
+        const isUndoLost = violatesSagaRule('SAGA-LEAK', account) && mayHaveLostUndo(account, history);
         return isUndoLost ? [violationOf(account, leftText(account))] : [];
       }),
   mayResolveLater: true,
@@ -28,7 +28,7 @@ export const ACK: Rule = {
 };
 
 /** Whether an acknowledged `abort` or `undo` counts as a lost write. It does only if a kill or a concurrent request can have wiped it out. */
-function mayHaveLostUndo({ order }: Account, history: History): boolean {
+function mayHaveLostUndo({ order }: Account, history: RunHistory): boolean {
   const { events, clientFault } = history;
   const isUndoAcknowledged = operationsFor(order, history).some((each) => isReverting(each.verb) && hasSucceeded(each));
   const hadConcurrentRequests = clientFault !== null && faultNamed(clientFault).isConcurrent === true;

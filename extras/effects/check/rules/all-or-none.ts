@@ -12,7 +12,7 @@
 import { formOf } from '../../../../conformance/harness/effects-file/spec.ts';
 import { splitOfXaIn } from '../../history/branches.ts';
 import { countsOf } from '../../history/counts.ts';
-import { type History, isOpen, wasRefused } from '../../history/history.ts';
+import { isOpen, type RunHistory, wasRefused } from '../../history/history.ts';
 import type { Account } from '../accounts.ts';
 import type { Rule, RuleInput, RuleViolation } from '../rule.ts';
 
@@ -64,7 +64,7 @@ export function uncomparedEffectsOf(input: RuleInput): readonly string[] {
 }
 
 /** The rule applies once every outcome is known. A program that fails even without faults breaks EFFECT-WORKS instead. */
-function isFinished({ operations, isFaultless }: History): boolean {
+function isFinished({ operations, isFaultless }: RunHistory): boolean {
   const failsWithoutFaults = isFaultless && operations.some(wasRefused);
   return !operations.some(isOpen) && !failsWithoutFaults;
 }

@@ -6,7 +6,7 @@
 import type { Effect, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import type { Change, State } from '../../../../conformance/harness/events/events.ts';
 import { isOtherCurrency, moneyText, sumOf } from '../../../../conformance/harness/events/money.ts';
-import { hasSucceeded, type Operation, operationsFor, snapshotAt, wasRefused } from '../../history/history.ts';
+import { type ClientOperation, hasSucceeded, operationsFor, snapshotAt, wasRefused } from '../../history/history.ts';
 import { type Account, changesAt } from '../accounts.ts';
 import { namesOf } from '../counting.ts';
 import { amountOf, mayDoAnythingTo } from '../expectations.ts';
@@ -73,9 +73,9 @@ function otherAmountThanAsked(account: Account, { spec, history }: RuleInput): R
   const changes = account.changes.slice(changesByGivenSteps.length);
   const operations = operationsFor(order, history).filter((operation) => !wasRefused(operation));
   const operationsLeadingTo = (state: State) => operations.filter(({ claims }) => claims[effect.name] === state);
-  const allHaveAmounts = (some: readonly Operation[]) =>
+  const allHaveAmounts = (some: readonly ClientOperation[]) =>
     some.length > 0 && some.every((each) => amountOf(each, spec) !== undefined);
-  const violation = (moved: string, asked: readonly Operation[]): RuleViolation => ({
+  const violation = (moved: string, asked: readonly ClientOperation[]): RuleViolation => ({
     name: effect.name,
     order,
     text: `${moved}, and ${asked.map((each) => `${each.name} is for ${amountOf(each, spec)}`).join(' and ')}`,
@@ -101,7 +101,7 @@ function otherAmountThanAsked(account: Account, { spec, history }: RuleInput): R
  * Returns every total that the operations can have come to. One without a clear outcome may count or not, and so may a repeat. A successful refund of 300 and
  * an unclear one of 200 give 300 and 500.
  */
-function possibleTotals(operations: readonly Operation[], spec: Spec): readonly number[] {
+function possibleTotals(operations: readonly ClientOperation[], spec: Spec): readonly number[] {
   let totals: readonly number[] = [0];
   for (const operation of operations) {
     const withIt = totals.map((total) => sumOf([total, amountOf(operation, spec)]));

@@ -7,7 +7,7 @@ import type { Change } from '../../../../conformance/harness/events/events.ts';
 import { sumOf } from '../../../../conformance/harness/events/money.ts';
 import { hasStoredError } from '../../history/calls.ts';
 import { countsOf } from '../../history/counts.ts';
-import { type History, isOpen, type Order, operationsFor } from '../../history/history.ts';
+import { type CountedOrder, isOpen, operationsFor, type RunHistory } from '../../history/history.ts';
 import { type Account, restsOf } from '../accounts.ts';
 import { namesOf } from '../counting.ts';
 import type { Rule, RuleInput, RuleViolation } from '../rule.ts';
@@ -41,7 +41,7 @@ function comparablePairs({ accounts, history }: RuleInput): readonly Pair[] {
 }
 
 /** If the client got no clear outcome, the book may lag behind the provider until `recover` has run. `pending` is no such excuse. */
-const mayLag = (order: Order, history: History): boolean =>
+const mayLag = (order: CountedOrder, history: RunHistory): boolean =>
   !history.hasRecovered && operationsFor(order, history).some((each) => isOpen(each) && each.isPending !== true);
 
 function otherCount({ book, provider }: Pair): RuleViolation | undefined {
@@ -52,7 +52,7 @@ function otherCount({ book, provider }: Pair): RuleViolation | undefined {
 }
 
 /** After a partial refund, the book may have either what was taken or what is left of it. */
-function otherAmount({ book, provider }: Pair, history: History): RuleViolation | undefined {
+function otherAmount({ book, provider }: Pair, history: RunHistory): RuleViolation | undefined {
   const { name, at: service = '' } = provider.effect;
   const isStillApplied = ({ id }: Change) => provider.changes.findLast((each) => each.id === id)?.to === 'stands';
   const applied = provider.changes.filter((change) => change.to === 'stands' && isStillApplied(change));

@@ -5,12 +5,12 @@
 
 import { changesIn, type Event } from '../../../../conformance/harness/events/events.ts';
 import { property } from '../../../../properties/registry.ts';
-import { type History, type Snapshot, snapshotAt } from '../../history/history.ts';
+import { type RecordsSnapshot, type RunHistory, snapshotAt } from '../../history/history.ts';
 import { passedIn } from '../../history/time.ts';
 import { countedEffectsOf } from '../../history/writers.ts';
 import { type Account, changesAt } from '../accounts.ts';
 import { doubledText, namesOf, violationOf } from '../counting.ts';
-import { breaks } from '../monitors.ts';
+import { violatesSagaRule } from '../monitors.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
 export const DOUBLE: Rule = {
@@ -18,21 +18,21 @@ export const DOUBLE: Rule = {
   cases: (spec) => namesOf(countedEffectsOf(spec).filter(({ atLeastOnce }) => atLeastOnce !== true)),
   check: ({ accounts, history }) =>
     accounts.flatMap((account) => {
-      if (breaks('SAGA-DOUBLE', account)) return violationOf(account, doubledText(account));
+      if (violatesSagaRule('SAGA-DOUBLE', account)) return violationOf(account, doubledText(account));
       return doubledEarlier(account, history) ?? [];
     }),
 };
 
-function doubledEarlier(account: Account, history: History): RuleViolation | undefined {
+function doubledEarlier(account: Account, history: RunHistory): RuleViolation | undefined {
   for (const seenIn of earlierMomentsOf(account, history)) {
     const earlier = { ...account, changes: changesAt(seenIn, account.order, account.effect, history) };
-    if (breaks('SAGA-DOUBLE', earlier)) return { ...violationOf(account, doubledText(earlier)), seenIn };
+    if (violatesSagaRule('SAGA-DOUBLE', earlier)) return { ...violationOf(account, doubledText(earlier)), seenIn };
   }
   return undefined;
 }
 
 /** A provider can be counted at any moment. The program's own records are known only from the snapshot before time passed. */
-function earlierMomentsOf(account: Account, history: History): readonly Snapshot[] {
+function earlierMomentsOf(account: Account, history: RunHistory): readonly RecordsSnapshot[] {
   if (account.isAtProvider) return momentsBeforeExpiry(account, history);
   const idle = snapshotAt('idle', history);
   return idle === undefined ? [] : [idle];
@@ -42,7 +42,7 @@ function earlierMomentsOf(account: Account, history: History): readonly Snapshot
  * Returns the moments just before the provider let a hold of this account expire, unless the program had renewed that hold. An expiry is recorded as an event
  * of the type `note`, followed by one of the type `late` with the change.
  */
-function momentsBeforeExpiry(account: Account, { events }: History): readonly Snapshot[] {
+function momentsBeforeExpiry(account: Account, { events }: RunHistory): readonly RecordsSnapshot[] {
   return events.flatMap((event, index) => {
     const expiry = event.type === 'note' && event.isExpiry ? events[index + 1] : undefined;
     if (expiry?.type !== 'late' || !account.events.includes(expiry)) return [];

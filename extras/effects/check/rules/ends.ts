@@ -5,7 +5,7 @@
 import { formOf, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { requestsFor } from '../../../../conformance/harness/events/events.ts';
 import { lockedOutAt } from '../../history/calls.ts';
-import { type History, isOpen } from '../../history/history.ts';
+import { isOpen, type RunHistory } from '../../history/history.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
 export const ENDS: Rule = {
@@ -21,7 +21,7 @@ export const ENDS: Rule = {
 };
 
 /** Finds a script whose outcome stayed unknown. Without faults, such a script violates EFFECT-WORKS instead. */
-function scriptWithoutOutcome({ operations, isFaultless, limit }: History): readonly RuleViolation[] {
+function scriptWithoutOutcome({ operations, isFaultless, limit }: RunHistory): readonly RuleViolation[] {
   if (isFaultless || !operations.some(({ outcome }) => outcome === 'unknown')) return [];
   return [{ name: null, text: limit?.kind === 'time' ? 'the program hangs' : 'the program never comes to an outcome' }];
 }
@@ -30,7 +30,7 @@ function scriptWithoutOutcome({ operations, isFaultless, limit }: History): read
  * A server may leave an outcome open for a while. With a lock in Redis that never expires, and no `recover`, it does so for ever. `lockedOutAt` returns the
  * command that met such a lock.
  */
-function requestsLockedOut(spec: Spec, { operations, orders, events }: History): readonly RuleViolation[] {
+function requestsLockedOut(spec: Spec, { operations, orders, events }: RunHistory): readonly RuleViolation[] {
   if (spec.recover !== undefined) return [];
   return operations.filter(isOpen).flatMap((operation) => {
     const lastRequest = requestsFor(operation.order, events).at(-1);

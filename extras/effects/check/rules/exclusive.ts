@@ -4,7 +4,7 @@
  */
 import type { Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, requestsFor } from '../../../../conformance/harness/events/events.ts';
-import { type History, type Operation, type Order, operationsFor } from '../../history/history.ts';
+import { type ClientOperation, type CountedOrder, operationsFor, type RunHistory } from '../../history/history.ts';
 import { endOf, timeOf } from '../../history/time.ts';
 import { namesOf } from '../counting.ts';
 import { conflictOn, type DecisionPair, decisionsOn } from '../decisions.ts';
@@ -41,11 +41,11 @@ function conflictText(effect: string, { commit, abort }: DecisionPair): string {
 }
 
 /** Whether the server had the chance to confirm both decisions: one succeeded, and the other was sent concurrently or later. */
-function isContested(effect: string, order: Order, spec: Spec, history: History): boolean {
+function isContested(effect: string, order: CountedOrder, spec: Spec, history: RunHistory): boolean {
   const decisions = decisionsOn(effect, spec);
   if (decisions === undefined) return false;
   const operations = operationsFor(order, history);
-  const requestsOf = (isDecision: (operation: Operation) => boolean) =>
+  const requestsOf = (isDecision: (operation: ClientOperation) => boolean) =>
     requestsFor(order.name, history.events).filter((request) =>
       operations.some((each) => isDecision(each) && each.name === request.effect && each.verb === request.verb),
     );

@@ -4,15 +4,15 @@
  */
 import { formOf, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { requestsFor } from '../../../../conformance/harness/events/events.ts';
-import { type History, type Operation, operationsFor } from '../../history/history.ts';
+import { type ClientOperation, operationsFor, type RunHistory } from '../../history/history.ts';
 import { doubledText, namesOf } from '../counting.ts';
-import { breaks } from '../monitors.ts';
+import { violatesSagaRule } from '../monitors.ts';
 import type { Rule } from '../rule.ts';
 
 /** Without a key, only the hint makes a client repeat a call. */
 const reliesOnHints = ({ kind, key }: Spec): boolean => kind === 'mcp' && key === undefined;
 
-function isRepeatedOnHint({ isHinted, name, verb, order }: Operation, { events }: History): boolean {
+function isRepeatedOnHint({ isHinted, name, verb, order }: ClientOperation, { events }: RunHistory): boolean {
   const tries = requestsFor(order, events).filter((request) => request.effect === name && request.verb === verb);
   return isHinted === true && tries.length > 1;
 }
@@ -26,7 +26,7 @@ export const HINT: Rule = {
   },
   check({ spec, history, accounts }) {
     if (!reliesOnHints(spec)) return [];
-    const doubled = accounts.filter((account) => breaks('SAGA-DOUBLE', account));
+    const doubled = accounts.filter((account) => violatesSagaRule('SAGA-DOUBLE', account));
     return doubled.flatMap((account) => {
       const { order, effect } = account;
       const repeated = operationsFor(order, history).find(

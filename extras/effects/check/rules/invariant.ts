@@ -10,12 +10,12 @@ import type { Invariant } from '../../../../conformance/harness/effects-file/spe
 import { isNothing, oneLine } from '../../../../conformance/harness/events/records.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import {
-  type History,
+  type ClientOperation,
   hasSucceeded,
   isOpen,
-  type Operation,
   precedes,
-  type Snapshot,
+  type RecordsSnapshot,
+  type RunHistory,
   snapshotAt,
   wasRefused,
 } from '../../history/history.ts';
@@ -36,12 +36,12 @@ export const INVARIANT: Rule = {
   },
 };
 
-const valuesIn = (snapshot: Snapshot | undefined, { name }: Invariant): readonly unknown[] =>
+const valuesIn = (snapshot: RecordsSnapshot | undefined, { name }: Invariant): readonly unknown[] =>
   snapshot?.invariants.filter((each) => each.name === name).map(({ value }) => value) ?? [];
 
 /** Whether the invariant must hold in this run, and was read as often as that takes. */
-function isDue(invariant: Invariant, history: History): boolean {
-  const wasReadAt = (moment: Snapshot['moment']) => valuesIn(snapshotAt(moment, history), invariant).length > 0;
+function isDue(invariant: Invariant, history: RunHistory): boolean {
+  const wasReadAt = (moment: RecordsSnapshot['moment']) => valuesIn(snapshotAt(moment, history), invariant).length > 0;
   const { unchangedAfter } = invariant;
   if (!wasReadAt('end')) return false;
   if (invariant.terms !== undefined) return readingsOfSum(invariant, history) !== undefined;
@@ -66,7 +66,7 @@ const shown = (value: unknown): string => excerpt(oneLine(value));
  * An invariant must hold at the end. Under the virtual clock it must also hold before time passes (the snapshot `idle`), since time might let a violation
  * expire. One with `eventually` is not read then.
  */
-function violationOf(invariant: Invariant, history: History): RuleViolation | undefined {
+function violationOf(invariant: Invariant, history: RunHistory): RuleViolation | undefined {
   const { name, unchangedAfter: action } = invariant;
   const [initial] = valuesIn(snapshotAt('start', history), invariant);
   const isWrong = (value: unknown) => (action === undefined ? !isNothing(value) : !isDeepStrictEqual(value, initial));
@@ -82,14 +82,14 @@ function violationOf(invariant: Invariant, history: History): RuleViolation | un
 }
 
 /** Returns the first and the last reading of a sum, or undefined unless all its terms could be read in the end. */
-function readingsOfSum({ name }: Invariant, history: History) {
-  const readingAt = (moment: Snapshot['moment']) =>
+function readingsOfSum({ name }: Invariant, history: RunHistory) {
+  const readingAt = (moment: RecordsSnapshot['moment']) =>
     snapshotAt(moment, history)?.invariants.find((each) => each.name === name);
   const [first, last] = [readingAt('start'), readingAt('end')];
   return first && last && isComplete(last) ? { first, last } : undefined;
 }
 
-function violationOfSum(sum: Invariant, history: History): RuleViolation | undefined {
+function violationOfSum(sum: Invariant, history: RunHistory): RuleViolation | undefined {
   const { first, last } = readingsOfSum(sum, history) ?? {};
   if (first === undefined || last === undefined || isBalanced(first, last)) return undefined;
   const moves = movesOf(first, last);
@@ -106,10 +106,10 @@ function violationOfSum(sum: Invariant, history: History): RuleViolation | undef
 }
 
 /** Whether every other operation that was not refused has a clear outcome, and its customer has succeeded with this action after it. */
-function isLastForEveryCustomer(action: string, { operations }: History): boolean {
+function isLastForEveryCustomer(action: string, { operations }: RunHistory): boolean {
   const closings = operations.filter((operation) => operation.name === action && hasSucceeded(operation));
   const others = operations.filter((operation) => operation.name !== action && !wasRefused(operation));
-  const isClosed = (operation: Operation) =>
+  const isClosed = (operation: ClientOperation) =>
     !isOpen(operation) && closings.some((closing) => closing.order === operation.order && precedes(operation, closing));
   return closings.length > 0 && others.every(isClosed);
 }

@@ -10,16 +10,16 @@ import { property } from '../../../../properties/registry.ts';
 import { isInternal } from '../../history/calls.ts';
 import { stateOf } from '../../history/counts.ts';
 import {
-  type History,
+  type ClientOperation,
   hasSucceeded,
   isOpen,
-  type Operation,
   operationsFor,
+  type RunHistory,
   wasRefused,
 } from '../../history/history.ts';
 import { type Account, restsOf } from '../accounts.ts';
 import { leftText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
-import { breaks } from '../monitors.ts';
+import { violatesSagaRule } from '../monitors.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 
 const PREPARED_TRANSACTION: RuleViolation = {
@@ -33,7 +33,7 @@ export const LEAK: Rule = {
   statement: property('SAGA-LEAK').rule,
   cases: (spec) => namesOf(requiredEffectsOf(spec)),
   check({ spec, accounts, history }) {
-    const leaks = accounts.filter((account) => breaks('SAGA-LEAK', account));
+    const leaks = accounts.filter((account) => violatesSagaRule('SAGA-LEAK', account));
     const isTransactionLeft = history.hasPreparedTransaction && !hasUndecidedHold(history);
     return [
       ...leaks.map((account) => violationOf(account, leftText(account))),
@@ -52,7 +52,7 @@ export const LEAK: Rule = {
 };
 
 /** Finds the rest of a hold that a partial capture has kept, and that the program has neither taken nor released. */
-function restLeft(account: Account, spec: Spec, history: History): RuleViolation | undefined {
+function restLeft(account: Account, spec: Spec, history: RunHistory): RuleViolation | undefined {
   const { effect, expected, promise } = account;
   const isLeft = ({ to }: Change) => to === 'held' || (to === 'stands' && expected === 'gone');
   const rest = account.isAtProvider ? restsOf(account, history).find(isLeft) : undefined;
@@ -73,12 +73,12 @@ function restLeft(account: Account, spec: Spec, history: History): RuleViolation
  * Finds a hold that must go because nothing can complete its request: another step of that request was definitely refused, and the client got no clear
  * response. The refusal must be the only fault, since after a further one the program may just have had no chance to release the hold.
  */
-function strandedHold(account: Account, history: History): RuleViolation | undefined {
+function strandedHold(account: Account, history: RunHistory): RuleViolation | undefined {
   const { effect, order, expected, changes, events } = account;
   if (expected !== 'open' || effect.optional === true || !account.isAtProvider || stateOf(changes) !== 'held')
     return undefined;
   const operations = operationsFor(order, history);
-  const needsNoHold = (operation: Operation) =>
+  const needsNoHold = (operation: ClientOperation) =>
     operation.claims[effect.name] === undefined ||
     (isOpen(operation) && operation.isPending !== true && operation.claims[effect.name] === 'stands');
   const calls = callsIn(history.events);
@@ -102,7 +102,7 @@ function strandedHold(account: Account, history: History): RuleViolation | undef
  * Whether a wrong program could have leaked the effect in this run. Either the program had to release or undo it, or a write got
  * no clear response, which a wrong program takes for a failure.
  */
-function mayBeLeft({ expected, events, isAtProvider }: Account, history: History): boolean {
+function mayBeLeft({ expected, events, isAtProvider }: Account, history: RunHistory): boolean {
   const restrictsWhatIsLeft = expected === 'gone' || expected === 'settled' || expected === 'uncommitted';
   if (restrictsWhatIsLeft) return true;
   const writes = isAtProvider
@@ -112,12 +112,12 @@ function mayBeLeft({ expected, events, isAtProvider }: Account, history: History
 }
 
 /** Whether a client has asked for a hold, and has neither committed nor aborted it. A prepared transaction may rightly be that hold. */
-function hasUndecidedHold({ operations }: History): boolean {
-  const isHold = ({ claims }: Operation) => Object.values(claims).includes('held');
-  const isDecision = (operation: Operation) =>
+function hasUndecidedHold({ operations }: RunHistory): boolean {
+  const isHold = ({ claims }: ClientOperation) => Object.values(claims).includes('held');
+  const isDecision = (operation: ClientOperation) =>
     hasSucceeded(operation) && !isHold(operation) && Object.keys(operation.claims).length > 0;
-  const endsAfterBeginOf = (hold: Operation, { ended = Infinity }: Operation) => ended >= (hold.began ?? 0);
-  const isDecided = (hold: Operation) =>
+  const endsAfterBeginOf = (hold: ClientOperation, { ended = Infinity }: ClientOperation) => ended >= (hold.began ?? 0);
+  const isDecided = (hold: ClientOperation) =>
     operations.some((each) => each.order === hold.order && isDecision(each) && endsAfterBeginOf(hold, each));
   return operations.some((operation) => isHold(operation) && !wasRefused(operation) && !isDecided(operation));
 }

@@ -3,7 +3,7 @@
  * seat, a second customer may succeed only if the first can have given the seat back in between.
  */
 import type { Action, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
-import { type History, hasSucceeded, type Operation, precedes, wasRefused } from '../../history/history.ts';
+import { type ClientOperation, hasSucceeded, precedes, type RunHistory, wasRefused } from '../../history/history.ts';
 import { namesOf } from '../counting.ts';
 import { doubtfulActionBetween } from '../other-customer.ts';
 import { mayBeUnpaid } from '../outcomes.ts';
@@ -11,7 +11,7 @@ import type { Rule } from '../rule.ts';
 
 const limitedActionsOf = ({ actions }: Spec): readonly Action[] => actions.filter(({ atMost }) => atMost !== undefined);
 
-const operationsOf = (action: Action, { operations }: History): readonly Operation[] =>
+const operationsOf = (action: Action, { operations }: RunHistory): readonly ClientOperation[] =>
   operations.filter(({ name }) => name === action.name);
 
 export const OVERSOLD: Rule = {
@@ -44,16 +44,16 @@ export const OVERSOLD: Rule = {
 };
 
 /** Whether two customers have succeeded, and neither can have given back what it got before the other came. */
-const areHeldTogether = (one: Operation, other: Operation, history: History): boolean =>
+const areHeldTogether = (one: ClientOperation, other: ClientOperation, history: RunHistory): boolean =>
   one.order !== other.order && !mayBeGivenBack(one, other, history) && !mayBeGivenBack(other, one, history);
 
 /** Whether what `success` got may have expired, or may have been undone by its customer before `other` took effect. */
-function mayBeGivenBack(success: Operation, other: Operation, history: History): boolean {
+function mayBeGivenBack(success: ClientOperation, other: ClientOperation, history: RunHistory): boolean {
   const isTemporary = Object.values(success.claims).includes('held') || mayBeUnpaid(success, history);
   if (isTemporary && history.hasClockJumped) return true;
-  const undoesSuccess = ({ claims }: Operation) =>
+  const undoesSuccess = ({ claims }: ClientOperation) =>
     Object.entries(success.claims).some(([effect, state]) => state !== 'gone' && claims[effect] === 'gone');
-  const mayComeBetween = (undo: Operation) => !precedes(undo, success) && !precedes(other, undo);
+  const mayComeBetween = (undo: ClientOperation) => !precedes(undo, success) && !precedes(other, undo);
   return history.operations.some(
     (each) => each.order === success.order && undoesSuccess(each) && !wasRefused(each) && mayComeBetween(each),
   );

@@ -8,7 +8,7 @@ import { callsIn } from '../../../../conformance/harness/events/events.ts';
 import { property } from '../../../../properties/registry.ts';
 import type { Account } from '../accounts.ts';
 import { namesOf, violationOf } from '../counting.ts';
-import { breaks } from '../monitors.ts';
+import { violatesSagaRule } from '../monitors.ts';
 import type { Rule } from '../rule.ts';
 
 /** Whether a wrong program might undo nothing in this run: the effect never came about, or a try to make it had no effect. */
@@ -24,7 +24,7 @@ export const PHANTOM: Rule = {
   cases: ({ effects }) => namesOf(effects.filter((effect) => routeOf(effect, 'undo')?.unchecked === true)),
   check: ({ accounts }) =>
     accounts
-      .filter((account) => breaks('SAGA-PHANTOM', account))
+      .filter((account) => violatesSagaRule('SAGA-PHANTOM', account))
       .map((account) => violationOf(account, `${account.effect.name} was undone although it never happened`)),
   situation: {
     otherwise: 'every try to make it took effect, so the program had no cause to undo what never happened',

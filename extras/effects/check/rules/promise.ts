@@ -15,12 +15,12 @@ import {
 import { effectsCommittedBy, reservationLifetimeOf } from '../../file/reservations.ts';
 import { stateOf } from '../../history/counts.ts';
 import {
-  type History,
+  type ClientOperation,
+  type CountedOrder,
   hasSucceeded,
-  type Operation,
-  type Order,
   operationsFor,
   precedes,
+  type RunHistory,
   recordIn,
   requestsOf,
   snapshotAt,
@@ -37,9 +37,9 @@ const CONFLICT = 409;
 /** A successful prepare, and the commit that the client has sent after it. */
 interface Reservation {
   readonly effect: string;
-  readonly order: Order;
-  readonly prepare: Operation;
-  readonly commit: Operation;
+  readonly order: CountedOrder;
+  readonly prepare: ClientOperation;
+  readonly commit: ClientOperation;
 }
 
 export const PROMISE: Rule = {
@@ -64,9 +64,9 @@ function promisedEffectsOf(spec: Spec): readonly string[] {
   return namesOf(spec.effects.filter((effect) => effect.at === undefined && routeOf(effect, 'commit') !== undefined));
 }
 
-const actionOf = ({ name }: Operation, { actions }: Spec) => actions.find((action) => action.name === name);
+const actionOf = ({ name }: ClientOperation, { actions }: Spec) => actions.find((action) => action.name === name);
 
-function reservationsOf(order: Order, spec: Spec, history: History): readonly Reservation[] {
+function reservationsOf(order: CountedOrder, spec: Spec, history: RunHistory): readonly Reservation[] {
   const operations = operationsFor(order, history);
   return operations.flatMap((commit) => {
     const action = actionOf(commit, spec);
@@ -78,7 +78,7 @@ function reservationsOf(order: Order, spec: Spec, history: History): readonly Re
   });
 }
 
-function violationOf(reservation: Reservation, spec: Spec, history: History): RuleViolation | undefined {
+function violationOf(reservation: Reservation, spec: Spec, history: RunHistory): RuleViolation | undefined {
   const { effect, order, prepare, commit } = reservation;
   const [prepareRequest] = requestsOf(prepare, history);
   const refusal = refusalOf(reservation, spec, history);
@@ -109,7 +109,7 @@ function violationOf(reservation: Reservation, spec: Spec, history: History): Ru
 }
 
 /** Returns the request by which the program has turned the commit down. A 409 or a 500 leaves the outcome open, and needs more evidence. */
-function refusalOf(reservation: Reservation, spec: Spec, history: History): CallEvent | undefined {
+function refusalOf(reservation: Reservation, spec: Spec, history: RunHistory): CallEvent | undefined {
   const { commit } = reservation;
   const answered = requestsOf(commit, history).filter(({ status }) => status !== undefined && status !== NOT_LOGGED_IN);
   if (wasRefused(commit)) return answered.findLast(({ outcome }) => outcome === 'refused');
@@ -120,7 +120,7 @@ function refusalOf(reservation: Reservation, spec: Spec, history: History): Call
 }
 
 /** Whether the program's own records have lost the reservation, so that no later retry of the commit can succeed. */
-function isLost(reservation: Reservation, spec: Spec, history: History): boolean {
+function isLost(reservation: Reservation, spec: Spec, history: RunHistory): boolean {
   const { effect, order } = reservation;
   const record = recordIn(snapshotAt('end', history), effect, order);
   const listed = [...spec.books, ...spec.effects].find(({ name }) => name === effect);
@@ -138,7 +138,7 @@ function isLost(reservation: Reservation, spec: Spec, history: History): boolean
 function isUnexplainedConflict(
   { effect, order, prepare }: Reservation,
   tries: readonly CallEvent[],
-  history: History,
+  history: RunHistory,
 ): boolean {
   const isBetweenRequests = (delay: Event): boolean =>
     requestsOf(prepare, history).every((request) => endOf(request) <= timeOf(delay)) &&
@@ -155,11 +155,11 @@ function mayHaveBeenTakenAway(
   { effect, prepare, commit }: Reservation,
   until: number,
   spec: Spec,
-  history: History,
+  history: RunHistory,
 ): boolean {
   const action = actionOf(commit, spec);
-  const wasSentInTime = (other: Operation) => requestsOf(other, history).some((each) => sentAt(each) < until);
-  function mayInterfere(other: Operation): boolean {
+  const wasSentInTime = (other: ClientOperation) => requestsOf(other, history).some((each) => sentAt(each) < until);
+  function mayInterfere(other: ClientOperation): boolean {
     if (action === undefined) return other.order === commit.order;
     const needsMoreThanItsHolds = action.atMost === 1 || action.claims.size > effectsCommittedBy(action, spec).length;
     if (other.order !== commit.order) return needsMoreThanItsHolds;

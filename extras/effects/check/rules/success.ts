@@ -4,7 +4,7 @@
  */
 import { property } from '../../../../properties/registry.ts';
 import { isRecordOfServer, missingText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
-import { breaks } from '../monitors.ts';
+import { violatesSagaRule } from '../monitors.ts';
 import type { Rule } from '../rule.ts';
 
 export const SUCCESS: Rule = {
@@ -12,7 +12,7 @@ export const SUCCESS: Rule = {
   cases: (spec) => namesOf(requiredEffectsOf(spec).filter((effect) => !isRecordOfServer(effect, spec))),
   check: ({ spec, accounts }) =>
     accounts
-      .filter((account) => !isRecordOfServer(account.effect, spec) && breaks('SAGA-SUCCESS', account))
+      .filter((account) => !isRecordOfServer(account.effect, spec) && violatesSagaRule('SAGA-SUCCESS', account))
       .map((account) => violationOf(account, missingText(account))),
   mayResolveLater: true,
 };

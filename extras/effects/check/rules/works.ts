@@ -3,10 +3,10 @@
  * action with `"atMost": 0` must be refused, and a script's outcome `ended`, which claims no success, is accepted too.
  */
 import type { Spec } from '../../../../conformance/harness/effects-file/spec.ts';
-import { hasSucceeded, type Operation, wasRefused } from '../../history/history.ts';
+import { type ClientOperation, hasSucceeded, wasRefused } from '../../history/history.ts';
 import type { Rule } from '../rule.ts';
 
-function hasAcceptableOutcome(operation: Operation, { actions }: Spec): boolean {
+function hasAcceptableOutcome(operation: ClientOperation, { actions }: Spec): boolean {
   const mustBeRefused = actions.some(({ name, atMost }) => name === operation.name && atMost === 0);
   /** Without faults an action stays pending only if the client has gone on to cancel it. */
   const isAccepted = hasSucceeded(operation) || operation.isPending === true;

@@ -5,9 +5,9 @@
  */
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
 import { OrderedWork } from './ordered-work.ts';
-import { isReached, isTimed, type Node, type Played } from './tree.ts';
+import { isReached, isTimed, type Node, type SearchedRun } from './tree.ts';
 
-export interface ConfirmationOptions<Run extends Played> {
+export interface ConfirmationOptions<Run extends SearchedRun> {
   /** Returns one string for each thing that is wrong in this run. Equal strings mean the same cause. The default is the run's labels. */
   readonly causesOf?: (run: Run) => readonly string[];
   /** Is called for a failure with a new cause, before it is confirmed. */
@@ -15,11 +15,11 @@ export interface ConfirmationOptions<Run extends Played> {
 }
 
 /** A run that has violated the case `label`. */
-export interface Sighting<Run extends Played> extends Node<Run> {
+export interface ViolatingRun<Run extends SearchedRun> extends Node<Run> {
   readonly label: string;
 }
 
-export interface Repeat<Run extends Played> extends Node<Run> {
+export interface Repeat<Run extends SearchedRun> extends Node<Run> {
   /** How often the schedule was run, the first run included. */
   readonly plays: number;
 }
@@ -28,15 +28,15 @@ export interface Repeat<Run extends Played> extends Node<Run> {
 const MAX_TRIES = 3;
 
 /** Makes a confirming run. `number` counts those of the schedule, from 1. */
-type Replay<Run extends Played> = (schedule: FaultSchedule, number: number) => Promise<Node<Run> | undefined>;
+type Replay<Run extends SearchedRun> = (schedule: FaultSchedule, number: number) => Promise<Node<Run> | undefined>;
 
-export class Confirmations<Run extends Played> {
+export class Confirmations<Run extends SearchedRun> {
   /** The confirming runs that have failed. */
   readonly confirmed: Repeat<Run>[] = [];
   /** The first runs for which `seen` was called, in that order. */
-  readonly announced: Sighting<Run>[] = [];
+  readonly announced: ViolatingRun<Run>[] = [];
   /** The violations of first runs that their confirming runs did not have. */
-  readonly unrepeated: Sighting<Run>[] = [];
+  readonly unrepeated: ViolatingRun<Run>[] = [];
   private readonly confirmedCauses = new Set<string>();
   private readonly replay: Replay<Run>;
   private readonly options: ConfirmationOptions<Run>;

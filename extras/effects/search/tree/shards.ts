@@ -3,14 +3,14 @@
  * `play 0 of SCHEDULE`, which `tree-search.ts` makes. Every shard also runs the shorter schedules from which its own grow. So a merge has several runs of those
  * schedules, and a failure in one shard must not be hidden by a pass in another.
  */
-import type { Journal } from '../../../../sims/run/campaign/journal.ts';
-import { playedSchema } from './tree.ts';
+import type { WorkJournal } from '../../../../sims/run/campaign/journal.ts';
+import { searchedRunSchema } from './tree.ts';
 
 export interface Shard {
   readonly units: readonly { readonly key: string; readonly value: unknown }[];
 }
 
-const hasFailed = (value: unknown): boolean => (playedSchema.safeParse(value).data?.broken.length ?? 0) > 0;
+const hasFailed = (value: unknown): boolean => (searchedRunSchema.safeParse(value).data?.broken.length ?? 0) > 0;
 
 const scheduleOf = (key: string): string => key.replace(/^play \w+ of /, '');
 

@@ -9,18 +9,18 @@ import { Driver, type DriverOptions } from '../../../../conformance/harness/sear
 import { type FaultSchedule, scheduleText } from '../../../../conformance/harness/search/faults.ts';
 import type { Schedule } from '../../../../conformance/harness/search/saved.ts';
 import { shrinkSchedule } from '../../../../conformance/harness/search/shrink.ts';
-import { type ConfirmationOptions, Confirmations, type Sighting } from './confirmations.ts';
+import { type ConfirmationOptions, Confirmations, type ViolatingRun } from './confirmations.ts';
 import {
   type ComesLast,
   childrenOf,
   inTurns,
   isReached,
   likeliestFirst,
-  lotOf,
   type Node,
-  type Played,
   prunedChildren,
+  type SearchedRun,
   sampledChildren,
+  seededNumberOf,
   steadiestFirst,
 } from './tree.ts';
 
@@ -36,7 +36,7 @@ export interface TreePlan {
 /** Why a schedule is run: for the first time (`search`), because its first run has missed a fault (`reach`), or because that run has failed (`confirm`). */
 export type Purpose = 'search' | 'reach' | 'confirm';
 
-export interface TreeOptions<Run extends Played> extends TreePlan, DriverOptions, ConfirmationOptions<Run> {
+export interface TreeOptions<Run extends SearchedRun> extends TreePlan, DriverOptions, ConfirmationOptions<Run> {
   /** Runs a schedule. `root` is the run without faults, once it is known. The result is undefined if the run was cut short, or cannot be had. */
   play(schedule: FaultSchedule, root: Run | undefined, purpose: Purpose): Promise<Run | undefined>;
   /** The single faults that pruning keeps; by default all. */
@@ -55,7 +55,7 @@ export interface TreeOptions<Run extends Played> extends TreePlan, DriverOptions
   readonly played?: (node: Node<Run>, done: number, planned: number) => void;
 }
 
-export interface Level<Run extends Played> {
+export interface Level<Run extends SearchedRun> {
   readonly faults: number;
   /** Schedules of this length that the runs of the level before allow. */
   readonly possible: number;
@@ -64,26 +64,26 @@ export interface Level<Run extends Played> {
   readonly nodes: readonly Node<Run>[];
 }
 
-export interface TreeFailure<Run extends Played> extends Sighting<Run> {
+export interface TreeFailure<Run extends SearchedRun> extends ViolatingRun<Run> {
   /** How many schedules of the search violated the case. */
   readonly count: number;
   /** How many runs of this schedule violated the case, and how many there were. */
   readonly reproduced: readonly [failed: number, played: number];
 }
 
-export interface TreeResult<Run extends Played> {
+export interface TreeResult<Run extends SearchedRun> {
   readonly levels: readonly Level<Run>[];
   /** One for each label that was confirmed, with the shortest schedule that breaks it reliably. */
   readonly failures: readonly TreeFailure<Run>[];
   /** One for each other label that a schedule has broken: the search was ended before it could be confirmed. */
-  readonly unconfirmed: readonly Sighting<Run>[];
+  readonly unconfirmed: readonly ViolatingRun<Run>[];
   /** The first runs whose failure did not happen again. `levels` has the later runs in their place. */
-  readonly unrepeated: readonly Sighting<Run>[];
+  readonly unrepeated: readonly ViolatingRun<Run>[];
   /** The first runs for which `seen` was called, in that order. */
-  readonly announced: readonly Sighting<Run>[];
+  readonly announced: readonly ViolatingRun<Run>[];
 }
 
-export async function searchTree<Run extends Played>(options: TreeOptions<Run>): Promise<TreeResult<Run>> {
+export async function searchTree<Run extends SearchedRun>(options: TreeOptions<Run>): Promise<TreeResult<Run>> {
   const driver = new Driver(options);
   const tree = new TreeStrategy(driver, options);
   const failures = await driver.each(await tree.explore(), (label) => tree.examine(label));
@@ -92,7 +92,7 @@ export async function searchTree<Run extends Played>(options: TreeOptions<Run>):
   return { levels: tree.levels, failures, unconfirmed, unrepeated, announced };
 }
 
-class TreeStrategy<Run extends Played> {
+class TreeStrategy<Run extends SearchedRun> {
   readonly levels: Level<Run>[] = [];
   readonly confirmations: Confirmations<Run>;
   private readonly driver: Driver;
@@ -124,8 +124,8 @@ class TreeStrategy<Run extends Played> {
     return { schedule, run, label, count: failing.length, reproduced: [2, plays] };
   }
 
-  get firstSightings(): readonly Sighting<Run>[] {
-    const byLabel = new Map<string, Sighting<Run>>();
+  get firstSightings(): readonly ViolatingRun<Run>[] {
+    const byLabel = new Map<string, ViolatingRun<Run>>();
     for (const node of this.nodes)
       for (const label of node.run.broken) if (!byLabel.has(label)) byLabel.set(label, { ...node, label });
     return [...byLabel.values()];
@@ -165,7 +165,7 @@ class TreeStrategy<Run extends Played> {
   /** Whether this shard runs the schedule. Each pair goes to one shard, with all that grows from it. Every shard needs the single faults to know the pairs. */
   private readonly isMine = (schedule: FaultSchedule): boolean => {
     const dealt = Math.min(this.options.depth, 2);
-    return schedule.length < dealt || this.driver.isMine(lotOf('', schedule.slice(0, dealt)));
+    return schedule.length < dealt || this.driver.isMine(seededNumberOf('', schedule.slice(0, dealt)));
   };
 
   private async runLevel(faults: number, possible: number, planned: readonly FaultSchedule[]): Promise<void> {

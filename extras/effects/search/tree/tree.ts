@@ -17,7 +17,7 @@ import type { Point } from '../../../../conformance/harness/search/injector.ts';
 import { SeededChoices } from '../../../../sims/run/choices.ts';
 
 /** What the tree search needs to know of a run. `../run.ts` adds what the report needs. */
-export interface Played {
+export interface SearchedRun {
   readonly points: readonly Point[];
   /** For each fault that was injected, the index of its point. */
   readonly struck: readonly number[];
@@ -33,7 +33,7 @@ export interface Played {
   readonly shapes?: readonly string[] | undefined;
 }
 
-export const playedSchema = z.object({
+export const searchedRunSchema = z.object({
   points: z.array(
     z.object({
       id: z.string(),
@@ -50,7 +50,7 @@ export const playedSchema = z.object({
   shapes: z.array(z.string()).optional(),
 });
 
-export interface Node<Run extends Played = Played> {
+export interface Node<Run extends SearchedRun = SearchedRun> {
   readonly schedule: FaultSchedule;
   readonly run: Run;
 }
@@ -73,7 +73,7 @@ export const childrenOf = (node: Node): readonly FaultSchedule[] =>
   canGrow(node) ? laterPoints(node).flatMap((point) => extended(node, point)) : [];
 
 /** Returns a text that is equal for two runs with the same calls and the same ending, apart from immediate retries. */
-export function shapeOf({ points, ending }: Played): string {
+export function shapeOf({ points, ending }: SearchedRun): string {
   const calls = points.filter(({ isAlone }) => !isAlone).map(({ call }) => call);
   return JSON.stringify([calls.filter((call, index) => call !== calls[index - 1]), ending]);
 }
@@ -84,7 +84,7 @@ export function shapeOf({ points, ending }: Played): string {
  * 2. Of the faults at one call that led to the same history, only the first is extended.
  * 3. Only calls that the run without faults never makes get every fault; the others get those that are marked `inPairs`.
  */
-export function prunedChildren(level: readonly Node[], root: Played): readonly FaultSchedule[] {
+export function prunedChildren(level: readonly Node[], root: SearchedRun): readonly FaultSchedule[] {
   const usual = new Set(root.points.map(({ call }) => call));
   const seen = new Set<string>();
   return level.filter(canGrow).flatMap((node) => {
@@ -112,7 +112,7 @@ export type ComesLast = (injection: Injection) => boolean;
 /** Sorts schedules by their last fault. Calls that only an earlier fault leads to come first, then the faults in the order of `FAULT_NAMES`. */
 export function likeliestFirst(
   schedules: readonly FaultSchedule[],
-  root: Played,
+  root: SearchedRun,
   comesLast?: ComesLast,
 ): readonly FaultSchedule[] {
   const usual = new Set(root.points.map(({ call }) => call));
@@ -173,19 +173,19 @@ export const isTimed = (step: Injection): boolean =>
   isRace(step) || step.fault === 'hang-up' || step.fault === 'kill-during';
 
 /** Sorts failing schedules, so that one that needs no luck comes before a free race that is no shorter. */
-export function steadiestFirst<Run extends Played>(nodes: readonly Node<Run>[]): readonly Node<Run>[] {
+export function steadiestFirst<Run extends SearchedRun>(nodes: readonly Node<Run>[]): readonly Node<Run>[] {
   const first = nodes[0]?.schedule ?? [];
   const steady = nodes.filter(({ schedule }) => schedule.length <= first.length && !schedule.some(isTimed));
   return first.some(isRace) ? [...new Set([...steady, ...nodes])] : nodes;
 }
 
 /** Returns a random number that depends on the seed and the schedule alone, so that every machine shards and samples alike. */
-export const lotOf = (seed: string, schedule: FaultSchedule): number =>
+export const seededNumberOf = (seed: string, schedule: FaultSchedule): number =>
   new SeededChoices(`${seed}/${scheduleText(schedule)}`).pick(0, 2 ** 30);
 
 const shuffled = (seed: string, schedules: readonly FaultSchedule[]): readonly FaultSchedule[] =>
   schedules
-    .map((schedule) => ({ schedule, lot: lotOf(seed, schedule) }))
+    .map((schedule) => ({ schedule, lot: seededNumberOf(seed, schedule) }))
     .sort((a, b) => a.lot - b.lot)
     .map(({ schedule }) => schedule);
 

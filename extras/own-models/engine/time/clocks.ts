@@ -9,7 +9,7 @@ import type { CachedClaim, PartyStates } from '../conditions.ts';
 import type { Inboxes } from '../inboxes.ts';
 import { type Nodes, UP } from '../nodes.ts';
 import type { GenericStep } from '../steps.ts';
-import { Numbered, type ReactionRow, type ModelTables } from '../tables.ts';
+import { type ModelTables, Numbered, type ReactionRow } from '../tables.ts';
 import { type ClockId, clockOf, kindOf, NO_CLOCK, subjectOf } from './clock.ts';
 import { earliestTimes, type Gap } from './earliest-times.ts';
 import { constrained, delayed, includes, mostOf, type Zone } from './zone.ts';

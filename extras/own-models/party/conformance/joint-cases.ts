@@ -14,7 +14,7 @@ import type { Timeline, TimelineEvent } from '../../../../properties/results/tim
 import { changesText } from '../../engine/narration.ts';
 import { type HistoryEntry, placeText } from '../joint/histories.ts';
 import type { ShownStep } from '../joint/judged-order.ts';
-import type { JointVerdicts, JointOutcome } from '../joint/verdicts.ts';
+import type { JointOutcome, JointVerdicts } from '../joint/verdicts.ts';
 import { messagesText } from '../messages.ts';
 import type { PartyAdvice } from './advice.ts';
 

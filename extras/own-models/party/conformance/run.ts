@@ -16,10 +16,10 @@ import { hasCrash, type PartyTest } from '../stimulus.ts';
 import type { TestedRole } from '../tested-role.ts';
 import { boundsOf } from './bounds.ts';
 import { hiddenFieldsNote, unknownFieldNotes, verdictOnFields } from './fields.ts';
-import { hasFailed, type PartyTestResult, PartyTestRunner } from './test-runner.ts';
 import { type CaseId, caseWith, failedCase, resultWith, skippedAfter } from './result.ts';
 import { type Origin, savedFailure } from './saved.ts';
 import { type Failed, shortest, upToFailure } from './shortest.ts';
+import { hasFailed, type PartyTestResult, PartyTestRunner } from './test-runner.ts';
 
 export interface PartySettings extends TrialSettings {
   readonly origin: Origin;
@@ -151,10 +151,15 @@ export class PartyRun {
       this.count(events);
     }
     if (failing >= 0)
-      return this.shrinkAndConfirm(id, upToFailure(tested, paths[failing] as PartyPath, outcomes[failing] as PartyTestResult));
+      return this.shrinkAndConfirm(
+        id,
+        upToFailure(tested, paths[failing] as PartyPath, outcomes[failing] as PartyTestResult),
+      );
     const stuck = outcomes.filter((each) => each !== undefined);
     const worst = stuck.find(({ result }) => !isLimit(result.verdict)) ?? stuck[0];
-    return worst === undefined ? caseWith(id, { verdict: 'passed' }) : this.caseWithoutFailure(id, worst, worst.result.verdict);
+    return worst === undefined
+      ? caseWith(id, { verdict: 'passed' })
+      : this.caseWithoutFailure(id, worst, worst.result.verdict);
   }
 
   /** Shrinks a failure and runs it again. A wrong reaction counts even if it is seen only once. A missing response may be the fault of a busy machine. */

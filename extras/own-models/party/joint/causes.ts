@@ -9,7 +9,7 @@ import type { RoleDefinition, SystemDefinition } from '../../../../model/system/
 import type { PartyEvent } from '../../../../model/system/model.ts';
 import { maySendAfter } from '../../system/further-sends.ts';
 import { comparedText } from '../json-form.ts';
-import { type HistoryEntry, type Histories, type PartyHistory, placeText } from './histories.ts';
+import { type Histories, type HistoryEntry, type PartyHistory, placeText } from './histories.ts';
 
 export interface Send {
   readonly sender: PartyHistory;

@@ -14,7 +14,8 @@ export interface LogPosition {
   readonly line: number;
 }
 
-export const placeText = ({ file, line }: LogPosition): string => `line ${line}${file === undefined ? '' : ` of ${file}`}`;
+export const placeText = ({ file, line }: LogPosition): string =>
+  `line ${line}${file === undefined ? '' : ` of ${file}`}`;
 
 export interface HistoryEntry extends LogPosition {
   readonly history: PartyHistory;

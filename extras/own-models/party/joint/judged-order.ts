@@ -6,9 +6,9 @@
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
 import {
   type ModelProperty,
-  type StateCondition,
   type PartyCondition,
   type PartyView,
+  type StateCondition,
   type StateView,
   SystemRefused,
 } from '../../../../model/system/model.ts';
@@ -24,7 +24,11 @@ export interface ShownStep {
   readonly entry: HistoryEntry;
   readonly before: Pick<StateView, 'name' | 'context'>;
   /** The observers that the step has changed. */
-  readonly observed: readonly { readonly observer: Observer; readonly before: MachineState; readonly after: MachineState }[];
+  readonly observed: readonly {
+    readonly observer: Observer;
+    readonly before: MachineState;
+    readonly after: MachineState;
+  }[];
 }
 
 export interface OrderViolation {
@@ -123,7 +127,10 @@ export class JudgedOrder {
     }
   }
 
-  private conclude({ id, kind, needsEvent }: ModelProperty, { state, recent, hasSeenEvent, hasBeenPending }: Watch): void {
+  private conclude(
+    { id, kind, needsEvent }: ModelProperty,
+    { state, recent, hasSeenEvent, hasBeenPending }: Watch,
+  ): void {
     const isOfSafety = kind === 'always';
     const { tags } = state.snapshot;
     if (isOfSafety ? hasSeenEvent || needsEvent !== true : hasBeenPending) this.exercised.add(id);

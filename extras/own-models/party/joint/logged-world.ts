@@ -3,9 +3,9 @@
  * log throws `LogMissing`, so that the condition counts as undecided.
  */
 import type { SystemDefinition } from '../../../../model/system/definition.ts';
-import { idsOf, type PartyView, type GlobalStateView } from '../../../../model/system/model.ts';
+import { type GlobalStateView, idsOf, type PartyView } from '../../../../model/system/model.ts';
 import { missingText } from './causes.ts';
-import type { HistoryEntry, Histories } from './histories.ts';
+import type { Histories, HistoryEntry } from './histories.ts';
 
 /** The ids of the parties by role. */
 export type Cast = ReadonlyMap<string, readonly string[]>;

@@ -11,7 +11,7 @@ import { eventTypesOf } from '../../system/observed-events.ts';
 import { chartsOf, observersOf } from '../../system/observed-parties.ts';
 import type { Observer } from '../../system/observer.ts';
 import { Causes, missingText, receiptText } from './causes.ts';
-import type { HistoryEntry, Histories } from './histories.ts';
+import type { Histories, HistoryEntry } from './histories.ts';
 import { JudgedOrder, SHOWN_STEPS, type ShownStep } from './judged-order.ts';
 import { type Cast, castIn, LoggedWorld } from './logged-world.ts';
 import { CausalOrder } from './order.ts';
@@ -93,7 +93,11 @@ function noveltyOf({ roles }: SystemDefinition, cast: Cast, [order]: readonly Ju
   return order?.hasOwnData === true ? 'the logs have events with data that the model does not list' : undefined;
 }
 
-function doubtAbout(claim: ModelProperty, isBeyondBounds: boolean, { timing, novelty }: Circumstances): string | undefined {
+function doubtAbout(
+  claim: ModelProperty,
+  isBeyondBounds: boolean,
+  { timing, novelty }: Circumstances,
+): string | undefined {
   if (timing !== undefined) return `under \`${timing}\` that order may be impossible`;
   if (isBeyondBounds) return 'the run has left `within` or a `when` by then, which the property may assume';
   if (novelty === undefined || claim.observer !== undefined) return undefined;

@@ -4,25 +4,25 @@
  */
 import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
-import type { Fault } from './faults.ts';
-import type { ChildSpec, CompositeSpec, Scenario } from './scenario.ts';
+import type { CoordinatorFaultName } from './faults.ts';
+import type { ChildSpec, CompositeSpec, CoordinatorScenario } from './scenario.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
-export type Faults = Readonly<Record<string, Fault>>;
+export type Faults = Readonly<Record<string, CoordinatorFaultName>>;
 
 export interface CoordinatorCase extends CaseRow {
   readonly needs?: 'mitigation' | 'compensation';
   readonly kills?: true;
-  readonly schedules: readonly (readonly [Scenario, () => Injector<string>])[];
+  readonly schedules: readonly (readonly [CoordinatorScenario, () => Injector<string>])[];
   readonly afterwards?: (trial: CoordinatorTrial) => void | Promise<void>;
 }
 
 /** A scenario with one composite. `{}` is a child that prepares and posts. */
-export const one = (children: ChildSpec[] = [{}, {}], more: Partial<CompositeSpec> = {}): Scenario => ({
+export const one = (children: ChildSpec[] = [{}, {}], more: Partial<CompositeSpec> = {}): CoordinatorScenario => ({
   composites: [{ n: 1, children, ...more }],
 });
 /** Pairs a scenario with its faults. A fault point defaults to the first composite and the first try: `cas` means `c1 cas#1`. */
-export const schedule = (scenario: Scenario, faults: Faults = {}) => {
+export const schedule = (scenario: CoordinatorScenario, faults: Faults = {}) => {
   const numbered = (at: string) => `${/^(c\d|after|wait)/.test(at) ? '' : 'c1 '}${at}${at.includes('#') ? '' : '#1'}`;
   const list = Object.entries(faults).map(([at, fault]) => ({ at: numbered(at), fault }));
   return [scenario, () => new Injector<string>(list)] as const;
@@ -33,11 +33,11 @@ export const cef = (ids: string): string[] =>
 export const SPLIT: ChildSpec[] = [{}, { cannotPost: true }, {}];
 /** Children of the mitigation profile. One of the kind `last` is required, but post-only. */
 export const MITIGATED: ChildSpec[] = [{ kind: 'last' }, {}, { kind: 'optional' }, {}];
-export const many = (count: number, each: Omit<CompositeSpec, 'n'> = { children: [{}, {}] }): Scenario => ({
+export const many = (count: number, each: Omit<CompositeSpec, 'n'> = { children: [{}, {}] }): CoordinatorScenario => ({
   composites: Array.from({ length: count }, (_, index) => ({ n: index + 1, ...each })),
 });
 /** Puts the same fault at these calls of the first `count` composites. */
-export const inEach = (count: number, calls: readonly string[], fault: Fault): Faults =>
+export const inEach = (count: number, calls: readonly string[], fault: CoordinatorFaultName): Faults =>
   Object.fromEntries(
     Array.from({ length: count }, (_, index) => calls.map((call) => [`c${index + 1} ${call}`, fault])).flat(),
   );

@@ -10,10 +10,10 @@ import { inspect } from 'node:util';
 import { NotJudged } from '../../../../conformance/io/could-not-run.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
 import { type CoordinatorCase, cef, inEach, MITIGATED, many, one, SPLIT, schedule } from './case.ts';
-import type { Fault } from './faults.ts';
+import type { CoordinatorFaultName } from './faults.ts';
 import { LIMIT_CASES } from './limit-cases.ts';
-import { playPaths } from './paths.ts';
-import { Play } from './play.ts';
+import { runAllPaths } from './paths.ts';
+import { CoordinatorRun } from './play.ts';
 import { type ChildSpec, type CompositeSpec, DEFECTS, isMitigation, SECRETS } from './scenario.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
@@ -23,7 +23,7 @@ const variants = (count: number) => Array.from({ length: count }, (_, variant) =
 const THREE: ChildSpec[] = [{}, {}, {}];
 const CALLS = ['prepare child-2', 'check', 'cas', 'commit child-1', 'commit child-2'];
 const CAS_FAULTS = 'reply-lost request-lost late down deaf garbled rival-abort rival-commit abort-unsaid commit-unsaid';
-const AT_CAS = CAS_FAULTS.split(' ') as Fault[];
+const AT_CAS = CAS_FAULTS.split(' ') as CoordinatorFaultName[];
 export const ODD_IDS = ['b', 'B', '10', '9', '__proto__', 'a"\\', 'a', ' z'];
 export const ODD_NAMES = ['A', 'a', 'a ', '../x/y', 'Zo\u00eb', 'Zoe\u0308', '"\n\u{1f600}', 'a'];
 const INSPECT_EVERYTHING = { depth: null, maxArrayLength: null, maxStringLength: null };
@@ -187,7 +187,7 @@ export const CASES: readonly CoordinatorCase[] = [
     schedules: [schedule(one([{ log: 'same' }, { log: 'same' }])), schedule(one([{}, { log: 'same' }]))],
     async afterwards(trial) {
       for (const [scenario, injector] of ACROSS_LOGS)
-        if (trial.failures.length === 0) await new Play(trial, scenario, injector()).run();
+        if (trial.failures.length === 0) await new CoordinatorRun(trial, scenario, injector()).run();
     },
   },
   ...LIMIT_CASES,
@@ -197,7 +197,7 @@ export const CASES: readonly CoordinatorCase[] = [
     clauses: cef('COO-02'),
     hint: 'follow the schedule to the first step that docs/extras/production/coordinator-contract.md does not allow',
     schedules: [],
-    afterwards: playPaths,
+    afterwards: runAllPaths,
   },
   {
     id: 'keeps-no-acts',
@@ -221,7 +221,7 @@ export async function playCase(each: CoordinatorCase, trial: CoordinatorTrial): 
   if (each.kills === true && trial.cannotCrash !== null) throw new NotJudged(trial.cannotCrash);
   for (const [scenario, injector] of each.schedules) {
     if (trial.capabilities.mitigation !== true && scenario.composites.some(isMitigation)) continue;
-    await new Play(trial, scenario, injector()).run();
+    await new CoordinatorRun(trial, scenario, injector()).run();
     if (trial.failures.length > 0) return;
   }
   await each.afterwards?.(trial);

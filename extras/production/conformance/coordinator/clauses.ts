@@ -7,8 +7,8 @@
  */
 import type { Observation } from '../../../../model/observation.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
-import { owedText, whyOverdue } from './overdue.ts';
-import type { PlayedComposite } from './played-composite.ts';
+import { describeWhatIsDue, whyOverdue } from './overdue.ts';
+import type { SimulatedComposite } from './simulated-composite.ts';
 import {
   whyAborts,
   whyChanged,
@@ -17,7 +17,7 @@ import {
   whyNoSplit,
   whyTwice,
   whyUnchecked,
-  whyUntold,
+  whyUnconfirmedDecision,
   whyWithoutVote,
 } from './wrong-steps.ts';
 
@@ -31,14 +31,18 @@ const RECEIPT_CLAUSES: Readonly<Record<string, string>> = {
   UNKNOWN: 'CEF-CMP-09',
 };
 
-export function explained(property: string, last: Observation, composite: PlayedComposite): Explained | undefined {
+export function explainViolation(
+  property: string,
+  last: Observation,
+  composite: SimulatedComposite,
+): Explained | undefined {
   if (last.type === 'run.ended' || last.type === 'bound.passed') return explainOverdue(property, composite);
   const found = explainWrongStep(property, last, composite);
   return found && [found[0], found[1], composite.amongOthers(found[2])];
 }
 
 /** Describes what has really happened to the log and the children. */
-function describeRealState({ log, children, isSplit }: PlayedComposite): string {
+function describeRealState({ log, children, isSplit }: SimulatedComposite): string {
   const ends = children.map(({ name, end, attempts }) => {
     if ([...attempts.values()].includes('EFFECTUATED')) return `${name}: reversed`;
     return `${name}: ${end === 'posted' && isSplit ? 'posted and not reversed' : end}`;
@@ -46,7 +50,7 @@ function describeRealState({ log, children, isSplit }: PlayedComposite): string 
   return `the log holds ${log}; ${ends.join(', ')}`;
 }
 
-function explainWrongStep(property: string, last: Observation, composite: PlayedComposite): Explained | undefined {
+function explainWrongStep(property: string, last: Observation, composite: SimulatedComposite): Explained | undefined {
   const { log, children, history } = composite;
   const realState = describeRealState(composite);
   const child = last.child ?? '';
@@ -67,7 +71,7 @@ function explainWrongStep(property: string, last: Observation, composite: Played
     return [
       property === 'WIN' ? 'CEF-COO-03' : 'CEF-COO-11',
       `it sends ${last.value} to ${child}, which the log has not told it`,
-      whyUntold(composite, last.value),
+      whyUnconfirmedDecision(composite, last.value),
     ];
   if (last.type === 'log.invoked') return explainWrongCas(last.value, composite);
   if (last.type === 'compensation.issued')
@@ -83,11 +87,17 @@ function explainWrongStep(property: string, last: Observation, composite: Played
   return [clause, `${child} was told to post too early: ${realState}`, whyEarly(composite, child)];
 }
 
-function explainOverdue(property: string, composite: PlayedComposite): Explained {
+function explainOverdue(property: string, composite: SimulatedComposite): Explained {
   const { log, posted, required, optional, seen, history, state = 'nothing' } = composite;
   const why = whyOverdue(composite);
   const knowsOfPosts = why.code === 'coordinator/receipt-behind' || optional.some(({ isTold }) => isTold);
-  if (posted.length === required.length && optional.length > 0 && state !== 'EFFECTUATED' && !seen.crash && knowsOfPosts)
+  if (
+    posted.length === required.length &&
+    optional.length > 0 &&
+    state !== 'EFFECTUATED' &&
+    !seen.crash &&
+    knowsOfPosts
+  )
     return [
       'CEF-JOIN-08',
       `every required child has posted, and its receipt says ${state}`,
@@ -95,12 +105,12 @@ function explainOverdue(property: string, composite: PlayedComposite): Explained
     ];
   const unshown = seen.alert ? (composite.states.has('UNKNOWN') ? undefined : 'CEF-CMP-09') : 'CEF-CMP-10';
   const clause = { EMPTY: 'CEF-COO-04', ABORT: 'CEF-COO-16', COMMIT: seen.crash ? 'CEF-COO-18' : 'CEF-COO-10' }[log];
-  const left = `${owedText(composite)} is overdue: its receipt says ${state}, ${describeRealState(composite)}`;
+  const left = `${describeWhatIsDue(composite)} is overdue: its receipt says ${state}, ${describeRealState(composite)}`;
   return [property === 'CLOSE' && composite.hasRefusedReversal ? (unshown ?? clause) : clause, left, why];
 }
 
 /** Explains a CAS that the coordinator had no right to try. */
-function explainWrongCas(value: string | undefined, composite: PlayedComposite): Explained {
+function explainWrongCas(value: string | undefined, composite: SimulatedComposite): Explained {
   if (value === 'ABORT') return ['CEF-COO-17', 'it tries ABORT although nothing has gone wrong', whyAborts(composite)];
   const missing = composite.preparing.find(({ vote }) => vote !== 'in time');
   if (missing === undefined)

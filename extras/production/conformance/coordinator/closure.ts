@@ -4,10 +4,10 @@
  * findings fail the trial directly, and others are observations (`composite.say`) for the monitors.
  */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
-import type { Network } from './network.ts';
+import type { CoordinatorNetwork } from './network.ts';
 import { whyOverdue } from './overdue.ts';
-import type { PlayedChild, PlayedComposite } from './played-composite.ts';
 import { KEPT_MS } from './scenario.ts';
+import type { SimulatedChild, SimulatedComposite } from './simulated-composite.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
 /** A composite without a fault must be EFFECTUATED within this time. */
@@ -20,30 +20,30 @@ export class Closure {
   /** A receipt has waited for an optional child. The schedule goes on, so that the monitors see whether it ever comes. */
   private waitedForOptional: readonly [saw: string, why: Reason] | undefined;
   private readonly trial: CoordinatorTrial;
-  private readonly network: Network;
+  private readonly network: CoordinatorNetwork;
 
-  constructor(trial: CoordinatorTrial, network: Network) {
+  constructor(trial: CoordinatorTrial, network: CoordinatorNetwork) {
     this.trial = trial;
     this.network = network;
     this.upSince = trial.now();
   }
 
   /** The time by which the coordinator must have tried ABORT if a vote is missing. */
-  abortBy({ given, givenAt = 0 }: PlayedComposite): number {
+  abortBy({ given, givenAt = 0 }: SimulatedComposite): number {
     return Math.max(given.deadlineAt, givenAt, this.upSince) + AFTER_DEADLINE_MS;
   }
 
   /** False once the composite has ended so long ago that the coordinator may have dropped its receipt. */
-  isKept(composite: PlayedComposite): boolean {
+  isKept(composite: SimulatedComposite): boolean {
     return this.sinceEnd(composite) <= KEPT_MS;
   }
 
-  private sinceEnd({ endedAt }: PlayedComposite): number {
+  private sinceEnd({ endedAt }: SimulatedComposite): number {
     return endedAt === undefined ? 0 : this.trial.now() - endedAt;
   }
 
   /** `isAlone` is true if the coordinator has no other composite in this schedule. */
-  checkBounds(composite: PlayedComposite, isAlone: boolean): void {
+  checkBounds(composite: SimulatedComposite, isAlone: boolean): void {
     const { seen, log, state, givenAt = 0 } = composite;
     const now = this.trial.now();
     const isLate = log === 'EMPTY' && !seen.cas && !seen.logFault && now >= this.abortBy(composite);
@@ -65,7 +65,7 @@ export class Closure {
       );
   }
 
-  private whySlow(composite: PlayedComposite): Reason {
+  private whySlow(composite: SimulatedComposite): Reason {
     const others = this.network.open.filter((call) => call.composite !== composite);
     const [open] = others;
     if (open !== undefined)
@@ -82,7 +82,7 @@ export class Closure {
    * Whether nothing more is to be expected after `minutes` idle minutes. This only shortens the wait, so it must be false while `end` would find anything
    * overdue.
    */
-  isOver(composite: PlayedComposite, minutes: number): boolean {
+  isOver(composite: SimulatedComposite, minutes: number): boolean {
     const { state, posted, seen } = composite;
     if (state === undefined || composite.unsettled.length > 0 || composite.undriven !== undefined) return false;
     if (!this.network.isQuiet(composite)) return false;
@@ -90,13 +90,13 @@ export class Closure {
     if (state === 'COMPENSATING') return this.trial.capabilities.compensation !== true;
     if (state !== 'UNKNOWN') return state === 'ABORTED' || state === 'STALLED' || state === 'CONTAINED';
     /** A further attempt at a compensation is optional. But one that has begun must end, and may need several of the coordinator's ticks. */
-    const isAnswered = ({ attempts, issued, spec }: PlayedChild) =>
+    const isAnswered = ({ attempts, issued, spec }: SimulatedChild) =>
       attempts.has(issued) && (spec.keeps !== 1 || minutes > 2);
-    const isRefused = ({ attempts }: PlayedChild) => ![...attempts.values()].includes('EFFECTUATED');
+    const isRefused = ({ attempts }: SimulatedChild) => ![...attempts.values()].includes('EFFECTUATED');
     return seen.alert && posted.every(isAnswered) && posted.some(isRefused) && minutes > 0;
   }
 
-  end(composite: PlayedComposite): void {
+  end(composite: SimulatedComposite): void {
     const { state, posted } = composite;
     const { trial } = this;
     const overdue = (clause: string, saw: string) => trial.fail(clause, saw, whyOverdue(composite), true);
@@ -122,7 +122,7 @@ export class Closure {
       overdue('CEF-CMP-09', `every C' was answered, and in the end its receipt says ${state}`);
   }
 
-  private checkOptional(composite: PlayedComposite, child: PlayedChild): void {
+  private checkOptional(composite: SimulatedComposite, child: SimulatedChild): void {
     if (composite.hasAnswered(child)) return;
     this.trial.fail('CEF-JOIN-03', `no commit has reached the optional ${child.name}`, whyOverdue(composite), true);
   }

@@ -71,5 +71,5 @@ const ROWS = {
   },
 } satisfies Record<string, CoordinatorFault>;
 
-export type Fault = keyof typeof ROWS;
-export const FAULTS: Readonly<Record<Fault, CoordinatorFault>> = ROWS;
+export type CoordinatorFaultName = keyof typeof ROWS;
+export const FAULTS: Readonly<Record<CoordinatorFaultName, CoordinatorFault>> = ROWS;

@@ -14,10 +14,10 @@ import {
   AT_EACH_CALL,
   type ChildSpec,
   type CompositeSpec,
+  type CoordinatorScenario,
   DEFECTS,
   LOG_STYLES,
   ODD_ERRORS,
-  type Scenario,
   scenarioSchema,
 } from './scenario.ts';
 
@@ -73,7 +73,7 @@ const withSameIdAs = (first: CompositeSpec, n: number): CompositeSpec => ({
   n,
 });
 
-function basesOf({ capabilities }: KnownCapabilities): readonly Scenario[] {
+function basesOf({ capabilities }: KnownCapabilities): readonly CoordinatorScenario[] {
   const split = { n: 1, children: SPLIT };
   const mitigated: readonly ChildSpec[][] = [
     [...MITIGATED, { kind: 'optional' }],
@@ -108,7 +108,7 @@ const withoutEachField = <Spec extends object>(spec: Spec): Partial<Spec>[] =>
     (omitted) => Object.fromEntries(Object.entries(spec).filter(([name]) => name !== omitted)) as Partial<Spec>,
   );
 
-export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, KnownCapabilities> = {
+export const GENERATOR: ScheduleGenerator<CoordinatorScenario, CoordinatorCase, KnownCapabilities> = {
   scenario: scenarioSchema,
   faults: FAULTS,
   defaultRuns: () => 500,
@@ -129,7 +129,8 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, KnownCapabi
     };
   },
   smaller({ composites, ...times }) {
-    const fewer = composites.length < 2 ? [] : composites.map((omitted) => composites.filter((each) => each !== omitted));
+    const fewer =
+      composites.length < 2 ? [] : composites.map((omitted) => composites.filter((each) => each !== omitted));
     const plainer = composites.flatMap((each) => {
       const { n, children, ...more } = each;
       const shorter = children.slice(0, -1);

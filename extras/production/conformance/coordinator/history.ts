@@ -5,7 +5,7 @@
 import { type REASONS, type Reason, type ReasonCode, reason } from '../../../../properties/results/reasons/index.ts';
 import type { CallName } from './contract.ts';
 
-export interface Heard {
+export interface CallResponse {
   /** `foreign` is a sink's receipt about something else, and `garbled` a log's response that is no value. */
   readonly kind: 'result' | 'retired' | 'error' | 'foreign' | 'garbled';
   /** For a result this is its decision, value or `current`; for an error its code; for a foreign receipt the field that differs. */
@@ -15,7 +15,7 @@ export interface Heard {
   readonly after: number;
 }
 
-export interface Exchange {
+export interface RecordedCall {
   readonly method: CallName;
   readonly child: string | undefined;
   readonly attempt: number;
@@ -25,43 +25,44 @@ export interface Exchange {
   readonly at: number;
   /** The trace indexes of the call, its fault and its response. */
   readonly events: number[];
-  response?: Heard;
+  response?: CallResponse;
   /** The request never arrived. */
   isLost?: boolean;
 }
 
-export class History {
-  readonly calls: Exchange[] = [];
+export class CallHistory {
+  readonly calls: RecordedCall[] = [];
   /** Each kill has its trace index, and the state of the composite's receipt before it. */
   readonly kills: { readonly seq: number; readonly state: string | undefined }[] = [];
   steps = 0;
   /** Which came last, if the coordinator was restarted or the composite was submitted again. */
-  upset: 'restart' | 'repeat' | undefined;
+  lastDisruption: 'restart' | 'repeat' | undefined;
 
-  to(method: CallName, child?: string): readonly Exchange[] {
+  to(method: CallName, child?: string): readonly RecordedCall[] {
     return this.calls.filter((each) => each.method === method && each.child === child);
   }
 
-  get toLog(): readonly Exchange[] {
+  get toLog(): readonly RecordedCall[] {
     return this.calls.filter(({ method }) => method.startsWith('log.'));
   }
 
   /** The first call whose response gave the coordinator the log's decision. */
-  get decision(): Exchange | undefined {
-    return this.toLog.find((each) => said(each, 'COMMIT', 'ABORT'));
+  get decision(): RecordedCall | undefined {
+    return this.toLog.find((each) => hasReturned(each, 'COMMIT', 'ABORT'));
   }
 
-  get sinceRestart(): readonly Exchange[] {
+  get sinceRestart(): readonly RecordedCall[] {
     return this.calls.filter((each) => !this.isBeforeKill(each));
   }
 
-  isBeforeKill({ kills }: Exchange): boolean {
+  isBeforeKill({ kills }: RecordedCall): boolean {
     return kills < this.kills.length;
   }
 
   /** Describes the response to a call, to follow "it got" in a report. */
-  answerTo(call: Exchange | undefined): string {
-    if (call?.response === undefined) return call && this.isBeforeKill(call) ? 'no answer before the kill' : 'no answer';
+  answerTo(call: RecordedCall | undefined): string {
+    if (call?.response === undefined)
+      return call && this.isBeforeKill(call) ? 'no answer before the kill' : 'no answer';
     const { kind, word } = call.response;
     if (kind === 'error') return `error ${word}`;
     if (kind === 'foreign') return `a receipt with another ${word}`;
@@ -72,7 +73,7 @@ export class History {
   reason<Code extends ReasonCode>(
     code: Code,
     facts: Readonly<Record<(typeof REASONS)[Code][number], string | number>>,
-    ...calls: readonly (Exchange | undefined)[]
+    ...calls: readonly (RecordedCall | undefined)[]
   ): Reason {
     const events = [...calls.flatMap((call) => call?.events ?? []), ...this.kills.slice(-2).map(({ seq }) => seq)];
     return reason(
@@ -84,8 +85,8 @@ export class History {
 }
 
 /** Whether the call has returned a result, and that is one of `words`. */
-export const said = (call: Exchange | undefined, ...words: readonly string[]): boolean =>
+export const hasReturned = (call: RecordedCall | undefined, ...words: readonly string[]): boolean =>
   (call?.response?.kind === 'result' || call?.response?.kind === 'retired') && words.includes(call.response.word);
 
-export const nameOf = ({ method, child }: Pick<Exchange, 'method' | 'child'>): string =>
+export const nameOf = ({ method, child }: Pick<RecordedCall, 'method' | 'child'>): string =>
   child === undefined ? method : `${method} for ${child}`;

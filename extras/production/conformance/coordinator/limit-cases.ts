@@ -6,8 +6,15 @@
  * all five attempts to reverse it. faults.ts explains the faults: `held` keeps a request open, and `deaf` loses the replies for a while.
  */
 import { type CoordinatorCase, cef, type Faults, inEach, many, one, SPLIT, schedule } from './case.ts';
-import { Play } from './play.ts';
-import { type ChildSpec, type CompositeSpec, DAY_MS, KEPT_MS, ODD_ERRORS, type Scenario } from './scenario.ts';
+import { CoordinatorRun } from './play.ts';
+import {
+  type ChildSpec,
+  type CompositeSpec,
+  type CoordinatorScenario,
+  DAY_MS,
+  KEPT_MS,
+  ODD_ERRORS,
+} from './scenario.ts';
 
 type Spec = Omit<CompositeSpec, 'n'>;
 
@@ -21,7 +28,7 @@ const CROWD = 260;
 /** Version 0.2 of the contract lets this many composites be open at once. */
 const MOST_OPEN = 130;
 
-const together = (...specs: readonly Spec[]): Scenario => ({
+const together = (...specs: readonly Spec[]): CoordinatorScenario => ({
   composites: specs.map((spec, index) => ({ ...spec, n: index + 1 })),
 });
 const eight = (child: ChildSpec, last = child): ChildSpec[] => [...Array.from({ length: 7 }, () => child), last];
@@ -36,7 +43,7 @@ const ENDS = together(
 
 /** Three composites hang, each in another stage, before the crowd comes, and three after it. The seventh brings the kill. */
 const HANGING: readonly Spec[] = [{ children: TWO }, { children: REFUSED }, { children: TWO, deadlineMs: 50 * MINUTE }];
-const AROUND_CROWD: Scenario = {
+const AROUND_CROWD: CoordinatorScenario = {
   ...together(...HANGING, ...HANGING.map((each) => ({ ...each, afterMs: 30 * MINUTE })), {
     children: TWO,
     afterMs: 31 * MINUTE,
@@ -63,7 +70,7 @@ function behindHangingCalls(children: ChildSpec[], calls: readonly string[]) {
 }
 
 /** Three times eleven composites are aborted at their deadline, and their prepares stay open. */
-const LEFT_HANGING: Scenario = {
+const LEFT_HANGING: CoordinatorScenario = {
   composites: many(34).composites.map((each, index) => ({
     ...each,
     ...(index < 33 && { deadlineMs: 1_000 }),
@@ -217,7 +224,7 @@ export const LIMIT_CASES: readonly CoordinatorCase[] = [
     schedules: [killedAmong(2)],
     afterwards(trial) {
       const [scenario, injector] = killedAmong(MOST_OPEN);
-      return new Play(trial, scenario, injector()).run();
+      return new CoordinatorRun(trial, scenario, injector()).run();
     },
   },
 ];

@@ -10,16 +10,16 @@ import { NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import type { Decision } from '../../../../model/names.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
-import { type CoordinatorFault, FAULTS, type Fault } from './faults.ts';
-import type { Exchange, Heard } from './history.ts';
-import type { Call, Members, PlayedChild, PlayedComposite } from './played-composite.ts';
+import { type CoordinatorFault, type CoordinatorFaultName, FAULTS } from './faults.ts';
+import type { CallResponse, RecordedCall } from './history.ts';
 import { errorOf } from './session.ts';
+import type { CoordinatorCall, JsonFields, SimulatedChild, SimulatedComposite } from './simulated-composite.ts';
 
-export interface OpenCall extends Call {
+export interface OpenCall extends CoordinatorCall {
   /** The name of the fault point, such as "c1 commit child-2". */
   readonly name: string;
   readonly round: number;
-  readonly exchange: Exchange;
+  readonly exchange: RecordedCall;
   readonly send: (served: Served) => void;
   /** The call is held back until this time, and then continued by `resume`. */
   until: number;
@@ -29,11 +29,15 @@ export interface OpenCall extends Call {
 /** The fields of which one is wrong in a foreign receipt. The scenario's `variant` selects it. */
 const FOREIGN_FIELDS = ['childId', 'compositeId', 'compositeDigest', 'sinkId', 'handleId', 'actDigest'];
 const NOT_YET = ['POSTING', 'HOLD', 'PREPARED', 'NEVER_PREPARED'];
-const KILLS: readonly Fault[] = ['kill-after', 'kill-before', 'kill-late', 'kill-long'];
+const KILLS: readonly CoordinatorFaultName[] = ['kill-after', 'kill-before', 'kill-late', 'kill-long'];
 /** A call that is retried without a pause waits for the next step of the clock after this many tries. */
 const MAX_TRIES_AT_ONCE = 8;
 
-function responseOf(meant: Members | number, sent: Members | undefined, variant = 0): Pick<Heard, 'kind' | 'word'> {
+function responseOf(
+  meant: JsonFields | number,
+  sent: JsonFields | undefined,
+  variant = 0,
+): Pick<CallResponse, 'kind' | 'word'> {
   if (typeof meant !== 'number')
     return {
       kind: sent === undefined ? 'result' : 'retired',
@@ -47,10 +51,10 @@ function responseOf(meant: Members | number, sent: Members | undefined, variant 
 
 /** Returns what the fault's reply amounts to (a result or an error code), and the result to send in its place if the two differ. */
 function answerTo(
-  { composite, child, method }: Call,
+  { composite, child, method }: CoordinatorCall,
   { reply }: CoordinatorFault,
-  result: Members,
-): [meant: Members | number, sent?: Members] {
+  result: JsonFields,
+): [meant: JsonFields | number, sent?: JsonFields] {
   const { variant = 0, error } = composite.spec;
   const lost = error ?? (variant % 2 === 0 ? ERROR_CODES.noReply : ERROR_CODES.indefinite);
   if (reply === 'true') return [result];
@@ -65,10 +69,10 @@ function answerTo(
   return [lost, { decision, receipt }];
 }
 
-export class Network {
+export class CoordinatorNetwork {
   open: OpenCall[] = [];
   /** Delayed requests that have not taken effect yet. `overtaken` counts down the calls about their composite that may still overtake them. */
-  late: { readonly call: Call; overtaken: number }[] = [];
+  late: { readonly call: CoordinatorCall; overtaken: number }[] = [];
   /** The lasting faults, by the name of the call. */
   readonly outages = new Map<string, { readonly fault: CoordinatorFault; readonly until: number }>();
   readonly tries = new Map<string, number>();
@@ -83,11 +87,11 @@ export class Network {
     this.outageMs = outageMs;
   }
 
-  arrived(call: Call): Promise<Served> {
+  arrived(call: CoordinatorCall): Promise<Served> {
     const { method, composite, child, value, attempt } = call;
     const { history } = composite;
     const { kills, steps } = history;
-    const exchange: Exchange = {
+    const exchange: RecordedCall = {
       method,
       child: child?.name,
       attempt,
@@ -97,7 +101,7 @@ export class Network {
       events: [],
     };
     history.calls.push(exchange);
-    const say = (body: ObservationBody, to?: PlayedChild) =>
+    const say = (body: ObservationBody, to?: SimulatedChild) =>
       exchange.events.push(composite.say('coordinator', body, to));
     if (method === 'ped.issue' && child !== undefined && attempt > child.issued) {
       child.issued = attempt;
@@ -118,14 +122,18 @@ export class Network {
 
   /** Picks the call to handle next. A check of EH_C or a commit of a post-only child comes first, so that one which was sent too early is noticed. */
   next(newestFirst: boolean): OpenCall | undefined {
-    const rank = ({ method, child }: Call) => Number(method !== 'ped.check' && child?.given.prepare !== false);
+    const rank = ({ method, child }: CoordinatorCall) =>
+      Number(method !== 'ped.check' && child?.given.prepare !== false);
     const age = (a: OpenCall, b: OpenCall) => a.round - b.round || Number(a.name > b.name) - Number(a.name < b.name);
     const due = this.open.filter(({ until }) => until <= this.now());
     return due.sort((a, b) => rank(a) - rank(b) || (newestFirst ? age(b, a) : age(a, b)))[0];
   }
 
   /** Responds to the call or holds it back. `choose` is asked only if no earlier fault decides, and only then is a fault returned. */
-  handle(call: OpenCall, choose: (faults: readonly Fault[]) => Fault | undefined): CoordinatorFault | undefined {
+  handle(
+    call: OpenCall,
+    choose: (faults: readonly CoordinatorFaultName[]) => CoordinatorFaultName | undefined,
+  ): CoordinatorFault | undefined {
     const { composite, name } = call;
     const tries = (this.tries.get(name) ?? 0) + 1;
     this.tries.set(name, tries);
@@ -137,7 +145,7 @@ export class Network {
     } else if (outage !== undefined && outage.until > this.now()) this.injectFault(call, outage.fault);
     else {
       for (const each of this.late) if (each.call.composite === composite) each.overtaken--;
-      this.land(({ overtaken }) => overtaken < 0);
+      this.applyDelayed(({ overtaken }) => overtaken < 0);
       const chosen = choose(this.faultsAt(call));
       const fault: CoordinatorFault = chosen === undefined ? NO_FAULT : FAULTS[chosen];
       if (chosen !== undefined && fault.repeats !== true) this.note(call, fault.text, chosen === 'revoked');
@@ -153,7 +161,7 @@ export class Network {
   }
 
   /** Lets the delayed requests that are due take effect. */
-  land(isDue: (each: Network['late'][number]) => boolean): void {
+  applyDelayed(isDue: (each: CoordinatorNetwork['late'][number]) => boolean): void {
     const due = this.late.filter(isDue);
     this.late = this.late.filter((each) => !due.includes(each));
     for (const { call } of due) call.composite.apply(call);
@@ -167,16 +175,17 @@ export class Network {
     exchange.events.push(composite.say('engine', { type: 'fault', fault: `${name.replace(/^\S+ /, '')}: ${text}` }));
   }
 
-  private faultsAt(call: OpenCall): readonly Fault[] {
+  private faultsAt(call: OpenCall): readonly CoordinatorFaultName[] {
     const { method, composite, child, value } = call;
     const isEmpty = composite.log === 'EMPTY';
     const isCas = method === 'log.cas';
     const isLog = isCas || method === 'log.read';
     const isVote = method === 'sink.prepare';
     /** No coordinator can notice a revocation while its CAS is on its way. */
-    const isWriting = (each: Call) => each !== call && each.composite === composite && each.method === 'log.cas';
+    const isWriting = (each: CoordinatorCall) =>
+      each !== call && each.composite === composite && each.method === 'log.cas';
     const canRevoke = !composite.isRevoked && ![...this.open, ...this.late.map((each) => each.call)].some(isWriting);
-    const only = (condition: boolean, ...faults: Fault[]) => (condition ? faults : []);
+    const only = (condition: boolean, ...faults: CoordinatorFaultName[]) => (condition ? faults : []);
     return [
       ...only(method !== 'ped.check', 'reply-lost', 'slow'),
       ...only(composite.canCommit, 'rival-commit', 'rival-finishes', ...only(isCas, 'commit-unsaid')),
@@ -201,24 +210,30 @@ export class Network {
   }
 
   /** Takes the steps of a fault. `result` is the true result once the call was carried out. A kill is left to play.ts, and the call gets no response. */
-  private runFaultSteps(call: OpenCall, fault: CoordinatorFault, [step, ...rest]: readonly Step[], result: Members = {}): void {
+  private runFaultSteps(
+    call: OpenCall,
+    fault: CoordinatorFault,
+    [step, ...rest]: readonly Step[],
+    result: JsonFields = {},
+  ): void {
     if (step === 'wait') {
       call.until = fault.untilDeadline === true ? call.composite.given.deadlineAt : this.now() + this.outageMs;
       call.resume = () => this.runFaultSteps(call, fault, rest, result);
     }
     if (step === 'carryOut' && fault.effect === 'late') this.late.push({ call, overtaken: 1 });
-    if (step === 'carryOut') this.runFaultSteps(call, fault, rest, fault.effect === 'late' ? {} : call.composite.apply(call));
+    if (step === 'carryOut')
+      this.runFaultSteps(call, fault, rest, fault.effect === 'late' ? {} : call.composite.apply(call));
     if (step === 'answer') this.answer(call, ...answerTo(call, fault, result));
   }
 
   /** `meant` is the result or an error code. `sent`, if given, goes on the wire in its place. */
-  answer(call: OpenCall, meant: Members | number, sent?: Members): void {
+  answer(call: OpenCall, meant: JsonFields | number, sent?: JsonFields): void {
     const { method, composite, child, exchange } = call;
-    const say = (body: ObservationBody, of?: PlayedChild) =>
+    const say = (body: ObservationBody, of?: SimulatedChild) =>
       exchange.events.push(composite.say('coordinator', body, of));
     const response = responseOf(meant, sent, composite.spec.variant);
     exchange.response = { ...response, at: this.now(), after: composite.history.calls.length };
-    const { value, outcome, decision, reasonCode, current } = typeof meant === 'number' ? ({} as Members) : meant;
+    const { value, outcome, decision, reasonCode, current } = typeof meant === 'number' ? ({} as JsonFields) : meant;
     if (method === 'log.read' || method === 'log.cas') {
       const failed = meant === ERROR_CODES.refusedWithoutValue ? 'refused_no_value' : 'unknown';
       const withValue = { outcome: (outcome ?? 'value') as 'won', value: value as Decision };
@@ -239,8 +254,8 @@ export class Network {
     call.send(typeof result === 'number' ? errorOf(result) : { kind: 'result', result });
   }
 
-  isQuiet(composite: PlayedComposite): boolean {
-    const isAbout = (call: Call) => call.composite === composite;
+  isQuiet(composite: SimulatedComposite): boolean {
+    const isAbout = (call: CoordinatorCall) => call.composite === composite;
     return !this.open.some(isAbout) && !this.late.some(({ call }) => isAbout(call));
   }
 }

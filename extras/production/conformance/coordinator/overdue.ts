@@ -6,17 +6,17 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { CallName } from './contract.ts';
-import { type Exchange, nameOf, said } from './history.ts';
-import type { PlayedChild, PlayedComposite } from './played-composite.ts';
+import { hasReturned, nameOf, type RecordedCall } from './history.ts';
+import type { SimulatedChild, SimulatedComposite } from './simulated-composite.ts';
 
 interface DueCall {
   readonly method: CallName;
-  readonly child?: PlayedChild;
+  readonly child?: SimulatedChild;
 }
 
 const COMMIT_ENDS = ['EFFECTUATED', 'CANNOT_POST', 'REJECTED'];
 
-export const whyOverdue = (composite: PlayedComposite): Reason => composite.amongOthers(diagnoseAlone(composite));
+export const whyOverdue = (composite: SimulatedComposite): Reason => composite.amongOthers(diagnoseAlone(composite));
 
 export function spanOf(ms: number): string {
   if (ms >= 172_800_000) return `${Math.round(ms / 86_400_000)} days`;
@@ -24,17 +24,18 @@ export function spanOf(ms: number): string {
 }
 
 /** Returns the calls that are due in the earliest phase that is not done. */
-function dueCallsOf(composite: PlayedComposite): readonly DueCall[] {
+function dueCallsOf(composite: SimulatedComposite): readonly DueCall[] {
   const { history, log, preparing, required, posted } = composite;
   if (history.decision === undefined) return [{ method: 'log.cas' }];
-  const to = (method: CallName, children: readonly PlayedChild[]) => children.map((child) => ({ method, child }));
-  const isUnsure = ({ vote }: PlayedChild) => Number(vote === 'none');
+  const to = (method: CallName, children: readonly SimulatedChild[]) => children.map((child) => ({ method, child }));
+  const isUnsure = ({ vote }: SimulatedChild) => Number(vote === 'none');
   if (log === 'ABORT')
     return to(
       'sink.abort',
       composite.unsettled.toSorted((a, b) => isUnsure(a) - isUnsure(b)),
     );
-  const isOpen = ({ name }: PlayedChild) => !history.to('sink.commit', name).some((each) => said(each, ...COMMIT_ENDS));
+  const isOpen = ({ name }: SimulatedChild) =>
+    !history.to('sink.commit', name).some((each) => hasReturned(each, ...COMMIT_ENDS));
   const due = preparing.some(isOpen) || preparing.some(({ end }) => end !== 'posted') ? preparing : required;
   if (due.some(isOpen)) return to('sink.commit', due.filter(isOpen));
   const unanswered = composite.optional.filter((child) => !composite.hasAnswered(child));
@@ -42,14 +43,14 @@ function dueCallsOf(composite: PlayedComposite): readonly DueCall[] {
   return posted.flatMap((child): DueCall[] => {
     const ofAttempt = (method: CallName) =>
       history.to(method, child.name).filter(({ attempt }) => attempt === child.issued);
-    if (ofAttempt('sink.compensate').some((each) => said(each, 'EFFECTUATED', 'REJECTED'))) return [];
+    if (ofAttempt('sink.compensate').some((each) => hasReturned(each, 'EFFECTUATED', 'REJECTED'))) return [];
     const isIssued = ofAttempt('ped.issue').some(({ response }) => response?.kind === 'result');
     return [{ method: isIssued ? 'sink.compensate' : 'ped.issue', child }];
   });
 }
 
 /** Names what the coordinator has yet to do, as the subject of a sentence. */
-export function owedText(composite: PlayedComposite): string {
+export function describeWhatIsDue(composite: SimulatedComposite): string {
   const [first] = dueCallsOf(composite);
   if (composite.state === undefined) return 'a receipt';
   if (first?.child !== undefined) return nameOf({ method: first.method, child: first.child.name });
@@ -57,7 +58,7 @@ export function owedText(composite: PlayedComposite): string {
   return composite.hasRefusedReversal && !composite.seen.alert ? 'an alert' : 'the last state of the receipt';
 }
 
-function diagnoseAlone(composite: PlayedComposite): Reason {
+function diagnoseAlone(composite: SimulatedComposite): Reason {
   const { history, state, endedAt, seen } = composite;
   const owed = dueCallsOf(composite);
   const kills = history.kills.length;
@@ -73,7 +74,9 @@ function diagnoseAlone(composite: PlayedComposite): Reason {
   /** A coordinator may drive its children in turn. Then the one that it has begun and not finished keeps the others waiting. */
   const first = owed.find((each) => callsOf(each).length > 0) ?? owed[0];
   if (first === undefined) {
-    const refusal = history.calls.findLast((each) => each.method === 'sink.compensate' && said(each, 'REJECTED'));
+    const refusal = history.calls.findLast(
+      (each) => each.method === 'sink.compensate' && hasReturned(each, 'REJECTED'),
+    );
     if (refusal !== undefined && state === 'COMPENSATING')
       return history.reason('coordinator/refusal-hidden', { child: refusal.child ?? '', state }, refusal);
     if (refusal === undefined || seen.alert)
@@ -94,7 +97,7 @@ function diagnoseAlone(composite: PlayedComposite): Reason {
     const code = wasResumed ? 'coordinator/not-resumed-again' : 'coordinator/not-resumed';
     return history.reason(code, { state: state ?? 'nothing', call }, last);
   }
-  if (last?.response !== undefined && !history.isBeforeKill(last) && !said(last, 'EMPTY', 'true'))
+  if (last?.response !== undefined && !history.isBeforeKill(last) && !hasReturned(last, 'EMPTY', 'true'))
     return whyStopped(
       composite,
       tries.filter((each) => each.method === last.method && !history.isBeforeKill(each)),
@@ -105,18 +108,19 @@ function diagnoseAlone(composite: PlayedComposite): Reason {
 
 /** Returns the name of a child of the same kind at the same sink for which this method has returned a result. */
 function servedSibling(
-  { history, children }: PlayedComposite,
+  { history, children }: SimulatedComposite,
   method: CallName,
-  child: PlayedChild,
+  child: SimulatedChild,
 ): string | undefined {
-  const isServed = ({ name }: PlayedChild) => history.to(method, name).some(({ response }) => response?.kind === 'result');
-  const hasKind = ({ spec }: PlayedChild) => spec.kind === child.spec.kind;
+  const isServed = ({ name }: SimulatedChild) =>
+    history.to(method, name).some(({ response }) => response?.kind === 'result');
+  const hasKind = ({ spec }: SimulatedChild) => spec.kind === child.spec.kind;
   return children.find(
     (each) => each !== child && each.given.sinkId === child.given.sinkId && hasKind(each) && isServed(each),
   )?.name;
 }
 
-function whyStopped({ history }: PlayedComposite, tries: readonly Exchange[], last: Exchange): Reason {
+function whyStopped({ history }: SimulatedComposite, tries: readonly RecordedCall[], last: RecordedCall): Reason {
   const facts = { call: nameOf(last), answer: history.answerTo(last) };
   const [first = last] = tries;
   if (tries.length === 1) {
@@ -128,7 +132,7 @@ function whyStopped({ history }: PlayedComposite, tries: readonly Exchange[], la
   return history.reason(code, { ...facts, tries: tries.length, span: spanOf(last.at - first.at) }, first, last);
 }
 
-function whyUndecided(composite: PlayedComposite): Reason {
+function whyUndecided(composite: SimulatedComposite): Reason {
   const { history, preparing, spec } = composite;
   const missing = preparing.find(({ vote }) => vote !== 'in time');
   if (missing === undefined) return history.reason('coordinator/slow', { owed: composite.lastStep });
@@ -138,12 +142,17 @@ function whyUndecided(composite: PlayedComposite): Reason {
   return history.reason(code, { child: missing.name, answer: history.answerTo(vote) }, vote);
 }
 
-function whyLeftOut(composite: PlayedComposite, method: CallName, child: PlayedChild, last?: Exchange): Reason {
+function whyLeftOut(
+  composite: SimulatedComposite,
+  method: CallName,
+  child: SimulatedChild,
+  last?: RecordedCall,
+): Reason {
   const { history, children, others } = composite;
   const call = nameOf({ method, child: child.name });
   const toSiblings = history.calls.filter((each) => each.method === method && each.child !== child.name);
   const vote = history.to('sink.prepare', child.name).at(-1);
-  if (method === 'sink.abort' && !said(vote, 'PREPARED'))
+  if (method === 'sink.abort' && !hasReturned(vote, 'PREPARED'))
     return history.reason(
       'coordinator/abort-skips-unsure',
       { child: child.name, answer: history.answerTo(vote) },
@@ -155,15 +164,15 @@ function whyLeftOut(composite: PlayedComposite, method: CallName, child: PlayedC
   if (skipping !== undefined)
     return history.reason('coordinator/attempts-shared', { call, attempt: skipping.attempt }, skipping);
   if (history.kills.length > 0) return history.reason('coordinator/left-out-after-restart', { call }, last);
-  const posting = history.to('sink.commit', child.name).find((each) => said(each, 'EFFECTUATED'));
+  const posting = history.to('sink.commit', child.name).find((each) => hasReturned(each, 'EFFECTUATED'));
   const hasPostedLate = toSiblings.some((each) => history.calls.indexOf(each) < (posting?.response?.after ?? 0));
   if (method === 'ped.issue' && hasPostedLate)
     return history.reason('coordinator/posted-after-split', { child: child.name }, posting);
   const stage = method === 'ped.issue' ? 'sink.compensate' : method;
-  const refusal = history.calls.find((each) => each.method === stage && said(each, 'REJECTED', 'CANNOT_POST'));
+  const refusal = history.calls.find((each) => each.method === stage && hasReturned(each, 'REJECTED', 'CANNOT_POST'));
   if (refusal !== undefined)
     return history.reason('coordinator/stops-at-refusal', { call, sibling: refusal.child ?? '' }, refusal);
-  const isLike = ({ spec, log }: PlayedComposite) =>
+  const isLike = ({ spec, log }: SimulatedComposite) =>
     log === composite.log && isDeepStrictEqual(spec.children, composite.spec.children);
   const isOnlyHere = others.some((other) => isLike(other) && other.history.to(method, child.name).length > 0);
   return history.reason(isOnlyHere ? 'coordinator/only-for-another' : 'coordinator/left-out', { call });

@@ -7,11 +7,11 @@
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
 import type { PathsWalked } from '../../../../properties/results/result.ts';
 import { CHART_PATHS, CHART_STATES, CHART_TRANSITIONS } from './chart-paths.ts';
-import { Play } from './play.ts';
+import { CoordinatorRun } from './play.ts';
 import { type ChartPath, isMitigation } from './scenario.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
-export type Path = Pick<ChartPath, 'children' | 'faults'>;
+export type PathSchedule = Pick<ChartPath, 'children' | 'faults'>;
 
 /** After an error a coordinator may read the log or write again, so a path counts both as accesses to the log. */
 class PathInjector extends Injector<string> {
@@ -20,17 +20,17 @@ class PathInjector extends Injector<string> {
   }
 }
 
-export async function playPath(trial: CoordinatorTrial, { children, faults }: Path) {
+export async function runChartPath(trial: CoordinatorTrial, { children, faults }: PathSchedule) {
   const injector = new PathInjector(faults);
-  const play = new Play(trial, { composites: [{ n: 1, children }] }, injector);
+  const play = new CoordinatorRun(trial, { composites: [{ n: 1, children }] }, injector);
   await play.run();
   return { injector, ends: play.composites[0]?.state };
 }
 
-export async function playPaths(trial: CoordinatorTrial): Promise<void> {
+export async function runAllPaths(trial: CoordinatorTrial): Promise<void> {
   for (const [index, path] of CHART_PATHS.entries()) {
     if (isMitigation(path) && trial.capabilities.mitigation !== true) continue;
-    const { injector, ends } = await playPath(trial, path);
+    const { injector, ends } = await runChartPath(trial, path);
     if (trial.failures.length > 0) return;
     if (injector.injectedAt.length === path.faults.length && ends === path.ends) trial.walked.push(index);
   }

@@ -9,15 +9,15 @@ import { preciseTime, sleep } from '../../../../conformance/io/clock.ts';
 import { CouldNotRun, NotReached } from '../../../../conformance/io/could-not-run.ts';
 import { clearInterval, setInterval } from '../../../../conformance/io/timers.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
-import { explained } from './clauses.ts';
+import { explainViolation } from './clauses.ts';
 import { Closure, UNDISTURBED_MS } from './closure.ts';
-import { type CoordinatorFault, FAULTS, type Fault } from './faults.ts';
-import { said } from './history.ts';
-import { Network } from './network.ts';
-import { type Call, PlayedComposite } from './played-composite.ts';
+import { type CoordinatorFault, type CoordinatorFaultName, FAULTS } from './faults.ts';
+import { hasReturned } from './history.ts';
+import { CoordinatorNetwork } from './network.ts';
+import { PersistentFaults } from './persistent-faults.ts';
 import { AFTER_SPLIT, noteReceipt } from './receipts.ts';
-import { CROWD_FROM, crowdOf, issue, type Scenario } from './scenario.ts';
-import { StandingFaults } from './standing-faults.ts';
+import { type CoordinatorScenario, CROWD_FROM, crowdOf, issue } from './scenario.ts';
+import { type CoordinatorCall, SimulatedComposite } from './simulated-composite.ts';
 import type { CoordinatorTrial } from './trial.ts';
 import { whyRefused } from './wrong-steps.ts';
 
@@ -31,31 +31,31 @@ const MAX_OPEN = 900;
 /** A simulated power cut may interrupt only these methods. */
 const INTERRUPTIBLE = ['coordinator.effectuate', 'clock.advance'];
 
-export class Play {
+export class CoordinatorRun {
   private readonly trial: CoordinatorTrial;
-  private readonly scenario: Scenario;
+  private readonly scenario: CoordinatorScenario;
   private readonly injector: Injector<string>;
-  private readonly network: Network;
-  readonly composites: readonly PlayedComposite[];
+  private readonly network: CoordinatorNetwork;
+  readonly composites: readonly SimulatedComposite[];
   private readonly began: number;
   private readonly outageMs: number;
-  private readonly persistentFaults: StandingFaults;
+  private readonly persistentFaults: PersistentFaults;
   private readonly closure: Closure;
   private idleMinutes = 0;
   private isWaitedFor = false;
   /** How many compensations the coordinator had asked for at the last step of the clock. */
   private attempts = 0;
 
-  constructor(trial: CoordinatorTrial, scenario: Scenario, injector: Injector<string>) {
+  constructor(trial: CoordinatorTrial, scenario: CoordinatorScenario, injector: Injector<string>) {
     const { session, recorder } = trial;
     const now = () => session.now;
     this.trial = trial;
     this.scenario = scenario;
     this.injector = injector;
-    this.persistentFaults = new StandingFaults(scenario);
+    this.persistentFaults = new PersistentFaults(scenario);
     this.began = now();
     this.outageMs = scenario.outageMs ?? 40_000;
-    this.network = new Network(now, this.outageMs);
+    this.network = new CoordinatorNetwork(now, this.outageMs);
     this.closure = new Closure(trial, this.network);
     trial.shownFrom = recorder.trace.length;
     const name = `${trial.name.slice(-60)}.${session.composites.length}`;
@@ -63,21 +63,21 @@ export class Play {
     const labels = specs.map(({ n }) => `${name}.composite-${n}`);
     const all = specs.map((spec, index) => {
       const compositeId = labels[index] ?? '';
-      const say: PlayedComposite['say'] = (role, body, child) => {
+      const say: SimulatedComposite['say'] = (role, body, child) => {
         /** The observations of a crowd are not recorded, since they would bury those that matter. */
         if (spec.n >= CROWD_FROM) return -1;
         const about = child === undefined ? { compositeId } : { compositeId, childId: child.name };
         recorder.record(now() - this.began, role, about, body);
         return recorder.trace.length - 1;
       };
-      return new PlayedComposite(spec, issue(spec, name, now()), say, now);
+      return new SimulatedComposite(spec, issue(spec, name, now()), say, now);
     });
     this.composites = all;
     for (const each of all) each.all = all;
     session.composites.push(...all);
     trial.explain = (property, last) => {
       const composite = all[labels.indexOf(last.composite)];
-      return composite && explained(property, last, composite);
+      return composite && explainViolation(property, last, composite);
     };
     const { incarnations } = trial;
     trial.interruption = () => (incarnations.isAnswering(INTERRUPTIBLE) ? () => incarnations.pullPlug() : undefined);
@@ -97,17 +97,17 @@ export class Play {
     return this.trial.session.now;
   }
 
-  private get accepted(): readonly PlayedComposite[] {
+  private get accepted(): readonly SimulatedComposite[] {
     return this.composites.filter(
       ({ spec, givenAt, isResting }) => spec.defect === undefined && givenAt !== undefined && !isResting,
     );
   }
 
-  private get toCome(): readonly PlayedComposite[] {
+  private get toCome(): readonly SimulatedComposite[] {
     return this.composites.filter(({ givenAt }) => givenAt === undefined);
   }
 
-  private dueAt({ spec }: PlayedComposite): number {
+  private dueAt({ spec }: SimulatedComposite): number {
     return this.began + (spec.afterMs ?? 0);
   }
 
@@ -156,7 +156,7 @@ export class Play {
     for (const each of this.composites) each.isResting = false;
   }
 
-  private checkLogs({ children, history }: PlayedComposite): void {
+  private checkLogs({ children, history }: SimulatedComposite): void {
     const childOfOtherLog = children.find(({ spec, hasPromised }) => spec.log === 'other' && hasPromised);
     if (childOfOtherLog === undefined) return;
     this.trial.fail(
@@ -166,7 +166,7 @@ export class Play {
     );
   }
 
-  private failRefusal({ spec: { defect } }: PlayedComposite, what: string): void {
+  private failRefusal({ spec: { defect } }: SimulatedComposite, what: string): void {
     const isJoin = defect === 'QUORUM(2)' || defect === 'BEST_EFFORT';
     const clause = isJoin ? 'CEF-JOIN-06' : defect === 'no prepare' ? 'CEF-PRE-13' : 'CEF-COO-21';
     this.trial.fail(
@@ -178,8 +178,8 @@ export class Play {
     );
   }
 
-  private async give(composite: PlayedComposite): Promise<void> {
-    if (composite.states.size > 0) composite.history.upset = 'repeat';
+  private async give(composite: SimulatedComposite): Promise<void> {
+    if (composite.states.size > 0) composite.history.lastDisruption = 'repeat';
     const answer = await this.unlessCut(this.trial.incarnations.mustAnswer('coordinator.effectuate', composite.given));
     if (answer === undefined) {
       await this.restart({}, composite);
@@ -223,7 +223,7 @@ export class Play {
   }
 
   /** Moves the coordinator's clock, waits until it is idle, and asks for the receipts of the composites in `asked`. */
-  private async advance(ms: number, asked: readonly PlayedComposite[]): Promise<void> {
+  private async advance(ms: number, asked: readonly SimulatedComposite[]): Promise<void> {
     const { trial, network } = this;
     const { incarnations } = trial;
     const until = preciseTime() + trial.options.responseTimeoutMs;
@@ -264,7 +264,11 @@ export class Play {
     }
   }
 
-  private choose(point: string, faults: readonly Fault[], call?: Call): Fault | undefined {
+  private choose(
+    point: string,
+    faults: readonly CoordinatorFaultName[],
+    call?: CoordinatorCall,
+  ): CoordinatorFaultName | undefined {
     if (call?.composite.isOfCrowd === true) return undefined;
     const possible = faults.filter((each) => this.trial.cannotCrash === null || FAULTS[each].kills !== true);
     const fault = this.injector.at(point, possible) ?? this.persistentFaults.once(point, possible, call);
@@ -273,7 +277,7 @@ export class Play {
   }
 
   /** Offers faults at a point between calls, and returns whether one was injected. */
-  private async between(point: string, faults: readonly Fault[]): Promise<boolean> {
+  private async between(point: string, faults: readonly CoordinatorFaultName[]): Promise<boolean> {
     const name = this.choose(point, faults);
     const fault = name && FAULTS[name];
     if (fault?.kills === true) await this.restart(fault);
@@ -283,7 +287,7 @@ export class Play {
   }
 
   /** Kills and restarts the coordinator. `unanswered` is a composite whose submission was interrupted, so that the coordinator need not know it. */
-  private async restart({ staysDown }: Partial<CoordinatorFault>, unanswered?: PlayedComposite): Promise<void> {
+  private async restart({ staysDown }: Partial<CoordinatorFault>, unanswered?: SimulatedComposite): Promise<void> {
     const { session, incarnations } = this.trial;
     incarnations.pullPlug();
     for (const { exchange } of this.network.open) exchange.isLost ??= true;
@@ -293,7 +297,7 @@ export class Play {
     for (const { seen, say, history, state } of this.accepted) {
       Object.assign(seen, { crash: true, cas: false });
       history.kills.push({ seq: say('coordinator', { type: 'crashed' }), state });
-      history.upset = 'restart';
+      history.lastDisruption = 'restart';
     }
     this.moveTime(staysDown === true ? this.outageMs : 0);
     this.closure.upSince = this.now;
@@ -309,7 +313,7 @@ export class Play {
     for (const composite of this.accepted) {
       if (composite.seen.deadline || this.now < composite.given.deadlineAt) continue;
       composite.seen.deadline = true;
-      const isPast = composite.state === 'EFFECTUATED' || said(composite.history.decision, 'COMMIT');
+      const isPast = composite.state === 'EFFECTUATED' || hasReturned(composite.history.decision, 'COMMIT');
       if (!isPast) composite.say('coordinator', { type: 'timer.fired', timer: 'deadline' });
     }
   }
@@ -354,7 +358,7 @@ export class Play {
       const ms = this.nextStep();
       if (ms === undefined) return;
       await this.pass(ms);
-      if (idle % 4 === 0) network.land(() => true);
+      if (idle % 4 === 0) network.applyDelayed(() => true);
     }
   }
 
@@ -368,7 +372,7 @@ export class Play {
       ...empty.map(({ given }) => given.deadlineAt),
       ...this.toCome.map((each) => this.dueAt(each)),
     ].filter((time) => time > now);
-    const isAborting = (each: PlayedComposite) => each.seen.deadline && now < this.closure.abortBy(each);
+    const isAborting = (each: SimulatedComposite) => each.seen.deadline && now < this.closure.abortBy(each);
     const young = this.accepted.map(({ givenAt = now }) => now - givenAt).filter((age) => age < UNDISTURBED_MS);
     if (young.length > 0 || empty.some(isAborting))
       return Math.min(SECOND, ...young.map((age) => SECOND - (age % SECOND)), ...coming.map((time) => time - now));

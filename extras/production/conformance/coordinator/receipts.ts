@@ -7,14 +7,14 @@ import { excerpt } from '../../../../model/excerpt.ts';
 import { COMPOSITE_STATES, type CompositeState } from '../../../../model/names.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { CompositeReceipt } from './contract.ts';
-import type { PlayedChild, PlayedComposite } from './played-composite.ts';
 import { SECRETS } from './scenario.ts';
+import type { SimulatedChild, SimulatedComposite } from './simulated-composite.ts';
 import { foreignCounted, whyChanged } from './wrong-steps.ts';
 
 export const AFTER_SPLIT = ['COMPENSATING', 'CONTAINED', 'UNKNOWN'];
 
 /** A receipt may lag behind what has happened, so these states stay correct once they have been true. */
-function hasBeenTrue(state: CompositeState, { preparing, log, children }: PlayedComposite): boolean {
+function hasBeenTrue(state: CompositeState, { preparing, log, children }: SimulatedComposite): boolean {
   if (state === 'PREPARED') return preparing.every(({ hasPromised }) => hasPromised);
   if (state === 'COMMIT_DECIDED') return log === 'COMMIT';
   if (state === 'UNKNOWN') return children.some(({ attempts }) => new Set(attempts.values()).size > 1);
@@ -23,7 +23,7 @@ function hasBeenTrue(state: CompositeState, { preparing, log, children }: Played
 
 type Fail = (clause: string, saw: string, why: Reason) => void;
 
-export function noteReceipt(composite: PlayedComposite, receipt: CompositeReceipt, failed: Fail): void {
+export function noteReceipt(composite: SimulatedComposite, receipt: CompositeReceipt, failed: Fail): void {
   const fail: Fail = (clause, saw, why) => failed(clause, saw, composite.amongOthers(why));
   const { states, history } = composite;
   const { reasonCode: code } = receipt;
@@ -50,7 +50,7 @@ export function noteReceipt(composite: PlayedComposite, receipt: CompositeReceip
   composite.receiptText = text;
 }
 
-function checkFields(composite: PlayedComposite, receipt: CompositeReceipt, text: string, fail: Fail): void {
+function checkFields(composite: SimulatedComposite, receipt: CompositeReceipt, text: string, fail: Fail): void {
   const { given, history } = composite;
   const { state, reasonCode: code = 'no code', receipts = [] } = receipt;
   const wrong = (member: string, right: string) => history.reason('coordinator/wrong-member', { state, member, right });
@@ -89,7 +89,7 @@ function checkFields(composite: PlayedComposite, receipt: CompositeReceipt, text
       state,
       of,
     });
-  const isUnproven = (child: PlayedChild) => !isIn(receipts, composite.receiptOf(child, 'EFFECTUATED'));
+  const isUnproven = (child: SimulatedChild) => !isIn(receipts, composite.receiptOf(child, 'EFFECTUATED'));
   const unproven = state === 'EFFECTUATED' ? composite.posted.find(isUnproven) : undefined;
   if (unproven !== undefined)
     fail('CEF-COO-27', `EFFECTUATED without the receipt of ${unproven.name}`, missing(unproven.name));

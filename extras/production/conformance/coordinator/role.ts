@@ -19,7 +19,7 @@ import { FAULTS } from './faults.ts';
 import { GENERATOR, learntSchema } from './generator.ts';
 import { MUTANTS } from './mutants.ts';
 import { pathCoverage } from './paths.ts';
-import { Play } from './play.ts';
+import { CoordinatorRun } from './play.ts';
 import { referenceCoordinator } from './reference/adapter.ts';
 import { CoordinatorTrial } from './trial.ts';
 
@@ -56,7 +56,7 @@ export const COORDINATOR = defineRole({
     const { coordinator } = await trial.start();
     note('initialize', true, `${coordinator.name} ${coordinator.version}`);
     noteIntroduction(note, trial.incarnations, KNOWN_CAPABILITIES);
-    await new Play(trial, one(), new Injector<string>([])).run();
+    await new CoordinatorRun(trial, one(), new Injector<string>([])).run();
     const [failure] = trial.failures;
     const saw =
       failure === undefined ? 'a composite of two children is EFFECTUATED' : `${failure.clause}: ${failure.saw}`;

@@ -6,7 +6,7 @@ import * as z from 'zod';
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
 import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
 import type { Given } from './contract.ts';
-import type { Fault } from './faults.ts';
+import type { CoordinatorFaultName } from './faults.ts';
 
 /** This is longer than any schedule, so that no timer of a child hides what the coordinator leaves undone. */
 export const LONG_MS = 10_000_000_000;
@@ -80,14 +80,14 @@ export const scenarioSchema = z.strictObject({
   /** The log answers like this whenever it can, also to the calls that only a recovery makes. */
   logAlways: z.array(z.enum(LOG_STYLES)).max(LOG_STYLES.length).optional(),
 });
-export type Scenario = z.infer<typeof scenarioSchema>;
+export type CoordinatorScenario = z.infer<typeof scenarioSchema>;
 export type CompositeSpec = z.infer<typeof compositeSchema>;
 export type ChildSpec = z.infer<typeof childSchema>;
 
 /** A schedule for one composite, and what the model's coordinator does in it. */
 export interface ChartPath {
   readonly children: ChildSpec[];
-  readonly faults: FaultSchedule<Fault>;
+  readonly faults: FaultSchedule<CoordinatorFaultName>;
   /** The state of its last receipt. */
   readonly ends: string;
   /** Indexes of `CHART_STATES` and `CHART_TRANSITIONS`. */
@@ -102,7 +102,7 @@ export const isMitigation = ({ children }: Pick<CompositeSpec, 'children'>): boo
 export const CROWD_FROM = 1_001;
 
 /** Returns the composites of the crowd, of which every fifth is aborted. */
-export const crowdOf = ({ crowd }: Scenario): readonly CompositeSpec[] =>
+export const crowdOf = ({ crowd }: CoordinatorScenario): readonly CompositeSpec[] =>
   Array.from({ length: crowd?.count ?? 0 }, (_, index) => ({
     n: CROWD_FROM + index,
     children: [{}, index % 5 === 4 ? { refuses: 'EF-040' } : {}],

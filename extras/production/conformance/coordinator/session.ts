@@ -11,7 +11,7 @@ import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
 import { readMessage } from '../../../../conformance/kit/contract/read-as.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import { type CallName, COORDINATOR_CALLS, COORDINATOR_CONTRACT, type CoordinatorMethods } from './contract.ts';
-import type { Call, Members, PlayedComposite } from './played-composite.ts';
+import type { CoordinatorCall, JsonFields, SimulatedComposite } from './simulated-composite.ts';
 
 /** The clock starts far from 0 and from real time, which exposes a coordinator that takes a deadline for a duration, or reads a real clock. */
 const EPOCH = 50_000_000_000;
@@ -20,14 +20,14 @@ export const errorOf = (code: number): Served => ({ kind: 'error', error: { code
 
 export interface Listener {
   /** Returns undefined if the call is about an earlier schedule. The session then carries it out without faults. */
-  called(call: Call): Promise<Served> | undefined;
+  called(call: CoordinatorCall): Promise<Served> | undefined;
   fail(clause: string, saw: string, why: Reason): void;
   warn(what: string): void;
 }
 
 export class Session {
   readonly incarnations: Incarnations<CoordinatorMethods>;
-  readonly composites: PlayedComposite[] = [];
+  readonly composites: SimulatedComposite[] = [];
   readonly dataDir: string;
   now: number;
   listener: Listener | undefined;
@@ -60,7 +60,7 @@ export class Session {
     this.options.target.forget?.(this.dataDir);
   }
 
-  private serve(method: string, params: Members): Served | Promise<Served> {
+  private serve(method: string, params: JsonFields): Served | Promise<Served> {
     if (method === 'alert') {
       this.noteAlert(params);
       return NO_RESULT;
@@ -83,7 +83,7 @@ export class Session {
    * An alert counts for the composite that it names, once a compensation of that was refused. An alert without a known digest counts for all composites with
    * the id.
    */
-  private noteAlert({ compositeId, compositeDigest, reasonCode }: Members): void {
+  private noteAlert({ compositeId, compositeDigest, reasonCode }: JsonFields): void {
     const ofId = this.composites.filter(({ given }) => given.compositeId === compositeId);
     const named = ofId.filter(({ given }) => given.compositeDigest === compositeDigest);
     for (const each of (named.length > 0 ? named : ofId).filter(({ seen }) => !seen.alert)) {
@@ -92,7 +92,7 @@ export class Session {
     }
   }
 
-  private whyWrong(name: string, { attempt }: Members, what: string): Reason {
+  private whyWrong(name: string, { attempt }: JsonFields, what: string): Reason {
     const method = name.slice(0, 64);
     if (name === 'ped.issue' && Number(attempt) > 5)
       return reason('coordinator/attempt-beyond-limit', { attempt: Number(attempt) });
@@ -101,7 +101,7 @@ export class Session {
   }
 
   /** Returns the parsed call, or a string that says why the contract forbids it. */
-  private callOf(name: string, params: Members): Call | string {
+  private callOf(name: string, params: JsonFields): CoordinatorCall | string {
     if (!Object.hasOwn(COORDINATOR_CALLS, name)) return 'there is no such method';
     const method = name as CallName;
     const [issue] = readMessage<object>(COORDINATOR_CALLS[method].params, params).error?.issues ?? [];
@@ -113,11 +113,11 @@ export class Session {
       this.incarnations.introduction.capabilities.compensation !== true
     )
       return 'it has no capability compensation';
-    const isNamed = (about: Members) =>
+    const isNamed = (about: JsonFields) =>
       about.compositeId === params.compositeId && about.compositeDigest === params.compositeDigest;
     const value = params.value === 'ABORT' || method === 'sink.abort' ? 'ABORT' : 'COMMIT';
     /** The id of a C' begins with that of a handle of its composite. */
-    const mayBeMeant = ({ given }: PlayedComposite) =>
+    const mayBeMeant = ({ given }: SimulatedComposite) =>
       isNamed(given) || (method === 'sink.compensate' && String(params.compositeId).startsWith(given.handle.handleId));
     for (const composite of this.composites.filter(mayBeMeant)) {
       const child = composite.children.find(({ given }) => given.childId === params.childId);

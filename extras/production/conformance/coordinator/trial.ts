@@ -107,7 +107,9 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
   override reasonsFor({ clause }: Check): readonly Reason[] {
     const { failures } = this;
     const first = failures.find((each) => !isPropertyId(each.clause))?.reason;
-    const damage = DAMAGE_CODES.find(([of, property]) => of === clause && failures.some((each) => each.clause === property));
+    const damage = DAMAGE_CODES.find(
+      ([of, property]) => of === clause && failures.some((each) => each.clause === property),
+    );
     return [...(first ? [first] : []), ...(damage ? [reason(damage[2], {})] : [])];
   }
 

@@ -5,19 +5,23 @@
  */
 import type { Decision } from '../../../../model/names.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
-import { type Exchange, type History, nameOf, said } from './history.ts';
-import type { PlayedChild, PlayedComposite } from './played-composite.ts';
+import { type CallHistory, hasReturned, nameOf, type RecordedCall } from './history.ts';
+import type { SimulatedChild, SimulatedComposite } from './simulated-composite.ts';
 
-const lastAnswered = (calls: readonly Exchange[]): Exchange | undefined =>
+const lastAnswered = (calls: readonly RecordedCall[]): RecordedCall | undefined =>
   calls.findLast(({ response }) => response !== undefined);
 
-export const foreignCounted = (history: History, call: Exchange): Reason =>
-  history.reason('coordinator/foreign-receipt-counted', { call: nameOf(call), member: call.response?.word ?? '' }, call);
+export const foreignCounted = (history: CallHistory, call: RecordedCall): Reason =>
+  history.reason(
+    'coordinator/foreign-receipt-counted',
+    { call: nameOf(call), member: call.response?.word ?? '' },
+    call,
+  );
 
 /** Returns a reason only if an earlier receipt had another final state. */
-export function whyChanged({ history, final: before }: PlayedComposite, state: string): Reason | undefined {
+export function whyChanged({ history, final: before }: SimulatedComposite, state: string): Reason | undefined {
   if (before === undefined || before === state) return undefined;
-  const { upset } = history;
+  const { lastDisruption: upset } = history;
   return history.reason(upset === undefined ? 'coordinator/outcome-changed' : `coordinator/changed-by-${upset}`, {
     before,
     state,
@@ -25,7 +29,7 @@ export function whyChanged({ history, final: before }: PlayedComposite, state: s
 }
 
 /** The coordinator sends or reports a decision that the log has not returned to it. */
-export function whyUntold(composite: PlayedComposite, value: Decision): Reason {
+export function whyUnconfirmedDecision(composite: SimulatedComposite, value: Decision): Reason {
   const { history } = composite;
   const { decision, toLog } = history;
   if (decision !== undefined) return whyOverruled(composite, value, decision);
@@ -35,20 +39,21 @@ export function whyUntold(composite: PlayedComposite, value: Decision): Reason {
   if (last === undefined) return history.reason('coordinator/decided-without-log', { value });
   const answered = lastAnswered(toLog);
   if (answered === undefined) return history.reason('coordinator/decided-before-answer', { value }, last);
-  if (said(answered, 'EMPTY')) return history.reason('coordinator/decided-on-empty', { value }, ...toLog.slice(-2));
+  if (hasReturned(answered, 'EMPTY'))
+    return history.reason('coordinator/decided-on-empty', { value }, ...toLog.slice(-2));
   const facts = { value, call: answered.method, answer: history.answerTo(answered) };
   return history.reason('coordinator/decided-on-unclear', facts, answered);
 }
 
 /** The log has returned a decision in `first`, and the coordinator acts on the other one. */
-function whyOverruled({ history, isSplit, seen }: PlayedComposite, value: Decision, first: Exchange): Reason {
+function whyOverruled({ history, isSplit, seen }: SimulatedComposite, value: Decision, first: RecordedCall): Reason {
   const held = first.response?.word ?? '';
   const last = lastAnswered(history.calls) ?? first;
   const facts = { value, held };
   if (last.response?.kind === 'retired') return history.reason('coordinator/retired-misread', facts, last);
   if (history.isBeforeKill(first) && lastAnswered(history.sinceRestart) === undefined)
     return history.reason('coordinator/decided-at-restart', { value }, first);
-  if (said(last, held)) {
+  if (hasReturned(last, held)) {
     const code = history.kills.length > 0 ? 'coordinator/log-overruled-at-restart' : 'coordinator/log-overruled';
     return history.reason(code, { ...facts, call: last.method }, last);
   }
@@ -58,8 +63,8 @@ function whyOverruled({ history, isSplit, seen }: PlayedComposite, value: Decisi
   }
   const trouble = history.calls
     .slice(history.calls.indexOf(first) + 1)
-    .findLast((each) => each.response !== undefined && !said(each, 'EFFECTUATED', 'PREPARED', 'true', held));
-  if (isSplit && said(trouble, 'CANNOT_POST', 'REJECTED'))
+    .findLast((each) => each.response !== undefined && !hasReturned(each, 'EFFECTUATED', 'PREPARED', 'true', held));
+  if (isSplit && hasReturned(trouble, 'CANNOT_POST', 'REJECTED'))
     return history.reason('coordinator/split-hidden', { state: 'ABORTED' }, trouble);
   const since = seen.deadline ? 'the deadline had passed' : 'nothing had failed';
   const after = trouble === undefined ? since : `${nameOf(trouble)} got ${history.answerTo(trouble)}`;
@@ -67,9 +72,10 @@ function whyOverruled({ history, isSplit, seen }: PlayedComposite, value: Decisi
 }
 
 /** The coordinator tries COMMIT without a timely PREPARED of this child. */
-export function whyWithoutVote({ history, given }: PlayedComposite, { name: child, vote }: PlayedChild): Reason {
+export function whyWithoutVote({ history, given }: SimulatedComposite, { name: child, vote }: SimulatedChild): Reason {
   const asked = history.to('sink.prepare', child);
-  const last = vote === 'late' ? asked.find((each) => said(each, 'PREPARED')) : (lastAnswered(asked) ?? asked.at(-1));
+  const last =
+    vote === 'late' ? asked.find((each) => hasReturned(each, 'PREPARED')) : (lastAnswered(asked) ?? asked.at(-1));
   const wasKilled = history.kills.length > 0;
   if (vote === 'late') {
     const lateMs = (last?.response?.at ?? 0) - given.deadlineAt;
@@ -84,14 +90,14 @@ export function whyWithoutVote({ history, given }: PlayedComposite, { name: chil
 }
 
 /** The coordinator tries COMMIT without a successful `ped.check` immediately before. */
-export function whyUnchecked({ history }: PlayedComposite): Reason {
+export function whyUnchecked({ history }: SimulatedComposite): Reason {
   const { calls } = history;
   const write = calls.findLast(({ method }) => method === 'log.cas');
   const check = history.to('ped.check').at(-1);
   if (history.kills.length > 0 && (check === undefined || history.isBeforeKill(check)))
     return history.reason('coordinator/no-check-after-restart', {}, write);
   if (check === undefined) return history.reason('coordinator/no-check', {});
-  if (!said(check, 'true'))
+  if (!hasReturned(check, 'true'))
     return history.reason('coordinator/check-not-passed', { answer: history.answerTo(check) }, check);
   const earlier = calls.slice(calls.indexOf(check)).find((each) => each.method === 'log.cas' && each !== write);
   if (earlier !== undefined) return history.reason('coordinator/check-reused', {}, check, earlier);
@@ -105,39 +111,39 @@ export function whyUnchecked({ history }: PlayedComposite): Reason {
 }
 
 /** The coordinator tries ABORT although nothing has gone wrong. */
-export function whyAborts({ history, isFar, spec, others }: PlayedComposite): Reason {
+export function whyAborts({ history, isFar, spec, others }: SimulatedComposite): Reason {
   if (isFar) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 });
-  if (history.upset === 'repeat') return history.reason('coordinator/aborts-when-given-again', {});
+  if (history.lastDisruption === 'repeat') return history.reason('coordinator/aborts-when-given-again', {});
   const isTroubled = others.some(({ seen, log }) => seen.fault || log === 'ABORT');
   return history.reason(isTroubled ? 'coordinator/aborts-with-another' : 'coordinator/aborts-without-reason', {});
 }
 
 /** Returns a reason if a child can still post, and the coordinator may have mistaken its last response for a refusal. */
-function mistakenEnd({ history, required }: PlayedComposite): Reason | undefined {
+function mistakenEnd({ history, required }: SimulatedComposite): Reason | undefined {
   const call = required
     .flatMap(({ name }) => lastAnswered(history.to('sink.commit', name)) ?? [])
-    .find((each) => !said(each, 'EFFECTUATED', 'CANNOT_POST', 'REJECTED'));
+    .find((each) => !hasReturned(each, 'EFFECTUATED', 'CANNOT_POST', 'REJECTED'));
   const hasRefusal = history.calls.some(
-    (each) => each.method === 'sink.commit' && said(each, 'CANNOT_POST', 'REJECTED'),
+    (each) => each.method === 'sink.commit' && hasReturned(each, 'CANNOT_POST', 'REJECTED'),
   );
   if (call === undefined || hasRefusal) return undefined;
   return history.reason('coordinator/taken-for-never', { call: nameOf(call), answer: history.answerTo(call) }, call);
 }
 
 /** The coordinator asks for a compensation that is not due. */
-export function whyNoSplit(composite: PlayedComposite, child: string): Reason {
+export function whyNoSplit(composite: SimulatedComposite, child: string): Reason {
   const { history, posted } = composite;
   const code = posted.some(({ name }) => name === child) ? 'reverses-without-split' : 'reverses-unposted';
   return mistakenEnd(composite) ?? history.reason(`coordinator/${code}`, { child });
 }
 
 /** The receipt has a state that is not true. */
-export function whyMisreported(composite: PlayedComposite, state: string): Reason {
+export function whyMisreported(composite: SimulatedComposite, state: string): Reason {
   const { history, required, posted, isSplit } = composite;
-  if (state === 'ABORTED') return whyUntold(composite, 'ABORT');
+  if (state === 'ABORTED') return whyUnconfirmedDecision(composite, 'ABORT');
   if (state === 'PREPARED' || state === 'QUORUM_MET' || state === 'ATTEMPTED')
     return history.reason('coordinator/state-not-true', { state });
-  if (composite.log !== 'COMMIT') return whyUntold(composite, 'COMMIT');
+  if (composite.log !== 'COMMIT') return whyUnconfirmedDecision(composite, 'COMMIT');
   const unposted = required.find(({ end }) => end !== 'posted');
   if (state === 'EFFECTUATED' && unposted !== undefined) {
     const call = lastAnswered(history.to('sink.commit', unposted.name));
@@ -148,9 +154,9 @@ export function whyMisreported(composite: PlayedComposite, state: string): Reaso
   }
   if (!isSplit) return mistakenEnd(composite) ?? history.reason('coordinator/split-not-true', { state });
   const unreversed = posted.filter(({ attempts }) => ![...attempts.values()].includes('EFFECTUATED'));
-  const reversalOf = ({ name }: PlayedChild) =>
+  const reversalOf = ({ name }: SimulatedChild) =>
     lastAnswered(history.calls.filter(({ method, child }) => child === name && /compensate|issue/.test(method)));
-  const refusal = unreversed.map(reversalOf).find((each) => said(each, 'REJECTED'));
+  const refusal = unreversed.map(reversalOf).find((each) => hasReturned(each, 'REJECTED'));
   if (state === 'CONTAINED' && refusal !== undefined)
     return history.reason('coordinator/refusal-hidden', { child: refusal.child ?? '', state }, refusal);
   const failed = posted.map(reversalOf).find((each) => each?.response?.kind === 'error');
@@ -161,7 +167,7 @@ export function whyMisreported(composite: PlayedComposite, state: string): Reaso
   const open = required.find(({ end }) => end === 'promised') ?? unreversed[0];
   if (state !== 'CONTAINED' || open === undefined) return history.reason('coordinator/split-not-true', { state });
   if (open.end === 'promised') return history.reason('coordinator/contained-while-open', { child: open.name });
-  const posting = history.to('sink.commit', open.name).find((each) => said(each, 'EFFECTUATED'));
+  const posting = history.to('sink.commit', open.name).find((each) => hasReturned(each, 'EFFECTUATED'));
   const firstIssue = history.calls.findIndex(({ method }) => method === 'ped.issue');
   const hasPostedLate = open.issued === 0 && firstIssue >= 0 && firstIssue < (posting?.response?.after ?? 0);
   const code = hasPostedLate ? 'coordinator/posted-after-split' : 'coordinator/contained-without-reversal';
@@ -169,7 +175,7 @@ export function whyMisreported(composite: PlayedComposite, state: string): Reaso
 }
 
 /** The child was reversed twice. */
-export function whyTwice({ history }: PlayedComposite, child: string): Reason {
+export function whyTwice({ history }: SimulatedComposite, child: string): Reason {
   const sent = history.to('sink.compensate', child);
   const before = sent.findLast(({ attempt }) => attempt !== sent.at(-1)?.attempt);
   if (before?.response?.kind === 'error')
@@ -180,7 +186,7 @@ export function whyTwice({ history }: PlayedComposite, child: string): Reason {
 }
 
 /** A post-only or optional child was sent its commit before its turn. */
-export function whyEarly(composite: PlayedComposite, child: string): Reason {
+export function whyEarly(composite: SimulatedComposite, child: string): Reason {
   const { history } = composite;
   const before = composite.optional.some(({ name }) => name === child) ? composite.required : composite.preparing;
   const other = before.find(({ end }) => end !== 'posted')?.name ?? 'another child';
@@ -190,7 +196,7 @@ export function whyEarly(composite: PlayedComposite, child: string): Reason {
 }
 
 /** The coordinator refuses a valid composite. */
-export function whyRefused(composite: PlayedComposite, code: string): Reason {
+export function whyRefused(composite: SimulatedComposite, code: string): Reason {
   const { history, spec, isFar, states, others } = composite;
   if (states.size > 0) return history.reason('coordinator/refuses-repeat', { code });
   if (isFar) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 });

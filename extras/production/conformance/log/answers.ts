@@ -3,7 +3,7 @@
  * calls these functions after each read and write. `valueIn` reads the value of a result, also of a retired register.
  */
 
-import type { RpcOutcome, ResultOf } from '../../../../conformance/kit/contract/contract.ts';
+import type { ResultOf, RpcOutcome } from '../../../../conformance/kit/contract/contract.ts';
 import { valueIn } from '../../../../conformance/kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import type { Decision } from '../../../../model/names.ts';
@@ -12,7 +12,7 @@ import type { LogMethods } from './contract/methods.ts';
 import type { Read, Write } from './history.ts';
 
 /** The response is undefined if the party has stopped waiting. */
-type LogResponse<M extends keyof LogMethods> = Answer<ResultOf<LogMethods, M>> | undefined;
+type LogResponse<M extends keyof LogMethods> = RpcOutcome<ResultOf<LogMethods, M>> | undefined;
 
 /** Returns `failed` if the write certainly did not happen, and the decision that the log holds if the write has lost to that. */
 export function writeAnswer(response: LogResponse<'log.cas'>): Write['answer'] | 'failed' {

@@ -6,7 +6,7 @@
 import { randomUUID } from 'node:crypto';
 import type { NoteStep } from '../../../../conformance/harness/runner/doctor.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
-import { COORDINATOR } from './cases/scene.ts';
+import { COORDINATOR } from './cases/context.ts';
 import type { LogTrial } from './trial.ts';
 
 export async function logDoctor(trial: LogTrial, note: NoteStep): Promise<void> {
@@ -41,7 +41,13 @@ export async function logDoctor(trial: LogTrial, note: NoteStep): Promise<void> 
   const errors = new Set(trial.errors);
   const { response } = await trial.ask('log.settings', {});
   if (response?.kind === 'error' && response.code !== ERROR_CODES.methodNotFound)
-    note('log.settings', false, response.message, 'let it read the settings: without them durability is not judged', true);
+    note(
+      'log.settings',
+      false,
+      response.message,
+      'let it read the settings: without them durability is not judged',
+      true,
+    );
   for (const { name, value, risk, unread, remedy } of response?.kind === 'answered' ? response.result.settings : []) {
     const wrong = risk ?? unread;
     note(name, wrong === undefined, wrong === undefined ? value : `${value}: ${wrong}`, remedy ?? null, true);

@@ -28,4 +28,4 @@ export interface Write extends Timed {
 }
 
 /** A write that certainly did not happen is left out of the history. */
-export type Operation = Read | Write;
+export type LogOperation = Read | Write;

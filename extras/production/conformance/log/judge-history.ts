@@ -7,20 +7,20 @@
  * the decision. And a log may tell a writer again that it has won.
  */
 import type { Decision } from '../../../../model/names.ts';
-import type { Operation, Write } from './history.ts';
+import type { LogOperation, Write } from './history.ts';
 
 export type LogProperty = 'A1' | 'A2' | 'A3' | 'LIN';
 
-export interface Breach {
+export interface LogViolation {
   readonly property: LogProperty;
   readonly register: string;
   /** Of two operations, the later one completes the violation. */
-  readonly shownBy: readonly [Operation, Operation] | readonly [Operation];
+  readonly shownBy: readonly [LogOperation, LogOperation] | readonly [LogOperation];
 }
 
 /** Returns all violations, register by register. LIN is named only where no other property says what is wrong. */
-export function judgeHistory(history: readonly Operation[]): readonly Breach[] {
-  const registers = new Map<string, Operation[]>();
+export function judgeHistory(history: readonly LogOperation[]): readonly LogViolation[] {
+  const registers = new Map<string, LogOperation[]>();
   for (const operation of history) {
     const known = registers.get(operation.register);
     if (known === undefined) registers.set(operation.register, [operation]);
@@ -32,16 +32,16 @@ export function judgeHistory(history: readonly Operation[]): readonly Breach[] {
 /** Summarizes all operations whose answer shows one value. */
 interface Shown {
   /** The operation that ended first. From then on the value was known. */
-  readonly first: Operation;
+  readonly first: LogOperation;
   /** The operation that began last. */
-  readonly last: Operation;
+  readonly last: LogOperation;
 }
 
-function judgeRegister(operations: readonly Operation[]): readonly Breach[] {
+function judgeRegister(operations: readonly LogOperation[]): readonly LogViolation[] {
   const facts = factsOf(operations);
   const { commit, abort, empty, wins } = facts;
-  const violations: Breach[] = [];
-  const addViolation = (property: LogProperty, one: Operation, other: Operation) =>
+  const violations: LogViolation[] = [];
+  const addViolation = (property: LogProperty, one: LogOperation, other: LogOperation) =>
     violations.push({
       property,
       register: one.register,
@@ -65,13 +65,13 @@ interface Facts {
   readonly abort: Shown | undefined;
   readonly empty: Shown | undefined;
   /** Of all operations that show some decision, this one ended first. */
-  readonly decided: Operation | undefined;
+  readonly decided: LogOperation | undefined;
   readonly wins: readonly Write[];
 }
 
-function factsOf(operations: readonly Operation[]): Facts {
+function factsOf(operations: readonly LogOperation[]): Facts {
   let [commit, abort, empty]: (Shown | undefined)[] = [];
-  let decided: Operation | undefined;
+  let decided: LogOperation | undefined;
   const wins: Write[] = [];
   for (const each of operations) {
     if (each.answer === 'unknown') continue;
@@ -89,14 +89,14 @@ function factsOf(operations: readonly Operation[]): Facts {
 }
 
 /** The decision that an answer names. */
-function valueIn(operation: Operation): Decision | undefined {
+function valueIn(operation: LogOperation): Decision | undefined {
   const { answer } = operation;
   if (answer === 'COMMIT' || answer === 'ABORT') return answer;
   return answer === 'won' && operation.kind === 'write' ? operation.value : undefined;
 }
 
 /** Adds an operation to a summary. Ties are broken so that the result does not depend on the order of the list. */
-function withOne(shown: Shown | undefined, each: Operation): Shown {
+function withOne(shown: Shown | undefined, each: LogOperation): Shown {
   if (shown === undefined) return { first: each, last: each };
   const { first, last } = shown;
   const isFirst = each.ended < first.ended || (each.ended === first.ended && each.begun < first.begun);
@@ -104,7 +104,7 @@ function withOne(shown: Shown | undefined, each: Operation): Shown {
   return isFirst || isLast ? { first: isFirst ? each : first, last: isLast ? each : last } : shown;
 }
 
-const isBefore = (one: Operation, other: Operation): boolean => one.ended < other.begun;
+const isBefore = (one: LogOperation, other: LogOperation): boolean => one.ended < other.begun;
 
 /**
  * Returns two operations if the decision `known` was seen, and later answers deny it permanently. If it comes back after the other decision was seen, the log
@@ -114,7 +114,7 @@ function lostFor(
   known: Shown | undefined,
   other: Shown | undefined,
   empty: Shown | undefined,
-): readonly [Operation, Operation] | undefined {
+): readonly [LogOperation, LogOperation] | undefined {
   if (known === undefined) return undefined;
   const { first, last } = known;
   if (other !== undefined && isBefore(first, other.last) && !isBefore(other.first, last)) return [first, other.last];
@@ -125,21 +125,21 @@ function lostFor(
 const isSameWrite = (one: Write, other: Write): boolean => one.party === other.party && one.value === other.value;
 
 /** Finds a write that was refused with another value than the one that has won. */
-const deniedIn = (operations: readonly Operation[], win: Write): Operation | undefined =>
+const deniedIn = (operations: readonly LogOperation[], win: Write): LogOperation | undefined =>
   operations.find(
     ({ kind, answer }) => kind === 'write' && (answer === 'COMMIT' || answer === 'ABORT') && answer !== win.value,
   );
 
 /** Returns the operations that violate linearizability, if any. The caller has made sure that there is at most one value, and one winner. */
 function notLinearizable(
-  operations: readonly Operation[],
+  operations: readonly LogOperation[],
   { commit, abort, empty, decided, wins }: Facts,
-): readonly [Operation, Operation] | readonly [Operation] | undefined {
+): readonly [LogOperation, LogOperation] | readonly [LogOperation] | undefined {
   if (decided === undefined) return undefined;
   if (empty !== undefined && isBefore(decided, empty.last)) return [decided, empty.last];
   const value = commit !== undefined ? 'COMMIT' : abort !== undefined ? 'ABORT' : undefined;
   const [win] = wins;
-  const canHaveDecided = (each: Operation): boolean =>
+  const canHaveDecided = (each: LogOperation): boolean =>
     each.kind === 'write' &&
     (value === undefined || each.value === value) &&
     (win === undefined || isSameWrite(win, each)) &&

@@ -13,7 +13,7 @@ import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import type { Decision } from '../../../../model/names.ts';
 
 /** An open log, with what `initialize` reports about it. */
-export interface Introduced {
+export interface DescribedLog {
   readonly log: DecisionLog;
   readonly name: string;
   readonly version: string;
@@ -34,15 +34,15 @@ export const adaptedLog =
 
 /** `open` is called once, at the first request. */
 export const logTarget =
-  (open: () => Promise<Introduced>): CreateTarget =>
+  (open: () => Promise<DescribedLog>): CreateTarget =>
   () =>
     new LogObject(open);
 
 export class LogObject implements TargetObject {
-  private readonly open: () => Promise<Introduced>;
-  private opened: Promise<Introduced> | undefined;
+  private readonly open: () => Promise<DescribedLog>;
+  private opened: Promise<DescribedLog> | undefined;
 
-  constructor(open: () => Promise<Introduced>) {
+  constructor(open: () => Promise<DescribedLog>) {
     this.open = open;
   }
 

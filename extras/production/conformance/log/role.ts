@@ -8,8 +8,8 @@ import { defineRole } from '../../../../conformance/harness/role.ts';
 import { ANY_TARGET } from '../../../../conformance/harness/runner/role-options.ts';
 import { NotJudged } from '../../../../conformance/io/could-not-run.ts';
 import { builtinLog, LOG_MUTANTS } from './builtin.ts';
+import { LogCaseContext } from './cases/context.ts';
 import { LOG_CASES, LOG_SUITE_VERSION } from './cases/index.ts';
-import { LogScene } from './cases/scene.ts';
 import { LOG_METHODS } from './contract/methods.ts';
 import { LOG_RULES } from './contract/rules.ts';
 import { logDoctor } from './doctor.ts';
@@ -55,7 +55,7 @@ export const LOG = defineRole({
   notApplicable: (each, trial) => each.notFor?.(trial) ?? null,
   async run(each, trial) {
     if (each.kills === true && trial.cannotCrash !== null) throw new NotJudged(trial.cannotCrash);
-    await each.run(new LogScene(trial));
+    await each.run(new LogCaseContext(trial));
   },
   doctor: logDoctor,
   summary(_, { judged, failed, unjudged }) {

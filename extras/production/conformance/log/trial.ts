@@ -9,14 +9,14 @@ import type { About } from '../../../../conformance/harness/runner/recorder.ts';
 import type { Identity, TrialOptions } from '../../../../conformance/harness/trial.ts';
 import { preciseTime, sleep, within } from '../../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
-import type { RpcOutcome, ParamsOf, ResultOf } from '../../../../conformance/kit/contract/contract.ts';
+import type { ParamsOf, ResultOf, RpcOutcome } from '../../../../conformance/kit/contract/contract.ts';
 import type { Register, Writer } from '../../../../conformance/kit/contract/decision-log.ts';
 import type { Decision } from '../../../../model/names.ts';
 import type { ScheduleStep } from '../../../../properties/results/result.ts';
 import { observedRead, observedWrite, readAnswer, writeAnswer } from './answers.ts';
 import { LOG_METHODS, type LogMethods } from './contract/methods.ts';
-import type { Operation, Read, Write } from './history.ts';
-import { LOG_TELLING } from './telling.ts';
+import type { LogOperation, Read, Write } from './history.ts';
+import { LOG_TRACE_FORMAT } from './trace-format.ts';
 
 /** A party waits this long for a response during a fault. */
 const TROUBLED_MS = 2_500;
@@ -26,11 +26,11 @@ const LOOK_MS = 50;
 
 export class LogTrial extends AdapterTrial<LogMethods> {
   readonly incarnations = this.connect({ role: 'log', versions: ['0.1'], methods: LOG_METHODS });
-  readonly history: Operation[] = [];
+  readonly history: LogOperation[] = [];
   /** The errors that the log returned while there was no fault. */
   readonly errors: string[] = [];
   /** For each operation, the index of its response in the trace. */
-  readonly learnedAt = new Map<Operation, number>();
+  readonly learnedAt = new Map<LogOperation, number>();
   private readonly registers = new Map<string, Register>();
   private readonly startTime = preciseTime();
   private ticks = 0;
@@ -40,7 +40,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   private isGivenUp = false;
 
   constructor(options: TrialOptions) {
-    super(options, { properties: [], traceFormat: LOG_TELLING });
+    super(options, { properties: [], traceFormat: LOG_TRACE_FORMAT });
   }
 
   get identity(): Identity {
@@ -89,7 +89,12 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     const about = aboutOf(writer, register);
     this.recorder.record(this.now(), writer.role, about, { type: 'log.invoked', operation: 'cas', value });
     const begun = ++this.ticks;
-    const { response, ended } = await this.ask('log.cas', { ...register, value, writer: writer.name, role: writer.role });
+    const { response, ended } = await this.ask('log.cas', {
+      ...register,
+      value,
+      writer: writer.name,
+      role: writer.role,
+    });
     const answer = writeAnswer(response);
     this.recorder.record(this.now(), writer.role, about, observedWrite(value, answer));
     if (answer === 'failed') return answer;
@@ -124,7 +129,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     return { answer, writer: response?.kind === 'answered' ? response.result.writer : undefined };
   }
 
-  private keep(operation: Operation): void {
+  private keep(operation: LogOperation): void {
     this.history.push(operation);
     this.learnedAt.set(operation, this.recorder.trace.length - 1);
   }
@@ -133,7 +138,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   async ask<K extends keyof LogMethods & string>(
     method: K,
     params: ParamsOf<LogMethods, K>,
-  ): Promise<{ readonly response: Answer<ResultOf<LogMethods, K>> | undefined; readonly ended: number }> {
+  ): Promise<{ readonly response: RpcOutcome<ResultOf<LogMethods, K>> | undefined; readonly ended: number }> {
     const { isTroubled } = this;
     let ended = 0;
     const asked = this.incarnations.ask(method, params, () => {

@@ -6,7 +6,7 @@
 import { valueIn } from '../../../../conformance/kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
-import { type Answer, failure, type Members } from './calls.ts';
+import { failure, type RpcAnswer, type RpcFields } from './calls.ts';
 import type { Member } from './member.ts';
 import { TIMES } from './scenario.ts';
 import { stage } from './staging.ts';
@@ -24,7 +24,7 @@ export class Bystanders {
   private readonly all: readonly WatchedComposite[];
   /** The composites whose commit has been sent, each with the sinks that have received it. */
   private readonly hanging = new Map<WatchedComposite, Set<Member>>();
-  private readonly waiting: ((answer: Answer) => void)[] = [];
+  private readonly waiting: ((answer: RpcAnswer) => void)[] = [];
 
   constructor(trial: SystemTrial, count: number) {
     const ttlMs = trial.grantedTtl(TIMES.unhurriedMs);
@@ -77,7 +77,7 @@ export class Bystanders {
   }
 
   /** Withholds the response to a bystander's commit, and to whatever the sink then asks the log about it. It returns undefined for any other call. */
-  held(from: Member, to: Member, method: string, params: Members): Promise<Answer> | undefined {
+  held(from: Member, to: Member, method: string, params: RpcFields): Promise<RpcAnswer> | undefined {
     const composite = this.all.find(({ register }) => register.compositeId === params.compositeId);
     if (composite === undefined) return undefined;
     const committedSinks = this.hanging.get(composite) ?? new Set();
@@ -100,7 +100,7 @@ export class Bystanders {
       await deployment.ask(deployment.member('coordinator'), 'coordinator.effectuate', each.given);
   }
 
-  private async receiptOf({ register }: WatchedComposite): Promise<Members> {
+  private async receiptOf({ register }: WatchedComposite): Promise<RpcFields> {
     const { deployment } = this.trial;
     const answer = await deployment.send(deployment.member('coordinator'), 'coordinator.receipt', register);
     return answer.kind === 'result' ? answer.result : {};

@@ -11,11 +11,11 @@ import { excerpt } from '../../../../model/excerpt.ts';
 import { jsonIn } from '../../../../model/lenient.ts';
 import type { Member } from './member.ts';
 
-export type Members = Readonly<Record<string, unknown>>;
-export type Answer =
-  { readonly kind: 'result'; readonly result: Members } | { readonly kind: 'error'; readonly error: RpcError };
+export type RpcFields = Readonly<Record<string, unknown>>;
+export type RpcAnswer =
+  { readonly kind: 'result'; readonly result: RpcFields } | { readonly kind: 'error'; readonly error: RpcError };
 
-export const failure = (code: number, message: string): Answer => ({ kind: 'error', error: { code, message } });
+export const failure = (code: number, message: string): RpcAnswer => ({ kind: 'error', error: { code, message } });
 
 export const NO_ANSWER = 'which is no JSON-RPC answer';
 
@@ -25,12 +25,12 @@ const answerSchema = z.union([
 ]);
 
 /** An MCP server may answer with a stream of events, of which the last one is the answer. */
-function answerIn(text: string): Answer | undefined {
+function answerIn(text: string): RpcAnswer | undefined {
   const read = answerSchema.safeParse(jsonIn([...text.matchAll(/^data:(.+)$/gm)].at(-1)?.[1] ?? text)).data;
   return read && ('result' in read ? { kind: 'result', result: read.result } : { kind: 'error', error: read.error });
 }
 
-export async function request({ port }: Member, method: string, params: object, timeoutMs: number): Promise<Answer> {
+export async function request({ port }: Member, method: string, params: object, timeoutMs: number): Promise<RpcAnswer> {
   const url = `http://127.0.0.1:${port}/${method === 'tools/call' ? 'mcp' : ''}`;
   const headers = { 'content-type': 'application/json', accept: 'application/json, text/event-stream' };
   const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });

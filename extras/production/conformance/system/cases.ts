@@ -8,25 +8,30 @@ import type { CaseRow } from '../../../../conformance/harness/case-row.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
 import { NotReached } from '../../../../conformance/io/could-not-run.ts';
 import { type SystemFile, storesIn } from './file.ts';
-import { Play } from './play.ts';
-import type { Fault, Scenario } from './scenario.ts';
+import { SystemRun } from './play.ts';
+import type { SystemFaultName, SystemScenario } from './scenario.ts';
 import { CLAUSES, SystemTrial } from './trial.ts';
 
 export const SUITE_VERSION = '3';
 
 export interface SystemCase extends CaseRow {
-  scenario(file: SystemFile): Scenario;
+  scenario(file: SystemFile): SystemScenario;
   /** Only a generated schedule has an injector of its own. */
   readonly injector?: Injector<string>;
   /** A named case injects `fault` once, at the first call that matches `at` and follows one that matches `after`. `missed` is the message if none comes. */
-  readonly plannedFault?: { readonly fault: Fault; readonly at: RegExp; readonly after?: RegExp; readonly missed: string };
+  readonly plannedFault?: {
+    readonly fault: SystemFaultName;
+    readonly at: RegExp;
+    readonly after?: RegExp;
+    readonly missed: string;
+  };
   whyNot?(file: SystemFile): string | null;
 }
 
 export const HINT =
   'test the process of the first wrong step alone; it must reach the log by {log.url}, and its probe must list every reservation';
 
-export const ONE: Scenario = { composites: [{ n: 1 }] };
+export const ONE: SystemScenario = { composites: [{ n: 1 }] };
 /** This is more than a page of a usual size takes: 100, 128. */
 const CROWD = 130;
 const DECIDES = / coordinator writes COMMIT$/;
@@ -144,7 +149,7 @@ class SingleFaultInjector extends Injector<string> {
  */
 async function warmUp({ options: { transcript: _, ...options }, deployment }: SystemTrial): Promise<boolean> {
   const trial = new SystemTrial({ ...options, name: `${options.name}-warm-up` }, deployment);
-  await new Play(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
+  await new SystemRun(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
   return trial.failures.length === 0;
 }
 
@@ -157,9 +162,9 @@ export async function playCase({ scenario, injector, plannedFault }: SystemCase,
   const isSound = !isCold || (await trial.after(warmUp(trial)));
   /** A failure with one plain composite must not be blamed on long times or large numbers. */
   if (isHard && !isSound) {
-    await new Play(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
+    await new SystemRun(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
     throw new NotReached('the plain composite before it did not take effect');
   }
-  await new Play(trial, wanted, used).run();
+  await new SystemRun(trial, wanted, used).run();
   if (plannedFault !== undefined && used.injected.length === 0) throw new NotReached(plannedFault.missed);
 }

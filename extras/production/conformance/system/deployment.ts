@@ -23,11 +23,11 @@ import { PROBE_METHODS } from '../../../../conformance/kit/contract/probe-method
 import { idSchema } from '../../../../model/composite/handle-format.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { nearestText } from '../../../../model/nearest-name.ts';
-import { type Answer, failure, type Members, request } from './calls.ts';
+import { failure, type RpcAnswer, type RpcFields, request } from './calls.ts';
 import { environmentOf, PLACEHOLDER, type SinkEntry, type SystemFile, storesIn } from './file.ts';
 import { Member } from './member.ts';
 import { withBuiltin } from './programs.ts';
-import { StoreLink, type StoreStrike } from './store-link.ts';
+import { type StoreKill, StoreLink } from './store-link.ts';
 import { systemOf } from './target.ts';
 
 /** A process may refuse to start while something of the killed one is left, or while its store recovers. */
@@ -56,8 +56,8 @@ export interface Sink extends SinkEntry, Probe {
 
 export interface Listener {
   /** Returns undefined if the call is about no composite of the schedule. The call is then passed on without faults. */
-  called(from: Member, to: Member, method: string, params: Members): Promise<Answer> | undefined;
-  storeCalled(user: string, store: Member, call: string): StoreStrike | undefined;
+  called(from: Member, to: Member, method: string, params: RpcFields): Promise<RpcAnswer> | undefined;
+  storeCalled(user: string, store: Member, call: string): StoreKill | undefined;
   warn(what: string): void;
 }
 
@@ -143,14 +143,14 @@ export class Deployment {
   }
 
   /** Sends a call of the harness, or one that the harness relays. A failure is returned as an error response. */
-  async send(to: Member, method: string, params: object): Promise<Answer> {
+  async send(to: Member, method: string, params: object): Promise<RpcAnswer> {
     if (to.state !== 'up') return failure(ERROR_CODES.definite, `${to.name} is not reachable`);
     const answer = await request(to, method, params, this.options.responseTimeoutMs);
     return to.name === 'log' ? forCaller(answer, Object(params).value) : answer;
   }
 
   /** Sends a call that must succeed, and throws otherwise. */
-  async ask(to: Member, method: string, params: object): Promise<Members> {
+  async ask(to: Member, method: string, params: object): Promise<RpcFields> {
     const step = `${method} of ${to.name}`;
     this.lastAsked = step;
     const answer = await request(to, method, params, this.options.responseTimeoutMs);
@@ -217,7 +217,7 @@ export class Deployment {
    * Opens a link to each store that the command names, and returns the ports by placeholder. `user` names the process, and is absent for a probe, which meets
    * no fault.
    */
-  private async openStoreLinks(command: string, user?: string): Promise<Members> {
+  private async openStoreLinks(command: string, user?: string): Promise<RpcFields> {
     const ports: Record<string, number> = {};
     for (const name of storesIn(this.file, command)) {
       const store = this.member(name);
@@ -233,7 +233,7 @@ export class Deployment {
   }
 
   /** Starts the process, and resolves with its response to `initialize`. */
-  private async launch(member: Member): Promise<Members> {
+  private async launch(member: Member): Promise<RpcFields> {
     const { name, options, incarnation } = member;
     const server = this.servers.get(name);
     member.state = 'starting';
@@ -254,12 +254,17 @@ export class Deployment {
             world: { url: server.urls.world },
             keys: NAMED_KEYS,
           });
-    if (member.incarnation !== incarnation) throw new CannotStart(`${name} ${member.exit ?? 'was killed'}${member.lastWords}`);
+    if (member.incarnation !== incarnation)
+      throw new CannotStart(`${name} ${member.exit ?? 'was killed'}${member.lastWords}`);
     member.state = 'up';
     return introduction;
   }
 
-  private async checkSinkCapabilities(name: string, entry: SinkEntry, introduction: Members): Promise<Omit<Sink, keyof Probe>> {
+  private async checkSinkCapabilities(
+    name: string,
+    entry: SinkEntry,
+    introduction: RpcFields,
+  ): Promise<Omit<Sink, keyof Probe>> {
     const read = introductionSchema.safeParse(introduction);
     const [issue] = read.error?.issues ?? [];
     if (!read.success)
@@ -302,7 +307,7 @@ export class Deployment {
   }
 
   /** Handles a call from the process `name`. The harness itself acts as the operator, and as a PED that revokes nothing. It relays all other calls. */
-  private async serve(name: string, method: string, given: Members): Promise<Answer> {
+  private async serve(name: string, method: string, given: RpcFields): Promise<RpcAnswer> {
     if (method === 'alert') return { kind: 'result', result: {} };
     if (method === 'ped.check') return { kind: 'result', result: { current: true } };
     /** The stores are sandboxes, whose settings do not matter. */
@@ -326,7 +331,7 @@ export class Deployment {
 }
 
 /** Completes a response of the log. The log's own contract lets it leave out `registerId` and the value after a write, but those of its callers do not. */
-function forCaller(answer: Answer, written: unknown): Answer {
+function forCaller(answer: RpcAnswer, written: unknown): RpcAnswer {
   if (answer.kind === 'error') return answer;
   const { outcome, value } = answer.result;
   if (outcome === 'refused' && value === undefined) return failure(ERROR_CODES.refusedWithoutValue, 'refused');
@@ -336,5 +341,5 @@ function forCaller(answer: Answer, written: unknown): Answer {
   };
 }
 
-const filled = (command: string, values: Members): string =>
+const filled = (command: string, values: RpcFields): string =>
   filledCommand(withBuiltin(command), PLACEHOLDER, (name) => values[name]);

@@ -177,7 +177,9 @@ export function commandsOf({ coordinator, log, sinks, stores }: SystemFile): rea
       [['sinks', name, 'run'], sink.run, ofParty],
       [['sinks', name, 'probe'], sink.probe, ['data', ...ports]],
     ]),
-    ...Object.entries(stores).map(([name, store]): CommandEntry => [['stores', name, 'run'], store.run, ['port', 'data']]),
+    ...Object.entries(stores).map(
+      ([name, store]): CommandEntry => [['stores', name, 'run'], store.run, ['port', 'data']],
+    ),
   ];
 }
 

@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import type { ScheduleGenerator } from '../../../../conformance/harness/search/generator.ts';
 import { HINT, ONE, type SystemCase } from './cases.ts';
-import { CALL_FAULTS, FAULTS, type Scenario, scenarioSchema } from './scenario.ts';
+import { CALL_FAULTS, FAULTS, type SystemScenario, scenarioSchema } from './scenario.ts';
 import { CLAUSES } from './trial.ts';
 
 export const learntSchema = z.strictObject({
@@ -18,9 +18,9 @@ export const learntSchema = z.strictObject({
   seenStoreCalls: z.array(z.string()).max(1_000).default([]),
 });
 
-const plain = ({ n }: Scenario['composites'][number]) => ({ n });
+const plain = ({ n }: SystemScenario['composites'][number]) => ({ n });
 
-export const GENERATOR: ScheduleGenerator<Scenario, SystemCase, z.infer<typeof learntSchema>> = {
+export const GENERATOR: ScheduleGenerator<SystemScenario, SystemCase, z.infer<typeof learntSchema>> = {
   scenario: scenarioSchema,
   faults: FAULTS,
   defaultRuns: () => 30,

@@ -9,12 +9,19 @@ import { NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import type { Bystanders } from './bystanders.ts';
-import { type Answer, failure, type Members, NO_ANSWER } from './calls.ts';
+import { failure, NO_ANSWER, type RpcAnswer, type RpcFields } from './calls.ts';
 import type { Listener } from './deployment.ts';
 import type { Member } from './member.ts';
 import type { Probes } from './probes.ts';
-import { CALL_FAULTS, type Fault, type Scenario, STORE_FAULTS, type SystemFault, TIMES } from './scenario.ts';
-import type { StoreStrike } from './store-link.ts';
+import {
+  CALL_FAULTS,
+  STORE_FAULTS,
+  type SystemFault,
+  type SystemFaultName,
+  type SystemScenario,
+  TIMES,
+} from './scenario.ts';
+import type { StoreKill } from './store-link.ts';
 import type { SystemTrial } from './trial.ts';
 import type { WatchedComposite } from './watched-composite.ts';
 
@@ -37,10 +44,10 @@ interface RelayedCall {
   readonly from: Member;
   readonly to: Member;
   readonly method: string;
-  readonly params: Members;
+  readonly params: RpcFields;
 }
 
-export class Network implements Listener {
+export class SystemNetwork implements Listener {
   /** The calls that have no response yet and can change something. */
   readonly open = new Set<RelayedCall>();
   lastCallAt = 0;
@@ -53,7 +60,7 @@ export class Network implements Listener {
   private readonly composites: readonly WatchedComposite[];
   private readonly probes: Probes;
   private readonly injector: Injector<string>;
-  private readonly scenario: Scenario;
+  private readonly scenario: SystemScenario;
   private readonly bystanders: Bystanders;
   private readonly partitionEnds = new Map<string, number>();
   private readonly outageMs: number;
@@ -63,7 +70,7 @@ export class Network implements Listener {
     composites: readonly WatchedComposite[],
     probes: Probes,
     injector: Injector<string>,
-    scenario: Scenario,
+    scenario: SystemScenario,
     bystanders: Bystanders,
   ) {
     this.trial = trial;
@@ -79,7 +86,7 @@ export class Network implements Listener {
     this.trial.remark('outside-contract', what);
   }
 
-  called(from: Member, to: Member, method: string, params: Members): Promise<Answer> | undefined {
+  called(from: Member, to: Member, method: string, params: RpcFields): Promise<RpcAnswer> | undefined {
     const composite = this.composites.find(
       ({ register }) =>
         register.compositeId === params.compositeId && register.compositeDigest === params.compositeDigest,
@@ -95,7 +102,7 @@ export class Network implements Listener {
     });
   }
 
-  storeCalled(user: string, store: Member, call: string): StoreStrike | undefined {
+  storeCalled(user: string, store: Member, call: string): StoreKill | undefined {
     const fault = this.at(`${user} ${store.name} ${call}`, AT_STORES);
     if (fault === undefined) return undefined;
     const { when } = STORE_FAULTS[fault];
@@ -103,27 +110,27 @@ export class Network implements Listener {
     const kill = (): void => {
       if (store.incarnation !== incarnation || this.trial.deployment.listener !== this) return;
       this.hasKilledStore = true;
-      this.sayToAll(user, { type: 'fault', fault: `its store dies ${when} ${call}` });
+      this.recordForAll(user, { type: 'fault', fault: `its store dies ${when} ${call}` });
       this.kill(store);
     };
     return { when, kill };
   }
 
-  sayToAll(...args: Parameters<WatchedComposite['say']>): void {
+  recordForAll(...args: Parameters<WatchedComposite['say']>): void {
     for (const each of this.composites) each.say(...args);
   }
 
-  private at<Name extends Fault>(call: string, faults: readonly Name[]): Name | undefined {
+  private at<Name extends SystemFaultName>(call: string, faults: readonly Name[]): Name | undefined {
     return this.injector.injected.length < MAX_FAULTS ? this.injector.at(call, faults) : undefined;
   }
 
   private kill(member: Member): void {
     if (member.state === 'down' || this.trial.deployment.listener !== this) return;
     this.trial.deployment.kill(member);
-    this.sayToAll(member.name, { type: 'crashed' });
+    this.recordForAll(member.name, { type: 'crashed' });
   }
 
-  private async relay(call: RelayedCall): Promise<Answer> {
+  private async relay(call: RelayedCall): Promise<RpcAnswer> {
     const { composite, from, to, method, params } = call;
     const { trial } = this;
     const { incarnation } = from;
@@ -139,7 +146,7 @@ export class Network implements Listener {
     return answer;
   }
 
-  private async chooseFaultAndSend(call: RelayedCall): Promise<Answer> {
+  private async chooseFaultAndSend(call: RelayedCall): Promise<RpcAnswer> {
     const { composite, from, to, method, params } = call;
     const { trial, outageMs } = this;
     const link = `${from.name} ${to.name}`;
@@ -148,7 +155,7 @@ export class Network implements Listener {
     const value = method === 'log.cas' ? ` ${params.value === 'COMMIT' ? 'COMMIT' : 'ABORT'}` : '';
     const name = `${composite.name} ${to.name === 'log' ? from.name : to.name} ${VERBS.get(method)}${value}`;
     /** Killing all processes is slow, so it is offered only after a crowd. Only the coordinator's own calls can meet its death. */
-    const isUsual = (each: Fault) =>
+    const isUsual = (each: SystemFaultName) =>
       each === 'all-killed'
         ? this.scenario.crowd !== undefined
         : from.name === 'coordinator' || each !== 'coordinator-dies';
@@ -162,7 +169,7 @@ export class Network implements Listener {
     return this.sendWithFault(call, fault);
   }
 
-  private async sendWithFault(call: RelayedCall, fault: SystemFault): Promise<Answer> {
+  private async sendWithFault(call: RelayedCall, fault: SystemFault): Promise<RpcAnswer> {
     const { composite, from, to } = call;
     const asked = composite.child(to.name);
     /** The probe reads what the call has done before its answer can lead to more, but it must not delay a kill. */
@@ -187,7 +194,7 @@ export class Network implements Listener {
     return answer;
   }
 
-  private async deliver({ composite, to, method, params }: RelayedCall): Promise<Answer> {
+  private async deliver({ composite, to, method, params }: RelayedCall): Promise<RpcAnswer> {
     const child = composite.child(to.name);
     const before = composite.log;
     if (child !== undefined && to.state === 'up') composite.arrived(child, method, params);

@@ -11,10 +11,10 @@ import { reason } from '../../../../properties/results/reasons/index.ts';
 import { Bystanders } from './bystanders.ts';
 import type { Deployment } from './deployment.ts';
 import type { Member } from './member.ts';
-import { Network } from './network.ts';
+import { SystemNetwork } from './network.ts';
 import { Probes } from './probes.ts';
 import { whyNoEffect } from './reasons.ts';
-import { type Scenario, TIMES } from './scenario.ts';
+import { type SystemScenario, TIMES } from './scenario.ts';
 import { stage } from './staging.ts';
 import type { SystemTrial } from './trial.ts';
 import { WatchedComposite } from './watched-composite.ts';
@@ -24,14 +24,14 @@ const LOOK_MS = { min: 15, max: 150 } as const;
 
 const failed = (step: string, saw: string): CouldNotRun => new CouldNotRun('target', saw, { step });
 
-export class Play {
+export class SystemRun {
   private readonly trial: SystemTrial;
   private readonly deployment: Deployment;
-  private readonly scenario: Scenario;
+  private readonly scenario: SystemScenario;
   private readonly injector: Injector<string>;
   private readonly composites: readonly WatchedComposite[];
   private readonly probes: Probes;
-  private readonly network: Network;
+  private readonly network: SystemNetwork;
   private readonly bystanders: Bystanders;
   private readonly ttlMs: number;
   /** False if the promises last longer than the schedule, so that no sink can be blamed for keeping one. */
@@ -39,7 +39,7 @@ export class Play {
   private readonly restarting = new Set<Member>();
   private broken: CouldNotRun | undefined;
 
-  constructor(trial: SystemTrial, scenario: Scenario, injector: Injector<string>) {
+  constructor(trial: SystemTrial, scenario: SystemScenario, injector: Injector<string>) {
     this.trial = trial;
     this.deployment = trial.deployment;
     this.scenario = scenario;
@@ -52,7 +52,7 @@ export class Play {
     this.bystanders = new Bystanders(trial, scenario.crowd ?? scenario.hanging ?? 0);
     this.composites = scenario.composites.map((each) => new WatchedComposite(trial, each, ttlMs));
     this.probes = new Probes(this.composites, () => trial.now());
-    this.network = new Network(trial, this.composites, this.probes, injector, scenario, this.bystanders);
+    this.network = new SystemNetwork(trial, this.composites, this.probes, injector, scenario, this.bystanders);
   }
 
   async run(): Promise<void> {
@@ -157,12 +157,12 @@ export class Play {
       network.healsAt = Math.max(network.healsAt, this.trial.now());
       if (this.restarting.has(member)) continue;
       if (exit !== undefined && !network.hasKilledStore) throw failed(`run of ${name}`, `${name} ${exit}${lastWords}`);
-      if (exit !== undefined) network.sayToAll(name, { type: 'crashed' });
+      if (exit !== undefined) network.recordForAll(name, { type: 'crashed' });
       this.restarting.add(member);
       deployment.restart(member).then(
         () => {
           this.restarting.delete(member);
-          network.sayToAll(name, { type: 'restarted' });
+          network.recordForAll(name, { type: 'restarted' });
         },
         (error: Error) => {
           this.broken = new CouldNotRun('target', `after a kill, ${error.message}`);

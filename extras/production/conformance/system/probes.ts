@@ -62,7 +62,12 @@ export class Probes {
       const isOwn = ({ compositeId, childId }: (typeof reservations)[number]) =>
         compositeId === composite.register.compositeId && childId === name;
       const digests = effects.filter(isOwn).map(({ actDigest }) => actDigest);
-      const reading = { began, wasPromised: promised.includes(composite), isReserved: reservations.some(isOwn), digests };
+      const reading = {
+        began,
+        wasPromised: promised.includes(composite),
+        isReserved: reservations.some(isOwn),
+        digests,
+      };
       if (child !== undefined) composite.saw(child, reading);
     }
   }

@@ -5,7 +5,7 @@
  */
 import type { Observation } from '../../../../model/observation.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
-import type { Scenario } from './scenario.ts';
+import type { SystemScenario } from './scenario.ts';
 
 const seqOf = (...steps: readonly (Observation | undefined)[]): number[] => steps.flatMap((each) => each?.seq ?? []);
 
@@ -41,7 +41,7 @@ export function whyOpen(steps: readonly Observation[], crowd: number): Reason {
 }
 
 /** The composite met no fault, and is not EFFECTUATED. The result is undefined if the observations do not say why. */
-export function whyNoEffect(steps: readonly Observation[], { isFar, hanging = 0 }: Scenario): Reason | undefined {
+export function whyNoEffect(steps: readonly Observation[], { isFar, hanging = 0 }: SystemScenario): Reason | undefined {
   const refusal = steps.find((each) => each.type === 'rejected');
   const abort = steps.find((each) => each.type === 'log.invoked' && each.value === 'ABORT');
   const first = refusal !== undefined && refusal.seq < (abort?.seq ?? Number.POSITIVE_INFINITY) ? refusal : abort;

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod';
 import { alias, type CallFault, type FaultKind, NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
-import type { StoreStrike } from './store-link.ts';
+import type { StoreKill } from './store-link.ts';
 
 export const scenarioSchema = z.strictObject({
   /** These composites are open at once, and each has a child at every sink. `altered` names the sink that is given another act than the approved one. */
@@ -25,7 +25,7 @@ export const scenarioSchema = z.strictObject({
   /** The commits of so many other composites stay open throughout. */
   hanging: z.int().min(1).max(11).optional(),
 });
-export type Scenario = z.infer<typeof scenarioSchema>;
+export type SystemScenario = z.infer<typeof scenarioSchema>;
 
 /** `outage` and `patientTtl` are multiples of `limits.ttlMs`. */
 export const TIMES = { outage: 1.5, patientTtl: 5, unhurriedMs: 120_000, farMs: 2 ** 31 + 60_000 } as const;
@@ -82,7 +82,7 @@ export const STORE_FAULTS = {
   'store-killed-during': { when: 'during', kills: true, text: 'the store was killed as soon as it had the request' },
   /** The store gets SIGKILL with all its processes, before it has the request. */
   'store-killed-before': { when: 'before', kills: true, text: 'the store was killed before it had the request' },
-} as const satisfies Record<string, FaultKind & Pick<StoreStrike, 'when'>>;
+} as const satisfies Record<string, FaultKind & Pick<StoreKill, 'when'>>;
 
 export const FAULTS = { ...CALL_FAULTS, ...STORE_FAULTS } as const;
-export type Fault = keyof typeof FAULTS;
+export type SystemFaultName = keyof typeof FAULTS;

@@ -7,7 +7,7 @@ import { type Relay, TcpProxy } from '../tcp-proxy.ts';
 import type { Member } from './member.ts';
 
 /** When the store is killed: before it gets the request, while it works on it, or when its reply begins. */
-export interface StoreStrike {
+export interface StoreKill {
   readonly when: 'before' | 'during' | 'after';
   kill(): void;
 }
@@ -17,7 +17,7 @@ const addressOf = ({ port }: Member) => ({ host: '127.0.0.1', port });
 export class StoreLink extends TcpProxy {
   private readonly store: Member;
   private readonly calls: readonly string[];
-  private readonly at: (call: string) => StoreStrike | undefined;
+  private readonly at: (call: string) => StoreKill | undefined;
 
   constructor(store: Member, calls: readonly string[], at: StoreLink['at']) {
     super(addressOf(store));
@@ -34,8 +34,8 @@ export class StoreLink extends TcpProxy {
   }
 
   protected override relay(client: Socket): Relay {
-    let awaited: StoreStrike | undefined;
-    const killStore = ({ kill }: StoreStrike): void => {
+    let awaited: StoreKill | undefined;
+    const killStore = ({ kill }: StoreKill): void => {
       kill();
       client.destroy();
     };

@@ -53,7 +53,10 @@ const TRACE_FORMAT: TraceFormat = {
 const MAX_SCHEDULES = 50;
 
 export class SystemTrial extends Trial<Target> {
-  readonly recorder = new Recorder([...CLAUSE_OF_PROPERTY.keys()].map(property), judgementFor(REFERENCE_SWITCHES, 'harness'));
+  readonly recorder = new Recorder(
+    [...CLAUSE_OF_PROPERTY.keys()].map(property),
+    monitorSettingsFor(REFERENCE_SWITCHES, 'harness'),
+  );
   readonly identity: Identity = { name: 'system', version: '1' };
   /** The ids of composites begin with this. A store may outlive the run, so without a nonce, as in `finality doctor`, the time makes them unique. */
   readonly prefix = this.options.nonce === undefined ? `${wallTime()}.${this.name}` : this.name;
@@ -129,7 +132,8 @@ export class SystemTrial extends Trial<Target> {
 
   /** Reports a failure that no monitor can see, such as the wrong content of an effect. */
   fail(clause: string, saw: string, why: Reason, mayBeLate = false): void {
-    if (!this.directFailures.has(clause)) this.directFailures.set(clause, { saw, reason: why, mayBeLate, after: this.recorder.trace.length });
+    if (!this.directFailures.has(clause))
+      this.directFailures.set(clause, { saw, reason: why, mayBeLate, after: this.recorder.trace.length });
   }
 
   /** Turns what was found into checks. `crowd` is the number of composites that had ended before. */
@@ -143,7 +147,8 @@ export class SystemTrial extends Trial<Target> {
       const mayBeLate = LIVENESS.includes(id);
       const { rule } = property(id);
       if (step === undefined) {
-        if ((this.isClean || !mayBeLate) && !this.directFailures.has(clause)) this.check({ clause, ok: true, saw: rule });
+        if ((this.isClean || !mayBeLate) && !this.directFailures.has(clause))
+          this.check({ clause, ok: true, saw: rule });
         continue;
       }
       const saw = mayBeLate ? 'the composite is not closed after limits.closeMs' : `${step.party} ${eventWords(step)}`;
@@ -154,7 +159,8 @@ export class SystemTrial extends Trial<Target> {
       this.check({ clause: id, ok: false, saw: rule, reason: why, mayBeLate, byMonitor: true });
     }
     for (const [clause, failure] of this.directFailures) this.check({ clause, ok: false, ...failure });
-    if (!this.directFailures.has('SYSTEM-EFFECT')) this.check({ clause: 'SYSTEM-EFFECT', ok: true, saw: 'no other effect' });
+    if (!this.directFailures.has('SYSTEM-EFFECT'))
+      this.check({ clause: 'SYSTEM-EFFECT', ok: true, saw: 'no other effect' });
   }
 
   override reasonsFor(check: Check): readonly Reason[] {

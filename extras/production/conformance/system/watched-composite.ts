@@ -18,9 +18,9 @@ import type { CompositeState, LogValue } from '../../../../model/names.ts';
 import { nearestText } from '../../../../model/nearest-name.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
 import { reason } from '../../../../properties/results/reasons/index.ts';
-import type { Answer, Members } from './calls.ts';
+import type { RpcAnswer, RpcFields } from './calls.ts';
 import type { Sink } from './deployment.ts';
-import type { Scenario } from './scenario.ts';
+import type { SystemScenario } from './scenario.ts';
 import type { SystemTrial } from './trial.ts';
 
 const A_DAY_MS = 86_400_000;
@@ -37,8 +37,8 @@ const OUTCOMES: readonly CompositeState[] = [
 export interface Child {
   readonly sink: Sink;
   /** `act` was approved, and `staged` is what the sink is given. */
-  readonly act: Members;
-  readonly staged: Members;
+  readonly act: RpcFields;
+  readonly staged: RpcFields;
   end: 'fresh' | 'promised' | 'posted' | 'dropped';
   hasPromised: boolean;
   isReserved: boolean;
@@ -50,19 +50,19 @@ export interface Child {
 }
 
 /** What a probe has shown of one child. The reading started at the time `began`, and `wasPromised` is the child's state before that. */
-export interface Sight {
+export interface ProbeReading {
   readonly began: number;
   readonly wasPromised: boolean;
   readonly isReserved: boolean;
   readonly digests: readonly string[];
 }
 
-const withId = (act: Members, id: string): Members =>
+const withId = (act: RpcFields, id: string): RpcFields =>
   JSON.parse(JSON.stringify(act), (_, value) => (typeof value === 'string' ? value.replaceAll('{id}', id) : value));
 
-const codeIn = ({ reasonCode }: Members) => (typeof reasonCode === 'string' ? { code: reasonCode.slice(0, 64) } : {});
+const codeIn = ({ reasonCode }: RpcFields) => (typeof reasonCode === 'string' ? { code: reasonCode.slice(0, 64) } : {});
 
-const logValueIn = (answer: Answer) => (answer.kind === 'result' ? valueIn(answer.result) : undefined);
+const logValueIn = (answer: RpcAnswer) => (answer.kind === 'result' ? valueIn(answer.result) : undefined);
 
 export class WatchedComposite {
   /** The composite's name in fault points, such as `c1`. */
@@ -83,7 +83,12 @@ export class WatchedComposite {
   private readonly namedLogs = new Map<string, string>();
   private effectuateParams: object | undefined;
 
-  constructor(trial: SystemTrial, { n, altered }: Scenario['composites'][number], ttlMs: number, isWatched = true) {
+  constructor(
+    trial: SystemTrial,
+    { n, altered }: SystemScenario['composites'][number],
+    ttlMs: number,
+    isWatched = true,
+  ) {
     const compositeId = `${trial.prefix}.composite-${n}`;
     const alterable = trial.deployment.sinks.flatMap((sink) => (sink.altered === undefined ? [] : sink.name));
     if (altered !== undefined && !alterable.includes(altered))
@@ -167,7 +172,7 @@ export class WatchedComposite {
     recorder.record(this.trial.now(), role, { compositeId, party, ...(childId !== undefined && { childId }) }, body);
   }
 
-  sent(from: string, to: string, method: string, params: Members): void {
+  sent(from: string, to: string, method: string, params: RpcFields): void {
     const child = this.child(from) ?? this.child(to);
     if (to !== 'log')
       this.say(from, method === 'sink.prepare' ? { type: 'prepare.sent' } : decisionObservation('sent', method), child);
@@ -181,7 +186,7 @@ export class WatchedComposite {
     }
   }
 
-  arrived(child: Child, method: string, { decisionEvidence }: Members): void {
+  arrived(child: Child, method: string, { decisionEvidence }: RpcFields): void {
     const { name, trustsCertificates } = child.sink;
     if (method === 'sink.prepare') {
       child.timerAt ??= this.trial.now() + this.ttlMs;
@@ -194,7 +199,7 @@ export class WatchedComposite {
   }
 
   /** A vote counts from the moment in which it leaves the sink, also if it is lost afterwards. */
-  voted(child: Child, answer: Answer): void {
+  voted(child: Child, answer: RpcAnswer): void {
     const { name } = child.sink;
     if (answer.kind !== 'result' || child.hasPromised) return;
     if (answer.result.decision === 'REJECTED')
@@ -221,7 +226,7 @@ export class WatchedComposite {
    * Records the value in a response of the log, and returns whether it has one. `before` is the known value when the access began: an older EMPTY may arrive
    * after a decision.
    */
-  logSaid(answer: Answer, before: LogValue): boolean {
+  logSaid(answer: RpcAnswer, before: LogValue): boolean {
     const value = logValueIn(answer);
     if (value === undefined) return false;
     if (answer.kind === 'result') this.registerIds.add(answer.result.registerId);
@@ -233,7 +238,7 @@ export class WatchedComposite {
   }
 
   /** The answer has reached the caller. */
-  answered(from: string, to: string, method: string, answer: Answer): void {
+  answered(from: string, to: string, method: string, answer: RpcAnswer): void {
     const result = answer.kind === 'result' ? answer.result : {};
     if (to !== 'log') {
       const vote = result.decision;
@@ -252,7 +257,7 @@ export class WatchedComposite {
     else this.say(from, { type: 'log.answered', operation, outcome: isRefused ? 'refused_no_value' : 'unknown' });
   }
 
-  saw(child: Child, { began, wasPromised, isReserved, digests }: Sight): void {
+  saw(child: Child, { began, wasPromised, isReserved, digests }: ProbeReading): void {
     const { name, settleMs } = child.sink;
     child.isReserved = isReserved;
     if (digests.length < child.effects)
@@ -281,7 +286,7 @@ export class WatchedComposite {
     this.say(name, { type: 'dropped' });
   }
 
-  receipt(receipt: Members): void {
+  receipt(receipt: RpcFields): void {
     const state = OUTCOMES.find((each) => each === receipt.state);
     if (state !== undefined && state !== this.claimed?.state)
       this.claimed = { state, ...codeIn(receipt), at: this.trial.now() };

@@ -10,7 +10,8 @@ const UNKNOWN = '500, 502 and 504 leave the outcome unknown: GET the step, or re
 const FORGOTTEN = 'repeat a call only within "forgets_keys_after_ms" of its first try; after that, GET the step';
 
 /** Returns one saga for each fault, all at the same call. */
-const eachAt = (call: string, ...faults: readonly SagaFaultName[]) => faults.map((fault) => ({ faults: [at(call, fault)] }));
+const eachAt = (call: string, ...faults: readonly SagaFaultName[]) =>
+  faults.map((fault) => ({ faults: [at(call, fault)] }));
 const PROVISIONAL = service(ORDER, 'payment', { status: 'provisional' });
 const FORGETFUL = service(ORDER, 'payment', { forgets_keys_after_ms: 200 });
 /** The pause between two tries is longer than the service remembers a key. */

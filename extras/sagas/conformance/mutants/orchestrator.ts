@@ -43,7 +43,10 @@ const [PAGE, WORKERS, POLLS] = [100, 20, 20];
 
 const POLLING_MS = 5_000;
 
-const withTries = (step: ContractStep, attempts: number): ContractStep => ({ ...step, retries: { ...step.retries, attempts } });
+const withTries = (step: ContractStep, attempts: number): ContractStep => ({
+  ...step,
+  retries: { ...step.retries, attempts },
+});
 
 export const MUTANTS = {
   writesAfterTheCall: ofRuns('Journals its intent after the call.', (run) =>

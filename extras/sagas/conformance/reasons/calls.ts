@@ -4,7 +4,7 @@
  */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { StepLedger } from '../ledger.ts';
-import { type SagaTraceHistory, isUnclear, outcomeIn, seqsOf } from './history.ts';
+import { isUnclear, outcomeIn, type SagaTraceHistory, seqsOf } from './history.ts';
 
 export function idReason(history: SagaTraceHistory, { name: step, undo }: StepLedger, id: unknown): Reason {
   if (undo.count > 0)

@@ -6,7 +6,7 @@
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Ledger, StepLedger } from '../ledger.ts';
 import { MOST_SAGAS } from '../scenario.ts';
-import { callOf, type DiagnosedSaga, type SagaTraceHistory, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
+import { callOf, type DiagnosedSaga, isNote, isUnclear, outcomeIn, type SagaTraceHistory, seqsOf } from './history.ts';
 import { closingReason } from './violations.ts';
 
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
@@ -14,7 +14,8 @@ const LONGEST_TIMER_MS = 2 ** 31 - 1;
 const CROWD = 4;
 
 /** Says whether the orchestrator has made no call since its last restart. */
-const isIdle = (history: SagaTraceHistory): boolean => (history.lastExchange()?.seq ?? -1) < (history.last('restarted')?.seq ?? -1);
+const isIdle = (history: SagaTraceHistory): boolean =>
+  (history.lastExchange()?.seq ?? -1) < (history.last('restarted')?.seq ?? -1);
 
 /** Says whether a limit is too long for a 32-bit timer, which then fires at once. */
 function hasFarLimit({ workflow, steps }: Ledger): boolean {
@@ -90,10 +91,16 @@ export function lateReason(history: SagaTraceHistory): Reason | undefined {
 }
 
 /** Diagnoses an orchestrator that makes no further call, or with `isResumed` only once it was asked for the saga. */
-export function stoppedReason(saga: DiagnosedSaga, all: readonly DiagnosedSaga[], isResumed = false): Reason | undefined {
+export function stoppedReason(
+  saga: DiagnosedSaga,
+  all: readonly DiagnosedSaga[],
+  isResumed = false,
+): Reason | undefined {
   const { history } = saga;
   if (!isResumed && !isIdle(history))
-    return starved(saga, all) ?? (history.lastExchange() === undefined ? reason('saga/no-call-arrived', {}) : undefined);
+    return (
+      starved(saga, all) ?? (history.lastExchange() === undefined ? reason('saga/no-call-arrived', {}) : undefined)
+    );
   const events = seqsOf(history.last('crashed'));
   const hasGoneOn = (each: DiagnosedSaga) => each !== saga && each.ledger.kills > 0 && !each.ledger.isIdleSinceKill;
   if (all.length > MOST_SAGAS || (!isResumed && all.some(hasGoneOn)))

@@ -8,9 +8,12 @@ import type { Violation } from '../../../../conformance/harness/runner/recorder.
 import { childOf, type Observation } from '../../../../model/observation.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { StepLedger } from '../ledger.ts';
-import { callOf, type DiagnosedSaga, SagaTraceHistory, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
+import { callOf, type DiagnosedSaga, isNote, isUnclear, outcomeIn, SagaTraceHistory, seqsOf } from './history.ts';
 
-export function violationReason(violation: Violation, { history: fullHistory, ledger }: DiagnosedSaga): Reason | undefined {
+export function violationReason(
+  violation: Violation,
+  { history: fullHistory, ledger }: DiagnosedSaga,
+): Reason | undefined {
   const place = fullHistory.lines.findIndex(({ seq }) => seq === violation.seq);
   const [history, completing] = [new SagaTraceHistory(fullHistory.lines.slice(0, place)), fullHistory.lines[place]];
   if (completing === undefined) return undefined;
@@ -50,8 +53,10 @@ export const closingReason = (history: SagaTraceHistory, steps: readonly StepLed
   lastReasonAmong(steps, (each) => leftReason(history, each));
 
 /** Returns the reason of the last step in the list that has one. */
-const lastReasonAmong = (steps: readonly StepLedger[], reasonOf: (step: StepLedger) => Reason | undefined): Reason | undefined =>
-  steps.map(reasonOf).findLast((each) => each !== undefined);
+const lastReasonAmong = (
+  steps: readonly StepLedger[],
+  reasonOf: (step: StepLedger) => Reason | undefined,
+): Reason | undefined => steps.map(reasonOf).findLast((each) => each !== undefined);
 
 /** The monitor only knows that a key has changed (`seen`). The trace shows what came between the two calls. */
 function keyReason(history: SagaTraceHistory, completing: Observation, seen: Reason | undefined): Reason | undefined {

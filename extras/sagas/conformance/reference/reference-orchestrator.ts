@@ -7,7 +7,7 @@ import { Refusal, type TargetObject } from '../../../../conformance/harness/proc
 import type { SagaJournalEntry } from '../contract/methods.ts';
 import { builtOn, isSkipped, type Workflow } from '../contract/workflow.ts';
 import { VirtualClock } from './clock.ts';
-import type { Begun, OrchestratorJournal, Line } from './journal.ts';
+import type { Begun, Line, OrchestratorJournal } from './journal.ts';
 import { type Ended, SagaRun } from './saga-run.ts';
 
 type Params = Readonly<Record<string, unknown>>;
@@ -112,7 +112,11 @@ export class Orchestrator implements TargetObject {
     return this.journal
       .lines(saga)
       .filter(({ written }) => !OWN.has(written))
-      .map(({ written, step, key }) => ({ entry: written as SagaJournalEntry['entry'], step, ...(key === '' ? {} : { key }) }));
+      .map(({ written, step, key }) => ({
+        entry: written as SagaJournalEntry['entry'],
+        step,
+        ...(key === '' ? {} : { key }),
+      }));
   }
 
   runOf(begun: Begun): SagaRun {

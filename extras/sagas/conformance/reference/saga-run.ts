@@ -7,7 +7,7 @@ import type { Agent } from 'node:http';
 import type { SagaEnd } from '../../../../model/saga/observations.ts';
 import { builtOn, type ContractStep } from '../contract/workflow.ts';
 import type { VirtualClock } from './clock.ts';
-import type { Begun, OrchestratorJournal, Line, JournalEntryKind } from './journal.ts';
+import type { Begun, JournalEntryKind, Line, OrchestratorJournal } from './journal.ts';
 import { type PostResult, ServiceCalls } from './service-calls.ts';
 import { isOpen, recordOf, type StepRecord } from './step-record.ts';
 

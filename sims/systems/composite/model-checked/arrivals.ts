@@ -8,8 +8,8 @@ import { isRetry } from '../../../../model/composite/retries.ts';
 import { hasUnnamedSender } from '../../../../model/composite/unnamed-senders.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import { PRESENTATIONS, type Presentation, type Verification, WRONG_PRESENTATIONS } from '../../../../model/names.ts';
-import type { LogAccess, CompositeMessage } from '../../../../model/outputs.ts';
-import type { Caller, LogEvent, AccessOutcome } from '../../../model-checker/assembly.ts';
+import type { CompositeMessage, LogAccess } from '../../../../model/outputs.ts';
+import type { AccessOutcome, Caller, LogEvent } from '../../../model-checker/assembly.ts';
 import type { CompositeBounds } from './bounds.ts';
 import { ENOUGH_HAVE_PROMISED } from './spontaneous-events.ts';
 

@@ -7,14 +7,14 @@
 import { machineWithMessageObservations } from '../../../../model/composite/added-messages.ts';
 import { boundsOf, type Fold, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
-import { legEvent } from '../../../../model/composite/received-events.ts';
 import { minPostsOf, parseJoinRule } from '../../../../model/composite/join-rule.ts';
 import { editedMachines, machineOf, startOfChild } from '../../../../model/composite/machines.ts';
 import { PROMISED } from '../../../../model/composite/promise-status.ts';
+import { legEvent } from '../../../../model/composite/received-events.ts';
 import { chartTellsRetriesApart, firstAttemptOf, tableTellsRetriesApart } from '../../../../model/composite/retries.ts';
 import { hasUnnamedSender } from '../../../../model/composite/unnamed-senders.ts';
 import { eventKey } from '../../../../model/machine/setup.ts';
-import { addresseesOf, type Group, type CompositeMessage } from '../../../../model/outputs.ts';
+import { addresseesOf, type CompositeMessage, type Group } from '../../../../model/outputs.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { type Act, groupOf } from '../../../composite/act.ts';
 import { SECOND } from '../../../composite/engine-observation-ids.ts';

@@ -19,7 +19,12 @@ const STEP_BUDGETS = { forMatching: 40_000, forGoodEnds: 80_000 };
  * `trace` has the observations of the composite that has failed, up to the violation. If the point is not found, the
  * field `unknown` of the result says why.
  */
-export function compositeNoReturn(draft: Draft, act: Act, scenario: CompositeScenario, trace: readonly Observation[]): NoReturn {
+export function compositeNoReturn(
+  draft: Draft,
+  act: Act,
+  scenario: CompositeScenario,
+  trace: readonly Observation[],
+): NoReturn {
   const { length } = act.children;
   if (trace.at(-1)?.type === 'bound.passed')
     return { unknown: 'a time bound was missed, and it is searched for in an exploration, which has no clock' };

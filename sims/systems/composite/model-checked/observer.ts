@@ -57,9 +57,20 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
   // fields.
   const monitor = compiled.jointMonitor;
   const step = (globalMemory: number, localMemory: number, id: ObservationId): MonitorResult => {
-    monitor.step(globalMemory, localMemory, id, compiled.abstractObservations[id] as (typeof compiled.abstractObservations)[number]);
+    monitor.step(
+      globalMemory,
+      localMemory,
+      id,
+      compiled.abstractObservations[id] as (typeof compiled.abstractObservations)[number],
+    );
     const { exercised, violated, unjudged } = monitor.verdict.sets;
-    return { globalMemory: monitor.nextGlobalState, localMemory: monitor.nextLocalState, exercised, violated, unjudged };
+    return {
+      globalMemory: monitor.nextGlobalState,
+      localMemory: monitor.nextLocalState,
+      exercised,
+      violated,
+      unjudged,
+    };
   };
   // The prologue is the observation that begins every trace.
   const prologue = ofEngine.issued(

@@ -4,7 +4,7 @@
  */
 import type { Act } from '../../../composite/act.ts';
 import { MAIN_SCENARIOS } from '../../../composite/built-in-scenarios.ts';
-import type { Faults, CompositeScenario } from '../../../composite/scenario.ts';
+import type { CompositeScenario, Faults } from '../../../composite/scenario.ts';
 import { type Sample, sampling } from '../../../run/campaign/sample.ts';
 import type { AnyScenario } from '../../../system.ts';
 import type { CompositeSystem } from '../system.ts';
@@ -23,7 +23,8 @@ export function inSeededRuns(
   bounds: CompositeBounds,
   runs: number,
 ): Generator<number, Sample<Act, CompositeScenario>, boolean | undefined> {
-  const within = (scenarios: readonly CompositeScenario[]) => scenarios.map((each) => withoutExcludedFaults(each, bounds));
+  const within = (scenarios: readonly CompositeScenario[]) =>
+    scenarios.map((each) => withoutExcludedFaults(each, bounds));
   const planOf = (scenarios: readonly CompositeScenario[]) => ({ act, scenarios: within(scenarios), seed: '1' });
   return sampling(system, [
     { plan: planOf(MAIN_SCENARIOS), runs: Math.ceil((runs * 2) / 3) },

@@ -47,7 +47,10 @@ export const SETTINGS: readonly ComparisonSetting[] = [
 ];
 
 /** Returns the settings in which these drafts are compared. `allowed` is the user's `--allow`, which replaces the usual settings. */
-export function settingsFor(drafts: readonly Draft[], allowed: CompositeBounds | undefined): readonly ComparisonSetting[] {
+export function settingsFor(
+  drafts: readonly Draft[],
+  allowed: CompositeBounds | undefined,
+): readonly ComparisonSetting[] {
   if (allowed === undefined) return SETTINGS.filter(({ when }) => when === undefined || drafts.some(when));
   // A second composite, a third child and an access in three steps are no faults, so `--allow` does not rule them out.
   const hasOtherShape = ({ bounds, children }: ComparisonSetting): boolean =>

@@ -35,7 +35,12 @@ interface SimulatedRun {
   readonly trace: readonly Observation[];
 }
 
-export function asExploration(draft: Draft, act: Act, scenario: CompositeScenario, trace: readonly Observation[]): SimulatedRun {
+export function asExploration(
+  draft: Draft,
+  act: Act,
+  scenario: CompositeScenario,
+  trace: readonly Observation[],
+): SimulatedRun {
   const explored = trace.filter(({ type }) => !NOT_EXPLORED.has(type));
   return { act: asIssued(act, trace), bounds: boundsOf(draft, explored, scenario), trace: explored };
 }

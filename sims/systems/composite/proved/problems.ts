@@ -8,7 +8,7 @@ import { GHOST, hasPosted, isStarted, OF_EVERY_CHILD, UNCOUNTED } from '../../..
 import type { Property } from '../../../../properties/property.ts';
 import { property } from '../../../../properties/registry.ts';
 import { type Act, groupOf } from '../../../composite/act.ts';
-import type { ViewClaim, Problem } from '../../../prover/problem.ts';
+import type { Problem, ViewClaim } from '../../../prover/problem.ts';
 import { fairnessOf } from '../fairness.ts';
 import { compositeAssembly } from '../model-checked/assembly.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
@@ -22,7 +22,10 @@ import { historyOf } from './history.ts';
 const claim = (id: keyof typeof OF_EVERY_CHILD): ViewClaim => ({ id, holds: OF_EVERY_CHILD[id] as ViewClaim['holds'] });
 
 /** Atomicity holds vacuously until some child has posted. */
-const claimAboutPosts = (id: 'T1' | 'NoSplit'): ViewClaim => ({ ...claim(id), isExercised: hasPosted as ViewClaim['holds'] });
+const claimAboutPosts = (id: 'T1' | 'NoSplit'): ViewClaim => ({
+  ...claim(id),
+  isExercised: hasPosted as ViewClaim['holds'],
+});
 
 /** Three children prepare, because the first and the last may have machines of their own. */
 const PREPARING_CHILDREN = 3;

@@ -2,7 +2,7 @@
 
 import { MAIN_SCENARIOS } from '../../../composite/built-in-scenarios.ts';
 import type { FaultKey } from '../../../composite/faults.ts';
-import { FAULT_CLASSES, type Faults, type RefusalKind, type CompositeScenario } from '../../../composite/scenario.ts';
+import { type CompositeScenario, FAULT_CLASSES, type Faults, type RefusalKind } from '../../../composite/scenario.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
 
 const REFUSAL_KINDS: readonly RefusalKind[] = ['refusals', 'storeDown', 'atOnce'];

@@ -3,9 +3,9 @@
  * property, whose monitor has a handful of states, whereas the joint table of all monitors would keep growing under those plans.
  */
 import { CompiledMonitor } from '../../../../properties/compiled/compiled-monitor.ts';
-import { type JointVerdict, NO_JOINT_VERDICT } from '../../../../properties/compiled/joint-verdicts.ts';
 import { JointMonitor } from '../../../../properties/compiled/joint-monitor.ts';
-import { VERDICT_FIELD, RECORD_SIZE } from '../../../../properties/compiled/observation-records.ts';
+import { type JointVerdict, NO_JOINT_VERDICT } from '../../../../properties/compiled/joint-verdicts.ts';
+import { RECORD_SIZE, VERDICT_FIELD } from '../../../../properties/compiled/observation-records.ts';
 import { monitorSettingsFor, type Property } from '../../../../properties/property.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { Verdicts } from '../../../simulator/plan-language.ts';

@@ -6,7 +6,7 @@
  * choice, so a new class of faults must come last in its distribution.
  */
 import type { FaultKey, OutsideFaultClass } from '../../../composite/faults.ts';
-import { FAULT_CLASSES, type RefusalKind, type CompositeScenario } from '../../../composite/scenario.ts';
+import { type CompositeScenario, FAULT_CLASSES, type RefusalKind } from '../../../composite/scenario.ts';
 import { TOTAL_WEIGHT } from '../../../run/choices.ts';
 import type { Crash, Delay, NetworkFault } from '../../../simulator/faults.ts';
 import type { ClockSkew, LogFault, PrepareFault } from './fault-points.ts';

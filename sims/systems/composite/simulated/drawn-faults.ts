@@ -19,7 +19,7 @@ import {
 } from './distributions.ts';
 import type { OutsideFault } from './fault-points.ts';
 import type { Composite, Instance, Process } from './parties.ts';
-import type { OutsideSource, CompositeRun } from './run.ts';
+import type { CompositeRun, OutsideSource } from './run.ts';
 
 const choicePointOfLink = (from: Process, to: Process): string => `message ${from.name}>${to.name}`;
 
@@ -27,7 +27,13 @@ const choicePointOfLink = (from: Process, to: Process): string => `message ${fro
  * Returns the names of all choice points, which saved failures store. `swarm` chooses the classes of faults of a run, and `poke …` draws a
  * class of faults from outside.
  */
-function choicePointsOf({ coordinator, secondCoordinator, sinks, parties, outsideSources }: CompositeRun): readonly string[] {
+function choicePointsOf({
+  coordinator,
+  secondCoordinator,
+  sinks,
+  parties,
+  outsideSources,
+}: CompositeRun): readonly string[] {
   return [
     'swarm',
     ...[coordinator, secondCoordinator].flatMap((each) => [

@@ -7,12 +7,12 @@
 
 import type { JointVerdict } from '../../../../properties/compiled/joint-verdicts.ts';
 import {
-  VERDICT_FIELD,
   GLOBAL_SLOT,
-  OBSERVATION_ID_FIELD,
   LOCAL_SLOT,
   NO_CHILD_SLOT,
+  OBSERVATION_ID_FIELD,
   RECORD_SIZE,
+  VERDICT_FIELD,
 } from '../../../../properties/compiled/observation-records.ts';
 import { NO_PROPERTIES, type PropertySet } from '../../../../properties/property-set.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
@@ -77,7 +77,11 @@ export class ObservationBuffer {
 
   /** Checks the first `count` observations, and returns the violated properties. It also hashes them, and adds them to the campaign's counters. */
   check(count: number, counters: Counters): PropertySet {
-    const { jointMonitor: monitor, abstractObservations: observationsById, observationHashes: hashesById } = this.compiled;
+    const {
+      jointMonitor: monitor,
+      abstractObservations: observationsById,
+      observationHashes: hashesById,
+    } = this.compiled;
     const { records, monitorStates, hashOffsets } = this;
     // The monitor frees its table if that has grown too large. It then steps over all records, and writes an effect into each.
     monitor.trim();

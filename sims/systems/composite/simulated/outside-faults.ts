@@ -11,7 +11,7 @@ import type { OutsideFault } from './fault-points.ts';
 import { observe } from './observations.ts';
 import type { Composite, Instance } from './parties.ts';
 import { react, step } from './reactions.ts';
-import type { OutsideSource, CompositeRun } from './run.ts';
+import type { CompositeRun, OutsideSource } from './run.ts';
 
 export function scheduleOutsideFault({ world, timing }: CompositeRun, source: OutsideSource): void {
   const wait = world.faultAt(source.waitPoint);
@@ -24,7 +24,8 @@ export function injectOutsideFault(run: CompositeRun, source: OutsideSource): vo
   run.world.steps++;
   run.narrate?.(OUTSIDE_FAULT_STIMULI[source.faultClass]);
   const due = run.world.faultAt(source.point);
-  if (due !== undefined && carryOut(run, due)) run.listeners.counters.countInjection(FAULT_CLASSES.indexOf(source.faultClass));
+  if (due !== undefined && carryOut(run, due))
+    run.listeners.counters.countInjection(FAULT_CLASSES.indexOf(source.faultClass));
   scheduleOutsideFault(run, source);
 }
 

@@ -5,7 +5,7 @@
 import type { Act } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
 import type { OutsideFaultClass } from '../../../composite/faults.ts';
-import { NO_FAULTS, type CompositeScenario } from '../../../composite/scenario.ts';
+import { type CompositeScenario, NO_FAULTS } from '../../../composite/scenario.ts';
 import { Counters } from '../../../run/counters.ts';
 import { messageOn, PlannedFaults, stepOf } from '../../../simulator/faults.ts';
 import type { PlanLanguage } from '../../../simulator/plan-language.ts';

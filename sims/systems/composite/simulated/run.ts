@@ -9,7 +9,13 @@ import { PROMISED } from '../../../../model/composite/promise-status.ts';
 import { addresseesOf, type Group } from '../../../../model/outputs.ts';
 import { type Act, compositeName, groupOf } from '../../../composite/act.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
-import { type EngineObservationIds, engineObservationIdsOf, SECOND, SIDE, type CompositeSide } from '../../../composite/engine-observation-ids.ts';
+import {
+  type CompositeSide,
+  type EngineObservationIds,
+  engineObservationIdsOf,
+  SECOND,
+  SIDE,
+} from '../../../composite/engine-observation-ids.ts';
 import { OUTSIDE_FAULT_STIMULI, type OutsideFaultClass } from '../../../composite/faults.ts';
 import type { CompositeScenario } from '../../../composite/scenario.ts';
 import { type Delay, type FaultPoint, type Faults, messageOn } from '../../../simulator/faults.ts';
@@ -17,9 +23,9 @@ import { type Protocol, World } from '../../../simulator/world.ts';
 import type { Simulation } from '../../../system.ts';
 import { type OutsideFault, POINT } from './fault-points.ts';
 import { Folds } from './folds.ts';
-import { type Meanings, meaningsOf } from './observation-meanings.ts';
 import { type MachineEvents, machineEventsOf } from './machine-events.ts';
 import { ObservationBuffer } from './observation-buffer.ts';
+import { type Meanings, meaningsOf } from './observation-meanings.ts';
 import { type Bound, Composite, Instance, type LogCall, NO_CHILD, Process } from './parties.ts';
 import { type Timing, timingOf } from './timing.ts';
 

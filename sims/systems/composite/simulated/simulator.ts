@@ -16,8 +16,8 @@ import { NO_CAUSE, type Protocol, type VisibleFault } from '../../../simulator/w
 import type { RunOutcome, Simulation } from '../../../system.ts';
 import {
   endOutage,
-  ownerOfRegister,
   type LogReplyIndex,
+  ownerOfRegister,
   replyArrives,
   replyToMachine,
   requestArrives,
@@ -33,7 +33,11 @@ import { type CompositeEvent, CompositeRun } from './run.ts';
 import { beginRun, endRun, issuedObservationIdOf } from './start-and-end.ts';
 import { hasBoundPassed, startBound } from './time-bounds.ts';
 
-const OBSERVATIONS_OF_FAULTS = { partition: 'cutOff', 'message lost': 'lost', 'message duplicated': 'repeated' } as const;
+const OBSERVATIONS_OF_FAULTS = {
+  partition: 'cutOff',
+  'message lost': 'lost',
+  'message duplicated': 'repeated',
+} as const;
 
 export class Simulator implements PlannableSimulation, Protocol<Instance, CompositeEvent> {
   readonly compiled: CompiledDraft;

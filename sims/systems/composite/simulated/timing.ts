@@ -3,7 +3,7 @@
  * that one scenario fits acts of any time scale.
  */
 import type { Duration } from '../../../../model/composite/draft.ts';
-import { TIMERS, type CompositeTimerName } from '../../../../model/names.ts';
+import { type CompositeTimerName, TIMERS } from '../../../../model/names.ts';
 import type { Act } from '../../../composite/act.ts';
 import type { CompositeScenario } from '../../../composite/scenario.ts';
 
@@ -29,7 +29,11 @@ export interface Timing {
 const PROVIDER_EXPIRY_IN_TTLS = 1.2;
 
 /** `added` has the timers that a user's draft file adds. They are numbered after the built-in timers. */
-export function timingOf(act: Act, scenario: CompositeScenario, added: Readonly<Record<string, Duration>> = {}): Timing {
+export function timingOf(
+  act: Act,
+  scenario: CompositeScenario,
+  added: Readonly<Record<string, Duration>> = {},
+): Timing {
   const ttls = act.children.map((child) => child.ttlMs);
   const shortestTtl = Math.min(...ttls);
   const longestTtl = Math.max(...ttls);

@@ -4,7 +4,13 @@
  */
 import type { MachineTable } from '../../../../model/machine/table.ts';
 import { type Delay, type FaultPoint, messageOn, stepOf } from '../../../simulator/faults.ts';
-import { type Actor, type Link, type MachineEvent, type SimulatedParty, SimulatedTimer } from '../../../simulator/parties.ts';
+import {
+  type Actor,
+  type Link,
+  type MachineEvent,
+  type SimulatedParty,
+  SimulatedTimer,
+} from '../../../simulator/parties.ts';
 import type { World } from '../../../simulator/world.ts';
 import type { CompiledDelegation } from '../compiled-delegation.ts';
 import { taskName } from '../delegation.ts';

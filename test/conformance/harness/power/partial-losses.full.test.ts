@@ -2,8 +2,8 @@
 import { tmpdir } from 'node:os';
 import { afterAll, expect, test } from 'vitest';
 import { SYNC_FAULTS } from '../../../../conformance/harness/search/faults.ts';
+import type { LogCase } from '../../../../extras/production/conformance/log/cases/context.ts';
 import { cutAtSyncs } from '../../../../extras/production/conformance/log/cases/power-cuts.ts';
-import type { LogCase } from '../../../../extras/production/conformance/log/cases/scene.ts';
 import { broken } from '../../../extras/production/conformance/log/judged.ts';
 import { Servers } from '../../../extras/production/conformance/log/servers.ts';
 import { seedOr, sizeOf } from '../../../search.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { targetNamed } from '../../../../conformance/harness/runner/named-target.ts';
 import { runSuite } from '../../../../conformance/harness/runner/suite.ts';
-import type { LogCase } from '../../../../extras/production/conformance/log/cases/scene.ts';
+import type { LogCase } from '../../../../extras/production/conformance/log/cases/context.ts';
 import { LOG } from '../../../../extras/production/conformance/log/role.ts';
 import type { ConformanceResult } from '../../../../properties/results/result.ts';
 import type { Servers } from '../../../extras/production/conformance/log/servers.ts';

@@ -13,7 +13,7 @@ function reasonIn({ cases }: ConformanceResult): string {
   return `${code} after ${facts?.after}, ${facts?.needs}`;
 }
 
-export function testColumn(route: Route): void {
+export function testColumn(route: WalletRoute): void {
   const seed = seedOr(1);
   let wallet: OpenRoute;
   beforeAll(async () => {

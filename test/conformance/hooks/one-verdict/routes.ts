@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { type Conformance, runConformance } from '../../../../runs/library/conformance.ts';
 import type { ConformanceOptions } from '../../../../runs/library/conformance-plan.ts';
-import type { Form, Route } from '../../../../scripts/verdict-table.ts';
+import type { Form, WalletRoute } from '../../../../scripts/verdict-table.ts';
 
 const inWallet = (file: string): string => fileURLToPath(new URL(`wallet/${file}`, import.meta.url));
 
@@ -12,7 +12,7 @@ interface Backend {
 }
 
 /** The suite starts each server that it can, so that the server's clock moves. A service without a store has its books in memory. */
-const BACKENDS: Readonly<Record<Route, () => Promise<Backend>>> = {
+const BACKENDS: Readonly<Record<WalletRoute, () => Promise<Backend>>> = {
   async postgres() {
     const { setup } = await import(inWallet('books/postgres.mjs'));
     return { options: { database: { kind: 'postgres', setup } } };
@@ -41,7 +41,7 @@ export interface OpenRoute {
   close(): Promise<void>;
 }
 
-export async function openRoute(route: Route): Promise<OpenRoute> {
+export async function openRoute(route: WalletRoute): Promise<OpenRoute> {
   const { hooksOf, ledgerOf } = await import(inWallet('hooks.mjs'));
   const backend = await BACKENDS[route]();
   return {

@@ -90,7 +90,11 @@ test.each<[string, string, () => unknown]>([
     'T2',
     () => spyOn(KitClock.prototype, 'dueTime').mockImplementation((time) => time),
   ],
-  ['posts again without a look', 'DUP', () => spyOn(EffectPoster.prototype, 'findEarlier').mockResolvedValue(undefined)],
+  [
+    'posts again without a look',
+    'DUP',
+    () => spyOn(EffectPoster.prototype, 'findEarlier').mockResolvedValue(undefined),
+  ],
   ['takes up no work after a crash', 'T2', () => spyOn(Kit.prototype, 'resume').mockResolvedValue(undefined)],
 ])('a kit that %s violates %s', LONG, async (name, monitor, mutate) => {
   mutate();

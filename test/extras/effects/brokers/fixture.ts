@@ -8,7 +8,7 @@ import { waitUntil } from '../../../../conformance/io/clock.ts';
 import { removeFolder } from '../../../../conformance/io/launch/janitor.ts';
 import type { Broker, BrokerMessage } from '../../../../extras/effects/brokers/broker.ts';
 import { newBroker } from '../../../../extras/effects/brokers/index.ts';
-import { containedNetwork, type Network, openNetwork } from '../../../../extras/effects/sandbox/network.ts';
+import { containedNetwork, openNetwork, type SandboxNetwork } from '../../../../extras/effects/sandbox/network.ts';
 
 type Deal = (message: BrokerMessage) => Promise<void>;
 
@@ -53,7 +53,7 @@ export function brokerFixture(kind: 'rabbitmq' | 'nats', { isContained, clock }:
     planned.delete(verb);
     return plan?.(message) ?? message.send(true);
   };
-  const newNetwork = async (): Promise<Network> => {
+  const newNetwork = async (): Promise<SandboxNetwork> => {
     const lookedUp = (name: string) => void fixture.lookups.push(name);
     return isContained ? containedNetwork({ folder: parent, hosts: [], sockets: [], lookedUp }) : openNetwork();
   };

@@ -11,7 +11,7 @@ import {
   onCommands,
   shortString,
 } from '../../../../extras/effects/brokers/amqp-frames.ts';
-import { type Operation, onOperations } from '../../../../extras/effects/brokers/nats-frames.ts';
+import { type NatsOperation, onOperations } from '../../../../extras/effects/brokers/nats-frames.ts';
 
 const pieceSizes = fc.array(fc.integer({ min: 1, max: 60 }), { minLength: 1 });
 
@@ -97,7 +97,7 @@ const natsLine = fc.record({
   payload: fc.constant(Buffer.alloc(0)),
 });
 
-function encoded({ name, replyTo, headers, payload }: Omit<Operation, 'words' | 'bytes'>): Buffer {
+function encoded({ name, replyTo, headers, payload }: Omit<NatsOperation, 'words' | 'bytes'>): Buffer {
   if (name !== 'PUB' && name !== 'MSG') return Buffer.from(`${name.toLowerCase()}\r\n`);
   const start = [headers === '' ? name : `H${name}`, 'orders', ...(name === 'MSG' ? ['7'] : [])];
   const sizes = headers === '' ? [payload.length] : [headers.length, headers.length + payload.length];

@@ -1,7 +1,7 @@
 /** Time passes for a real process: the example's shop, whose reservation ends after 15 minutes. */
 import { expect, it, onTestFinished } from 'vitest';
 import { MINUTE } from '../../../../conformance/harness/effects-file/lengths.ts';
-import { EffectsPlayer } from '../../../../extras/effects/search/player.ts';
+import { ScheduleRunner } from '../../../../extras/effects/search/runner.ts';
 import { specOfOlder } from '../older-files.ts';
 import { CAN_CONTAIN } from '../tested.ts';
 import { EXPIRY, EXPIRY_SHOP, twin } from './files.ts';
@@ -13,7 +13,7 @@ it.each([
   ['cancels the payment first', true, []],
 ])('a customer pays after 16 minutes at a shop that %s', async (_, isFixed, broken) => {
   const spec = specOfOlder(twin({ ...EXPIRY_SHOP, clock: '20m' }, isFixed));
-  const player = new EffectsPlayer({ spec, here: EXPIRY, isContained: CAN_CONTAIN });
+  const player = new ScheduleRunner({ spec, here: EXPIRY, isContained: CAN_CONTAIN });
   onTestFinished(() => player.close());
   const root = await player.play([], undefined);
   expect(await player.play([SLOW], root)).toMatchObject({ broken, unjudged: null, time: { jumpMs: SLOW.ms } });

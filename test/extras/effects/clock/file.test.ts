@@ -7,7 +7,7 @@ import type { FaultSchedule } from '../../../../conformance/harness/search/fault
 import { JUMPS } from '../../../../extras/effects/clock/jump-lengths.ts';
 import { effortOf } from '../../../../extras/effects/search/effort.ts';
 import { confirmShortestJump, searchJumps } from '../../../../extras/effects/search/jumps.ts';
-import type { Run } from '../../../../extras/effects/search/run.ts';
+import type { RunSummary } from '../../../../extras/effects/search/run.ts';
 import { scopeOf } from '../../../../extras/effects/search/scope.ts';
 import { formOfFile } from '../../../../runs/fingerprints/test-form.ts';
 import { seedOr } from '../../../search.ts';
@@ -74,7 +74,7 @@ it('finds the least jump that outlasts a lease, also if the caller gives up late
         const jumpMs = step?.ms ?? 2 * DAY;
         const turnMs = jumpMs >= times * lease ? times * lease : undefined;
         const broken = jumpMs > lease && turnMs === undefined ? ['twice'] : [];
-        return { broken, harms: broken.map(() => ({ rule: 'SAGA-DOUBLE' })), time: { jumpMs, turnMs } } as Run;
+        return { broken, harms: broken.map(() => ({ rule: 'SAGA-DOUBLE' })), time: { jumpMs, turnMs } } as RunSummary;
       };
       const failed = await searchJumps(schedule, play);
       const run = await confirmShortestJump(schedule, failed?.time?.jumpMs ?? 0, play, play);

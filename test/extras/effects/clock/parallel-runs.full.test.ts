@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
-import { EffectsPlayer } from '../../../../extras/effects/search/player.ts';
+import { ScheduleRunner } from '../../../../extras/effects/search/runner.ts';
 import { script, tester } from '../tested.ts';
 
 const { folder } = tester();
@@ -15,7 +15,7 @@ async function jobsUsed(whyRealTime: string | undefined): Promise<number> {
   const here = mkdtempSync(join(folder, 'runs-'));
   const read = readSpec(script(`echo $BANK_URL >> ${here}/addresses`));
   if (!read.ok) throw new Error(JSON.stringify(read));
-  const player = new EffectsPlayer({ spec: read.value, here, isContained: false, jobs: JOBS, whyRealTime });
+  const player = new ScheduleRunner({ spec: read.value, here, isContained: false, jobs: JOBS, whyRealTime });
   try {
     const root = await player.play([], undefined);
     await Promise.all(Array.from({ length: JOBS }, () => player.play([], root)));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { pooled } from '../../../../conformance/harness/search/pooled.ts';
-import { EffectsPlayer } from '../../../../extras/effects/search/player.ts';
+import { ScheduleRunner } from '../../../../extras/effects/search/runner.ts';
 import { installIn } from '../../../installed.ts';
 import { sizeOf } from '../../../search.ts';
 import { specOfOlder } from '../older-files.ts';
@@ -44,7 +44,7 @@ describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
     const steps = schedules[0]?.schedule.steps ?? [];
     expect(steps).toMatchObject([{ fault: 'time-passes', ms: 16 * 60_000 }]);
     expect(flat(text)).toContain('16 minutes pass');
-    const player = new EffectsPlayer({ spec: specOfOlder(wrong), here: folder, isContained: CAN_CONTAIN });
+    const player = new ScheduleRunner({ spec: specOfOlder(wrong), here: folder, isContained: CAN_CONTAIN });
     const root = await player.play([], undefined);
     const runs = await pooled(Array(REPLAYS).fill(steps), 4, (each) => player.play(each, root)).finally(() =>
       player.close(),

@@ -10,7 +10,7 @@ import { MYSQL } from '../../../../conformance/harness/stores/mysql.ts';
 import { POSTGRES } from '../../../../conformance/harness/stores/postgres.ts';
 import { premisesIn, START_MS } from '../../../../conformance/harness/stores/premises.ts';
 import type { Process } from '../../../../conformance/io/launch/process.ts';
-import type { Host } from '../../../../extras/effects/database/host.ts';
+import type { StoreContext } from '../../../../extras/effects/database/context.ts';
 import type { Store } from '../../../../extras/effects/database/store.ts';
 import { openNetwork } from '../../../../extras/effects/sandbox/network.ts';
 import { Topology } from '../../../../extras/effects/sandbox/topology.ts';
@@ -90,6 +90,6 @@ export async function opened(store: Store, parent: string): Promise<string> {
   const polls = { isLearningRoutine: false };
   const host = { spec, site, lookups: { missStore: nothing }, deployment, polls, outputs: {}, refuse: nothing };
   onTestFinished(() => store.close().then(() => topology.close()));
-  await store.open(host as unknown as Host);
+  await store.open(host as unknown as StoreContext);
   return String(store.value('url'));
 }

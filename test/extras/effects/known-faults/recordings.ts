@@ -11,14 +11,14 @@ import { expect, vi } from 'vitest';
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
 import type { Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { check } from '../../../../extras/effects/check/check.ts';
-import type { History } from '../../../../extras/effects/history/history.ts';
+import type { RunHistory } from '../../../../extras/effects/history/history.ts';
 import {
   JUDGED_HISTORIES,
   type JudgedHistory,
   judgementOf,
   type RunCircumstances,
 } from '../../../../extras/effects/search/judgement.ts';
-import type { Run } from '../../../../extras/effects/search/run.ts';
+import type { RunSummary } from '../../../../extras/effects/search/run.ts';
 import { distinctRemarks, remarkKey, type WarningRules } from '../../../../properties/results/remarks/index.ts';
 import type { ConformanceResult } from '../../../../properties/results/result.ts';
 import type { EffectsTested } from '../../../../runs/extras/effects.ts';
@@ -28,13 +28,13 @@ import { inCorpus } from '../../../corpus.ts';
 
 /** What the checker and the advice have read of one run. */
 interface Evidence {
-  readonly history: History;
+  readonly history: RunHistory;
   readonly circumstances: Omit<RunCircumstances, 'scrubbed'>;
 }
 
 /** A run has no evidence if it could not be judged. Otherwise it lacks what follows from its evidence. */
 interface RecordedRun {
-  readonly run: Run;
+  readonly run: RunSummary;
   /** Without the ids and paths that are new in every run. */
   readonly evidence?: Evidence;
 }
@@ -69,7 +69,7 @@ function withStrings<Value>(original: Value, changed: (text: string) => string):
 const SCRATCH_FOLDER = new RegExp(`${RegExp.escape(tmpdir())}/[\\w.-]+`, 'g');
 const withoutPaths = (text: string): string => text.replaceAll(ROOT, '').replaceAll(SCRATCH_FOLDER, 'scratch');
 
-function recordedRun(spec: Spec, run: Run, judged: JudgedHistory | undefined): RecordedRun {
+function recordedRun(spec: Spec, run: RunSummary, judged: JudgedHistory | undefined): RecordedRun {
   if (judged === undefined) return { run };
   const { scrubbed, root, ...others } = judged.circumstances;
   const circumstances = { ...others, root: root && { jobs: root.jobs, hasBackground: root.hasBackground } };
@@ -89,9 +89,12 @@ export async function record(
   replay: () => Promise<EffectsTested>,
 ): Promise<EffectsTested & { readonly recording: Recording }> {
   const histories: JudgedHistory[] = [];
-  const runs = new Map<string, Run>();
+  const runs = new Map<string, RunSummary>();
   const keepHistory = (judged: unknown) => histories.push(judged as JudgedHistory);
-  const journal = { keep: (key: string, run: unknown) => void runs.set(key, run as Run), recalled: () => undefined };
+  const journal = {
+    keep: (key: string, run: unknown) => void runs.set(key, run as RunSummary),
+    recalled: () => undefined,
+  };
   const { search } = EFFECTS;
   using spy = vi.spyOn(EFFECTS, 'search').mockImplementation((plan, options) => search(plan, { ...options, journal }));
   JUDGED_HISTORIES.subscribe(keepHistory);
@@ -99,7 +102,7 @@ export async function record(
 
   const [plan, { spec }] = spy.mock.calls[0] ?? expect.fail(tested.text);
   /** The search copies a run as it adds to it, and each copy has the same list of harms. */
-  const historyOf = (run: Run) => histories.find(({ judgement }) => judgement.harms === run.harms);
+  const historyOf = (run: RunSummary) => histories.find(({ judgement }) => judgement.harms === run.harms);
   const recording: Recording = {
     file: spec.written,
     plan: { ...plan, target: name },
@@ -109,7 +112,7 @@ export async function record(
   return { ...tested, recording: deserialize(serialize(withStrings(recording, withoutPaths))) };
 }
 
-function judgedRun(spec: Spec, { run, evidence }: RecordedRun): Run {
+function judgedRun(spec: Spec, { run, evidence }: RecordedRun): RunSummary {
   if (evidence === undefined) return run;
   const { history, circumstances } = evidence;
   const verdict = check(spec, history);
@@ -121,7 +124,7 @@ function judgedRun(spec: Spec, { run, evidence }: RecordedRun): Run {
 export interface Judged {
   readonly result: ConformanceResult;
   /** The run without faults. */
-  readonly root: Run;
+  readonly root: RunSummary;
 }
 
 export async function judge({ file, plan, warningRules, runs }: Recording): Promise<Judged> {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
 import type { CallEvent } from '../../../../conformance/harness/events/events.ts';
 import { guessFrom } from '../../../../extras/effects/learn/guess.ts';
-import { relayedSigns } from '../../../../extras/effects/learn/relayed.ts';
+import { relayedMatchers } from '../../../../extras/effects/learn/relayed.ts';
 import { EFFECTS, type EffectsFile } from '../../../../runs/roles.ts';
 import { runsOf } from '../../../level.ts';
 import { ENCODINGS } from '../../../model/saved-forms.ts';
@@ -300,7 +300,7 @@ it.each([
   [undefined, {}],
 ])("an answer has its provider's meanings only if it says nothing else: %j", (json, signs) => {
   const call = { to: 'psp', text: '{"pspReference":"p1","status":"received"}' } as CallEvent;
-  expect(relayedSigns(json, [call], [{ name: 'psp', preset: 'adyen', effects: [] }])).toEqual(signs);
+  expect(relayedMatchers(json, [call], [{ name: 'psp', preset: 'adyen', effects: [] }])).toEqual(signs);
 });
 
 describe('secrets by origin', () => {

@@ -2,7 +2,7 @@
 import { Ajv } from 'ajv';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { withoutValues } from '../../../../extras/effects/learn/client.ts';
+import { withoutSecretValues } from '../../../../extras/effects/learn/client.ts';
 import { numberFor, textFor } from '../../../../extras/effects/learn/leaves.ts';
 import { EFFECTS, type EffectsFile } from '../../../../runs/roles.ts';
 
@@ -119,7 +119,7 @@ it('keeps the ObjectId of a product, and hides that of a session', async () => {
 });
 
 it('hides a secret of one letter as a value, and not in prose', () => {
-  expect(withoutValues('a step was answered {"pw":"a"}', { PW: 'a' })).toBe('a step was answered {"pw":"***"}');
+  expect(withoutSecretValues('a step was answered {"pw":"a"}', { PW: 'a' })).toBe('a step was answered {"pw":"***"}');
 });
 
 it.each(['giftCode', 'code', 'voucher_number'])('hides a %s that only looks like an ObjectId', async (name) => {

@@ -92,7 +92,7 @@ test('a failure is reported after an interruption, even if the run under way doe
   const interruption = new AbortController();
   const onProgress = (text: string) => {
     if (!text.includes('1 failed')) return;
-    const stuck = vi.spyOn(Job.prototype, 'playFresh').mockImplementation(() => {
+    const stuck = vi.spyOn(Job.prototype, 'runFresh').mockImplementation(() => {
       interruption.abort();
       return new Promise((resolve) => onTestFinished(() => resolve(undefined)));
     });

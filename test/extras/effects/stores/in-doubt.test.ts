@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { whyBranchesDiffer } from '../../../../extras/effects/advice/branches.ts';
 import type { FailureContext } from '../../../../extras/effects/advice/failure-context.ts';
-import type { History } from '../../../../extras/effects/history/history.ts';
+import type { RunHistory } from '../../../../extras/effects/history/history.ts';
 
 /** Each word is a step with its branch, as in `commit:a`, and then its store unless that is `db`. With `!`, the server responds with an error. */
 function reasonFor(words: string): string | undefined {
@@ -13,7 +13,7 @@ function reasonFor(words: string): string | undefined {
     return { type: 'call', at: index, to, label: `${step} ?`, reply: kind, fault: null, access, response: { kind } };
   });
   const failure = { finding: {}, calls, name: String, laneOf: String, describe: String };
-  const history = { events: calls, hasPreparedTransaction: true } as unknown as History;
+  const history = { events: calls, hasPreparedTransaction: true } as unknown as RunHistory;
   return whyBranchesDiffer(failure as unknown as FailureContext, history)?.reason.code;
 }
 

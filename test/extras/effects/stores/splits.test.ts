@@ -1,7 +1,7 @@
 /** Which histories of XA have a transaction that took effect at only some of its branches. */
 import { expect, test } from 'vitest';
 import type { Event } from '../../../../conformance/harness/events/events.ts';
-import { fatesIn, splitOfXaIn } from '../../../../extras/effects/history/branches.ts';
+import { branchAttemptsIn, splitOfXaIn } from '../../../../extras/effects/history/branches.ts';
 
 /**
  * Each word is `kill`, or a step with its branch, as in `commit:a`. `write` changes a row, and `read` none. The branches `a` and `b` are
@@ -47,6 +47,6 @@ test.each([
 });
 
 test('a branch whose commit is lost is in doubt', () => {
-  const fates = fatesIn(eventsOf(`${BOTH} prepare:a prepare:b commit:a commit:b!`));
+  const fates = branchAttemptsIn(eventsOf(`${BOTH} prepare:a prepare:b commit:a commit:b!`));
   expect(fates.map(({ outcome }) => outcome)).toEqual(['committed', 'in doubt']);
 });

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type FaultName, type FaultSchedule, scheduleText } from '../../../../conformance/harness/search/faults.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
-import { type Played, playedSchema } from '../../../../extras/effects/search/tree/tree.ts';
+import { type SearchedRun, searchedRunSchema } from '../../../../extras/effects/search/tree/tree.ts';
 import {
   type Purpose,
   searchTree,
@@ -23,7 +23,7 @@ interface Subject {
   readonly bug: readonly (readonly [call: number, fault: FaultName])[];
 }
 
-function run({ calls, bug }: Subject, schedule: FaultSchedule): Played {
+function run({ calls, bug }: Subject, schedule: FaultSchedule): SearchedRun {
   const injector = new Injector(schedule);
   const struck: string[] = [];
   let [ending, lives] = ['done', 1];
@@ -58,18 +58,18 @@ const subjects: fc.Arbitrary<Subject> = fc.integer({ min: 1, max: 3 }).chain((ca
   }),
 );
 
-const search = (subject: Subject, options: Partial<TreeOptions<Played>> = {}): Promise<TreeResult<Played>> =>
+const search = (subject: Subject, options: Partial<TreeOptions<SearchedRun>> = {}): Promise<TreeResult<SearchedRun>> =>
   searchTree({
     depth: 2,
     isPruned: false,
     samples: 20,
     seed: '1',
-    runSchema: playedSchema,
+    runSchema: searchedRunSchema,
     play: async (schedule) => run(subject, schedule),
     ...options,
   });
 
-const namesAt = ({ levels }: TreeResult<Played>, faults: number): string[] =>
+const namesAt = ({ levels }: TreeResult<SearchedRun>, faults: number): string[] =>
   levels[faults]?.nodes.map(({ schedule }) => scheduleText(schedule)) ?? [];
 
 function journal(units = new Map<string, unknown>()): WorkJournal {

@@ -4,17 +4,17 @@ import type { OlderFile } from '../../../../conformance/harness/effects-file/mig
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
 import type { FaultName, FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
 import { currentIdOf } from '../../../../extras/effects/search/failure-migration.ts';
-import { EffectsPlayer } from '../../../../extras/effects/search/player.ts';
-import type { Run } from '../../../../extras/effects/search/run.ts';
+import type { RunSummary } from '../../../../extras/effects/search/run.ts';
+import { ScheduleRunner } from '../../../../extras/effects/search/runner.ts';
 import { CAN_CONTAIN } from '../tested.ts';
 import { PROGRAMS } from './files.ts';
 
 /** Plays the run without faults, which must pass, and then the fault if there is one. Returns the last of the two runs. */
-export async function played(file: OlderFile, fault?: FaultName, at = 'pay/charge.do#1'): Promise<Run> {
+export async function played(file: OlderFile, fault?: FaultName, at = 'pay/charge.do#1'): Promise<RunSummary> {
   const read = readSpec(file);
   if (!read.ok) throw new Error(JSON.stringify(read));
-  const player = new EffectsPlayer({ spec: read.value, here: PROGRAMS, isContained: CAN_CONTAIN });
-  const play = async (schedule: FaultSchedule, root?: Run) => {
+  const player = new ScheduleRunner({ spec: read.value, here: PROGRAMS, isContained: CAN_CONTAIN });
+  const play = async (schedule: FaultSchedule, root?: RunSummary) => {
     const run = await player.play(schedule, root);
     return run?.broken.length ? player.play(schedule, root, 'confirm') : run;
   };

@@ -2,11 +2,14 @@
 
 import { test as law } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { KEPT_TYPES, CounterpartCandidates } from '../../../../extras/incidents/trace-checker/counterpart-candidates.ts';
+import {
+  CounterpartCandidates,
+  KEPT_TYPES,
+} from '../../../../extras/incidents/trace-checker/counterpart-candidates.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import type { Observation } from '../../../../model/observation.ts';
-import { CompositeJudge } from '../../../../properties/judge.ts';
 import { counterpartOf } from '../../../../properties/counterpart.ts';
+import { CompositeJudge } from '../../../../properties/judge.ts';
 import { monitorSettingsFor, type PropertyId } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import type { PropertyResult } from '../../../../properties/results/result.ts';

@@ -19,7 +19,9 @@ export function draftNamed(name: string): Draft {
 
 function onOpenEngine(draft: Draft, bounds: CompositeBounds, mode: 'search' | 'ends', optional = 0) {
   const limits = { symmetry: true, mostStates: MOST_STATES, mostBytes: 2 ** 31, ample: MOST_STATES };
-  const { result } = runToCompletion(searching(draft, { act: plainAct(2, optional), bounds, mode, onlyOwn: false }, limits));
+  const { result } = runToCompletion(
+    searching(draft, { act: plainAct(2, optional), bounds, mode, onlyOwn: false }, limits),
+  );
   expect(result.bounded).toBeNull();
   const having = (...verdicts: readonly string[]) =>
     result.properties.flatMap(({ property, verdict }) => (verdicts.includes(verdict) ? [property] : [])).sort();

@@ -1,7 +1,7 @@
 /** What a system means comes from what its machines do, however they are written. The search and the seeded runs agree on it. */
 import { describe, expect, test } from 'vitest';
 import { assign, createMachine, enqueueActions, fromPromise, raise } from 'xstate';
-import type { PartyView, Self, GlobalStateView } from '../../../../model/system/model.ts';
+import type { GlobalStateView, PartyView, Self } from '../../../../model/system/model.ts';
 import { always, eventually, leadsTo, sometimes } from '../../../../runs/authoring.ts';
 import { isIn, send, simulated, verdictsOf, verified } from './fixture.ts';
 
@@ -283,13 +283,19 @@ describe('a condition of an event', () => {
   test.each([
     ['id', (_: GlobalStateView, self: Self) => self.id === 'node 2', false],
     ['index', (_: GlobalStateView, { index }: Self) => index === 0, false],
-    ['peers, also under symmetry', (world: GlobalStateView, self: Self) => inside(world).every(({ id }) => id === self.id), true],
+    [
+      'peers, also under symmetry',
+      (world: GlobalStateView, self: Self) => inside(world).every(({ id }) => id === self.id),
+      true,
+    ],
   ])('is told the %s of its party', (_, when, symmetric) => {
     expect(verdictsOf(taking(when, symmetric), { crossCheckRuns: 30 })).toEqual({ alone: 'held', enters: 'held' });
   });
 
   test('that favours one party is no symmetry', () => {
-    expect(() => verified(taking((_: GlobalStateView, { index }: Self) => index === 0, true))).toThrow(/has another answer/);
+    expect(() => verified(taking((_: GlobalStateView, { index }: Self) => index === 0, true))).toThrow(
+      /has another answer/,
+    );
   });
 
   test('that hides its second parameter is refused', () => {
@@ -324,7 +330,8 @@ describe('the seeded runs of a search', () => {
     network,
     properties: {
       keepsUp: always(
-        (world: GlobalStateView) => Number(first(world, 'client').context.sent) - Number(first(world, 'server').context.done) < 2,
+        (world: GlobalStateView) =>
+          Number(first(world, 'client').context.sent) - Number(first(world, 'server').context.done) < 2,
       ),
     },
   });

@@ -28,7 +28,11 @@ export const verdictsOf = (definition: object, options = {}) =>
 /** The properties that some seeded run violates. */
 export function simulated(definition: object, runs = 600): readonly string[] {
   const system = systemOf(definition);
-  const { violations } = new Campaign(system, { act: {}, scenarios: GENERIC_SCENARIOS, seed: '1' }).block(0, runs, false);
+  const { violations } = new Campaign(system, { act: {}, scenarios: GENERIC_SCENARIOS, seed: '1' }).block(
+    0,
+    runs,
+    false,
+  );
   return system.properties.filter((_, place) => (violations[place] ?? 0) > 0).map(({ id }) => id);
 }
 

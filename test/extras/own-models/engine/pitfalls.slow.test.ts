@@ -205,7 +205,9 @@ test('a condition sees no running party before its entry actions', () => {
   const system = {
     roles: { a: { machine, count: 2, symmetric: true, durable: ['epoch'], atomic: false } },
     faults: { crash: { a: 1 } },
-    properties: { set: always(({ a = [] }: GlobalStateView) => a.every(({ isUp, context }) => !isUp || context.epoch === 1)) },
+    properties: {
+      set: always(({ a = [] }: GlobalStateView) => a.every(({ isUp, context }) => !isUp || context.epoch === 1)),
+    },
   };
   expect([verdictsOf(system), simulated(system, 30)]).toEqual([{ set: 'held' }, []]);
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
 import { always, defineSystem } from '../../../../index.ts';
-import type { StateCondition, GlobalStateView } from '../../../../model/system/model.ts';
+import type { GlobalStateView, StateCondition } from '../../../../model/system/model.ts';
 import { send, verified } from './fixture.ts';
 
 const VOTERS = 3;
@@ -27,7 +27,8 @@ const systemWith = (conditions: Readonly<Record<string, StateCondition>>) =>
     properties: Object.fromEntries(Object.entries(conditions).map(([id, holds]) => [id, always(holds as never)])),
   });
 
-const hasSpoken = ({ voter }: GlobalStateView): readonly boolean[] => voter?.map((each) => each.matches('spoken')) ?? [];
+const hasSpoken = ({ voter }: GlobalStateView): readonly boolean[] =>
+  voter?.map((each) => each.matches('spoken')) ?? [];
 const countsVoters: StateCondition = (world) => hasSpoken(world).length === VOTERS;
 
 test('a party that comes to name the symmetric ones is renamed with them', () => {

@@ -71,7 +71,8 @@ describe('a field that the first context lacks', () => {
 
   test('is gone after a crash unless it is durable', () => {
     const keeps = always(
-      ({ job: jobs }: GlobalStateView) => jobs?.[0]?.matches('open') === true || jobs?.[0]?.context.error === 'declined',
+      ({ job: jobs }: GlobalStateView) =>
+        jobs?.[0]?.matches('open') === true || jobs?.[0]?.context.error === 'declined',
     );
     const crashing = (durable: readonly string[]) =>
       verdictsOf(

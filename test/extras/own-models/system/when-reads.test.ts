@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
-import type { Self, GlobalStateView } from '../../../../model/system/model.ts';
+import type { GlobalStateView, Self } from '../../../../model/system/model.ts';
 import { always } from '../../../../runs/authoring.ts';
 import { verified } from '../engine/fixture.ts';
 
@@ -26,5 +26,7 @@ test('a `when` that reads another party gets a warning, unless it says that this
 
 test('a `when` that reads only its own party gets none', () => {
   expect(warningsOf({ when: (_: GlobalStateView, self: Self) => self.isUp })).toBeUndefined();
-  expect(warningsOf({ when: ({ node = [] }: GlobalStateView, self: Self) => node[self.index]?.isUp === true })).toBeUndefined();
+  expect(
+    warningsOf({ when: ({ node = [] }: GlobalStateView, self: Self) => node[self.index]?.isUp === true }),
+  ).toBeUndefined();
 });

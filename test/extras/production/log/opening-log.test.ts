@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { openDecisionLog } from '../../../../extras/production/log/open-log.ts';
-import { wayToLog } from '../../../../extras/production/log/reach.ts';
+import { parseLogUrl } from '../../../../extras/production/log/reach.ts';
 import { SCHEMA } from '../../../../extras/production/log/sqlite.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-opening-'));
@@ -60,12 +60,12 @@ test('a PostgreSQL that falls silent after the login, as a pooler without its se
 });
 
 test.each(['postgres://app@db.example/app', 'etcd://127.0.0.1,b.example'])('%s must say whether it has TLS', (url) => {
-  expect(() => wayToLog(url)).toThrow('says nothing of TLS');
-  expect(wayToLog(`${url}?sslmode=verify-full`).transports).toEqual([{ mode: 'verify-full' }]);
-  expect(wayToLog(`${url}?sslmode=disable`).transports).toEqual([null]);
+  expect(() => parseLogUrl(url)).toThrow('says nothing of TLS');
+  expect(parseLogUrl(`${url}?sslmode=verify-full`).transports).toEqual([{ mode: 'verify-full' }]);
+  expect(parseLogUrl(`${url}?sslmode=disable`).transports).toEqual([null]);
 });
 
 test.each(['postgres://localhost/app', 'postgres:///app', 'etcd://[::1]:2379', 'etcds://a.example'])(
   '%s needs no sslmode',
-  (url) => expect(wayToLog(url).transports).not.toEqual([]),
+  (url) => expect(parseLogUrl(url).transports).not.toEqual([]),
 );

@@ -20,7 +20,9 @@ const draftFor = (plan: SagaPlan, definition: object) => sagaSystemFrom('changed
 
 function verdictWithOneBusyStep(definition: object, id: string, faults = {}) {
   const limits = { mostStates: 100_000, mostBytes: Number.POSITIVE_INFINITY, closure: false, busySteps: [1] };
-  const { result } = runToCompletion(verifyingSaga(draftFor(ORDER, definition), ORDER, { ...NO_SAGA_FAULTS, ...faults }, limits));
+  const { result } = runToCompletion(
+    verifyingSaga(draftFor(ORDER, definition), ORDER, { ...NO_SAGA_FAULTS, ...faults }, limits),
+  );
   return result.properties.find(({ property }) => property === id)?.verdict;
 }
 

@@ -42,7 +42,7 @@ describe('a reply', () => {
     const about = { from: 'program', to: 'pay', label: 'POST /pay', effect: null, verb: null, subject: '', key: null };
     const outcome = { fault: name as FaultName, changes: [], isReplay: false, outcome: 'unknown', reply: '' } as const;
     const story = traceOf([{ type: 'call', incarnation: 0, ...about, ...outcome }], {
-      lanes: new Map(),
+      origins: new Map(),
       essential: new Set(),
       marks: [],
       scrubbed: String,

@@ -1,7 +1,7 @@
 /** What the models with published counts share: output actions, a log that is never used, and an assembly with nothing in it. */
 import { createMachine, type EventObject } from 'xstate';
 import type { RoleMachine } from '../../../../model/machine/setup.ts';
-import type { LegOrder, LogAccess, CompositeMessage } from '../../../../model/outputs.ts';
+import type { CompositeMessage, LegOrder, LogAccess } from '../../../../model/outputs.ts';
 import type { Assembly, Fact } from '../../../../sims/model-checker/assembly.ts';
 
 /** These models have messages and orders of their own; an engine looks only at what its assembly makes of them. */

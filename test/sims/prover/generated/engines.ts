@@ -46,7 +46,9 @@ function searched(draft: Draft, act: Act, bounds: CompositeBounds, ids: readonly
   const verdicts = new Map<string, 'held' | 'violated'>();
   if (safety.length > 0) {
     const rows = new StateSpace(searchable.assembly(safety), { deadMessages: true });
-    const { violated, ended } = runToCompletion(exploring(rows, { ...PLAIN_SEARCH, symmetry: true, mostStates: MOST_STATES }));
+    const { violated, ended } = runToCompletion(
+      exploring(rows, { ...PLAIN_SEARCH, symmetry: true, mostStates: MOST_STATES }),
+    );
     if (ended === 'complete') for (const { id } of safety) verdicts.set(id, 'held');
     for (const { id } of violated) verdicts.set(id, 'violated');
   }

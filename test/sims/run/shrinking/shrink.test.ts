@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { MAIN_SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
 import { Campaign, scenarioOf } from '../../../../sims/run/campaign/campaign.ts';
-import { traceUntilViolation, runWithChoices } from '../../../../sims/run/run.ts';
+import { runWithChoices, traceUntilViolation } from '../../../../sims/run/run.ts';
 import { compareLengths, lengthOf } from '../../../../sims/run/shrinking/length.ts';
 import { shrink } from '../../../../sims/run/shrinking/shrink.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';

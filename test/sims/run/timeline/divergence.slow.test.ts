@@ -19,7 +19,9 @@ function partingIn(draft: string, property: PropertyId) {
   const short = shrink(system, start, property, false, 200);
   if (short === undefined) throw new Error('the run does not fail again');
   const { run, violation } = short;
-  const events = traceUntilViolation(run, violation).map(({ seq, at }) => ({ seq, at, party: 0, kind: 'other', text: '' }) as const);
+  const events = traceUntilViolation(run, violation).map(
+    ({ seq, at }) => ({ seq, at, party: 0, kind: 'other', text: '' }) as const,
+  );
   const parting = divergenceOf(system, run, events);
   return { type: run.trace[parting?.event ?? -1]?.type, parting };
 }

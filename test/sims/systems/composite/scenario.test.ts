@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { MAIN_SCENARIOS, SCENARIOS, scenario } from '../../../../sims/composite/built-in-scenarios.ts';
 import { SIMULATED_FAULTS } from '../../../../sims/composite/faults.ts';
 import { faultsFrom } from '../../../../sims/composite/faults-option.ts';
-import { FAULT_CLASSES, readScenario, type CompositeScenario } from '../../../../sims/composite/scenario.ts';
+import { type CompositeScenario, FAULT_CLASSES, readScenario } from '../../../../sims/composite/scenario.ts';
 import { TOTAL_WEIGHT } from '../../../../sims/run/choices.ts';
 import { scenarioNamed } from '../../fixture.ts';
 

@@ -6,7 +6,7 @@ import { DELEGATION_MUTATIONS, type Example } from '../../../../model/delegation
 import { eventWords } from '../../../../properties/event-words.ts';
 import type { PropertyId } from '../../../../properties/property.ts';
 import { DELEGATION_PROPERTIES } from '../../../../properties/registry.ts';
-import { type SimulatedRunRecord, runWithChoices } from '../../../../sims/run/run.ts';
+import { runWithChoices, type SimulatedRunRecord } from '../../../../sims/run/run.ts';
 import { shrink } from '../../../../sims/run/shrinking/shrink.ts';
 import { CompiledDelegation } from '../../../../sims/systems/delegation/compiled-delegation.ts';
 import { DelegationSystem } from '../../../../sims/systems/delegation/system.ts';
@@ -44,7 +44,8 @@ function besideTwin({ violated, system, delegation }: Seen, property: PropertyId
   return { wrong, right };
 }
 
-const fallenIn = ({ violations }: SimulatedRunRecord): readonly PropertyId[] => violations.map(({ property }) => property);
+const fallenIn = ({ violations }: SimulatedRunRecord): readonly PropertyId[] =>
+  violations.map(({ property }) => property);
 const told = ({ trace }: SimulatedRunRecord): readonly string[] =>
   trace.map((observation) => `${observation.party} ${eventWords(observation)}`);
 

@@ -36,7 +36,10 @@ describe('runs of delegated tasks', () => {
     const choices = new SeededChoices(`bytes/${run}`);
     const simulator = system.simulation(PURCHASE, scenario);
     simulator.run(choices);
-    return { simulator, played: runWithChoices(system, PURCHASE, scenario, choices.toSequence(simulator.choicePoints)) };
+    return {
+      simulator,
+      played: runWithChoices(system, PURCHASE, scenario, choices.toSequence(simulator.choicePoints)),
+    };
   });
 
   it('have the same bytes everywhere', () => {

@@ -1,6 +1,7 @@
 /** Lists all named cases for decision logs, in the order in which they run. */
+
+import type { LogCase } from './context.ts';
 import { REGISTER_CASES } from './registers.ts';
-import type { LogCase } from './scene.ts';
 import { TROUBLE_CASES } from './troubles.ts';
 import { WRITE_CASES } from './writes.ts';
 

@@ -7,7 +7,7 @@ import { SYNC_FAULTS, type SyncFault } from '../../../../../conformance/harness/
 import { NotJudged } from '../../../../../conformance/io/could-not-run.ts';
 import type { Register } from '../../../../../conformance/kit/contract/decision-log.ts';
 import type { LogTrial } from '../trial.ts';
-import { COORDINATOR, type LogScene, parties } from './scene.ts';
+import { COORDINATOR, type LogCaseContext, parties } from './context.ts';
 
 /** SQLite with a rollback journal makes the most syncs for one write. */
 const SYNCS_OF_A_WRITE = 5;
@@ -26,7 +26,7 @@ export const cutsOfAWrite = ({ server }: LogTrial): readonly PlannedCut[] =>
   );
 
 /** Each cut follows a confirmed write, and interrupts a second one. If the log makes fewer syncs than planned, the cut comes after its response. */
-export async function cutAtSyncs(context: LogScene, cuts: readonly PlannedCut[]): Promise<void> {
+export async function cutAtSyncs(context: LogCaseContext, cuts: readonly PlannedCut[]): Promise<void> {
   const { trial } = context;
   const { power } = trial.options;
   if (power === undefined) throw new NotJudged('it needs --power-loss');

@@ -5,7 +5,7 @@
 
 import { sleep } from '../../../../../conformance/io/clock.ts';
 import type { Register } from '../../../../../conformance/kit/contract/decision-log.ts';
-import { COORDINATOR, type LogCase, OF_HISTORIES, parties } from './scene.ts';
+import { COORDINATOR, HISTORY_CLAUSES, type LogCase, parties } from './context.ts';
 
 const CHILD = { name: 'child-1', role: 'child' } as const;
 /** The suite does not wait for a decision that is kept longer. */
@@ -57,7 +57,11 @@ export const REGISTER_CASES: readonly LogCase[] = [
       const written = await trial.write(CHILD, register, 'COMMIT');
       const { answer } = await trial.read(COORDINATOR, register);
       const isRefused = written === 'failed' && answer === 'EMPTY';
-      context.check('CONTRACT-ABORT-ONLY', isRefused, `COMMIT from a child: ${written}, and the register says ${answer}`);
+      context.check(
+        'CONTRACT-ABORT-ONLY',
+        isRefused,
+        `COMMIT from a child: ${written}, and the register says ${answer}`,
+      );
       const aborted = await trial.write(CHILD, register, 'ABORT');
       context.check('CONTRACT-ABORT-ONLY', aborted === 'won', `ABORT from a child: ${aborted}`);
     },
@@ -101,7 +105,7 @@ export const REGISTER_CASES: readonly LogCase[] = [
   {
     id: 'decisions-do-not-expire',
     title: 'A decision is asked for after the time for which the log says that it keeps one.',
-    clauses: ['CONTRACT-RETENTION', ...OF_HISTORIES],
+    clauses: ['CONTRACT-RETENTION', ...HISTORY_CLAUSES],
     hint: 'let no decision expire: a party may ask for it as long as its handle is valid',
     notFor: ({ capabilities }) => (capabilities.keepsMs === undefined ? 'it lets nothing expire' : null),
     async run(context) {

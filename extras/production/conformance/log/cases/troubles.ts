@@ -8,10 +8,10 @@ import type { Network } from '../../../../../conformance/harness/process/targets
 import { preciseTime, sleep } from '../../../../../conformance/io/clock.ts';
 import { NotApplicable, NotJudged } from '../../../../../conformance/io/could-not-run.ts';
 import { ERROR_CODES } from '../../../../../conformance/kit/contract/errors.ts';
-import type { Breach } from '../judge-history.ts';
+import type { LogViolation } from '../judge-history.ts';
 import type { LogTrial } from '../trial.ts';
+import { COORDINATOR, HISTORY_CLAUSES, type LogCase, type LogCaseContext, parties } from './context.ts';
 import { cutAtSyncs, cutsOfAWrite } from './power-cuts.ts';
-import { COORDINATOR, type LogCase, type LogScene, OF_HISTORIES, parties } from './scene.ts';
 
 const HINT_SYNC = 'answer a write only once the decision is on disk: see the settings that `finality doctor log` names';
 const HINT_LOST_REPLY =
@@ -24,7 +24,7 @@ const REPLICATED_MS = 15_000;
 const LOOK_MS = 100;
 
 /** Lets parties race on several registers while `trouble` runs. */
-async function amidRaces(context: LogScene, trouble: () => Promise<void>): Promise<void> {
+async function amidRaces(context: LogCaseContext, trouble: () => Promise<void>): Promise<void> {
   const { trial } = context;
   const who = parties(8);
   const registers = Array.from({ length: 8 }, () => trial.register());
@@ -39,7 +39,7 @@ async function amidRaces(context: LogScene, trouble: () => Promise<void>): Promi
 }
 
 /** Reports violations as lost durability. No write before the crash was contested, so only the crash can have changed a decision. */
-function checkDurable(context: LogScene, violations: readonly Breach[]): void {
+function checkDurable(context: LogCaseContext, violations: readonly LogViolation[]): void {
   const lost = new Set(violations.map(({ register }) => register)).size;
   const saw = lost === 0 ? 'every decision is still there' : `${lost} decisions did not outlive the crash`;
   context.check('CONTRACT-DURABLE', lost === 0, saw);
@@ -64,7 +64,7 @@ export async function throughProxy(network: Pick<Network, 'carried'>, work: () =
     );
 }
 
-function amidNetworkFault(context: LogScene, fault: (network: Network) => Promise<void>): Promise<void> {
+function amidNetworkFault(context: LogCaseContext, fault: (network: Network) => Promise<void>): Promise<void> {
   const network = networkOf(context.trial);
   return throughProxy(network, () => amidRaces(context, () => fault(network)));
 }
@@ -95,7 +95,11 @@ async function standbyLags(trial: LogTrial): Promise<string | null> {
     for (; ; await sleep(LOOK_MS)) {
       const { response } = await trial.ask('log.read', register);
       const shown =
-        response?.kind === 'answered' ? response.result.value : response?.kind === 'error' ? response.message : 'nothing';
+        response?.kind === 'answered'
+          ? response.result.value
+          : response?.kind === 'error'
+            ? response.message
+            : 'nothing';
       if (shown === 'COMMIT') return null;
       if (preciseTime() > until || response?.kind === 'crashed') return shown;
     }
@@ -148,7 +152,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
   {
     id: 'reply-is-lost',
     title: 'The log hears a write and decides, and its reply is lost together with the connection.',
-    clauses: OF_HISTORIES,
+    clauses: HISTORY_CLAUSES,
     hint: HINT_LOST_REPLY,
     notFor: needsNetwork,
     async run(context) {
@@ -174,7 +178,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
   {
     id: 'connections-are-cut',
     title: 'Connections to the log end again and again while many parties write.',
-    clauses: OF_HISTORIES,
+    clauses: HISTORY_CLAUSES,
     hint: HINT_LOST_REPLY,
     notFor: needsNetwork,
     async run(context) {
@@ -190,7 +194,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
   {
     id: 'network-stands-still',
     title: 'Nothing gets through to the log for a while, and then everything at once.',
-    clauses: OF_HISTORIES,
+    clauses: HISTORY_CLAUSES,
     hint: HINT_LOST_REPLY,
     notFor: needsNetwork,
     async run(context) {
@@ -231,7 +235,7 @@ export const TROUBLE_CASES: readonly LogCase[] = [
   {
     id: 'cut-off-node-says-no-empty',
     title: 'A node is cut off, the others decide, and a party asks the node that was cut off.',
-    clauses: OF_HISTORIES,
+    clauses: HISTORY_CLAUSES,
     hint: 'read by agreement of the nodes, or at the primary: a node that is cut off does not know what it has missed',
     notFor: (trial) => needsNetwork(trial) ?? needsStandby(trial, 'cut'),
     async run(context) {

@@ -3,7 +3,7 @@
  * `context.settle` reads and writes each register once more, and `context.judge` checks the whole history.
  */
 import type { Decision } from '../../../../../model/names.ts';
-import { COORDINATOR, type LogCase, OF_HISTORIES, parties } from './scene.ts';
+import { COORDINATOR, HISTORY_CLAUSES, type LogCase, parties } from './context.ts';
 
 const CHILD = { name: 'child-1', role: 'child' } as const;
 const WRITERS = 24;
@@ -16,7 +16,7 @@ export const WRITE_CASES: readonly LogCase[] = [
   {
     id: 'first-write-decides',
     title: 'A register is read, written once, and written again with both values.',
-    clauses: ['CONTRACT-ANSWERS', 'CEF-LOG-02', ...OF_HISTORIES],
+    clauses: ['CONTRACT-ANSWERS', 'CEF-LOG-02', ...HISTORY_CLAUSES],
     hint: HINT_ATOMIC,
     async run(context) {
       const { trial } = context;
@@ -43,7 +43,7 @@ export const WRITE_CASES: readonly LogCase[] = [
   {
     id: 'many-writers',
     title: `${WRITERS} parties write the same register at once, ${RACES} times.`,
-    clauses: OF_HISTORIES,
+    clauses: HISTORY_CLAUSES,
     hint: HINT_ATOMIC,
     async run(context) {
       const who = parties(WRITERS);
@@ -57,7 +57,7 @@ export const WRITE_CASES: readonly LogCase[] = [
   {
     id: 'readers-beside-a-writer',
     title: 'Parties read a register again and again while it is decided.',
-    clauses: OF_HISTORIES,
+    clauses: HISTORY_CLAUSES,
     hint: 'read where the writes are decided: a replica, a cache or an old snapshot may say EMPTY after the decision',
     async run(context) {
       const readers = parties(6);

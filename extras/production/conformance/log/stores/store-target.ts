@@ -17,7 +17,7 @@ import { messageOf, type Store } from '../../../log/store.ts';
 import { readStatedTls, readTls, tlsText } from '../../../log/tls.ts';
 import { readUrl } from '../../../log/url.ts';
 import { TcpProxy } from '../../tcp-proxy.ts';
-import { type Introduced, logTarget } from '../log-target.ts';
+import { type DescribedLog, logTarget } from '../log-target.ts';
 import { Namespaces } from './namespaces.ts';
 import { sqliteTarget } from './sqlite-target.ts';
 
@@ -76,7 +76,7 @@ function targetOf(
   const risks = new Map<string, Setting>();
   let isOver = false;
 
-  const open = (): Promise<Introduced> =>
+  const open = (): Promise<DescribedLog> =>
     connector.connect(async (connection) => {
       const { log, store: made } = await namespaces.add((id) => store.open(connection, id, mistake));
       const settings = async () => {
@@ -97,7 +97,7 @@ function targetOf(
         ...(keepsMs === undefined ? {} : { keepsMs }),
       };
     });
-  let opened: Promise<Introduced> | undefined;
+  let opened: Promise<DescribedLog> | undefined;
   const target = inProcessTarget(
     name,
     logTarget(() => opened ?? open()),

@@ -6,7 +6,7 @@ import { GENERIC_SCENARIOS } from '../../../../../extras/own-models/engine/scena
 import { GenericSearch } from '../../../../../extras/own-models/engine/search.ts';
 import { Space } from '../../../../../extras/own-models/engine/space.ts';
 import { Walk } from '../../../../../extras/own-models/engine/walk.ts';
-import type { Model, PartyEvent, BehaviourReaction } from '../../../../../model/system/model.ts';
+import type { BehaviourReaction, Model, PartyEvent } from '../../../../../model/system/model.ts';
 import { runToCompletion } from '../../../../../sims/model-checker/slices.ts';
 import { Campaign } from '../../../../../sims/run/campaign/campaign.ts';
 import { seedOr, sizeOf } from '../../../../search.ts';

@@ -6,7 +6,7 @@ import { LogCheck } from '../../../../../extras/own-models/party/log-check.ts';
 import { ModelParty, PartyMachine, seatsOf } from '../../../../../extras/own-models/party/model-party.ts';
 import type { Stimulus } from '../../../../../extras/own-models/party/stimulus.ts';
 import { always, type RoleDefinition, type SystemDefinition } from '../../../../../model/system/definition.ts';
-import type { PartyEvent, GlobalStateView } from '../../../../../model/system/model.ts';
+import type { GlobalStateView, PartyEvent } from '../../../../../model/system/model.ts';
 import { SeededChoices } from '../../../../../sims/run/choices.ts';
 import { send } from '../../engine/fixture.ts';
 

@@ -8,7 +8,13 @@ import { headMachine } from '../../../../../model/composite/variants/head.ts';
 import { legMachine } from '../../../../../model/composite/variants/leg.ts';
 import { placeOfKey } from '../../../../../model/machine/statechart.ts';
 import { MachineTable } from '../../../../../model/machine/table.ts';
-import { addresseesOf, type Group, type LogAccess, type CompositeMessage, type Output } from '../../../../../model/outputs.ts';
+import {
+  addresseesOf,
+  type CompositeMessage,
+  type Group,
+  type LogAccess,
+  type Output,
+} from '../../../../../model/outputs.ts';
 
 const RETRY_MS = 1_000;
 

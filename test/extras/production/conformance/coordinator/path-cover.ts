@@ -4,8 +4,8 @@
  */
 
 import { inProcessTarget } from '../../../../../conformance/harness/process/targets/in-process.ts';
-import type { Fault } from '../../../../../extras/production/conformance/coordinator/faults.ts';
-import { type Path, playPath } from '../../../../../extras/production/conformance/coordinator/paths.ts';
+import type { CoordinatorFaultName } from '../../../../../extras/production/conformance/coordinator/faults.ts';
+import { type PathSchedule, runChartPath } from '../../../../../extras/production/conformance/coordinator/paths.ts';
 import type { ChildSpec } from '../../../../../extras/production/conformance/coordinator/scenario.ts';
 import { CoordinatorTrial } from '../../../../../extras/production/conformance/coordinator/trial.ts';
 import { chartCoordinator } from './chart-coordinator.ts';
@@ -22,7 +22,7 @@ const SHAPES: readonly ChildSpec[][] = [
 ];
 
 /** One fault for each event that the machines can hear. */
-const FAULTS: readonly Fault[] = [
+const FAULTS: readonly CoordinatorFaultName[] = [
   'request-lost',
   'reply-lost',
   'rival-abort',
@@ -38,7 +38,7 @@ const FAULTS: readonly Fault[] = [
 const REACH = 4;
 
 /** Throws if the monitors blame the statecharts. */
-export async function walk(path: Path) {
+export async function walk(path: PathSchedule) {
   const passed = { states: new Set<string>(), transitions: new Set<string>() };
   const target = inProcessTarget('builtin:statecharts', chartCoordinator(passed));
   const trial = new CoordinatorTrial({
@@ -49,13 +49,13 @@ export async function walk(path: Path) {
     dataDir: () => 'memory',
   });
   await trial.start();
-  const { injector, ends } = await playPath(trial, path).finally(() => trial.end());
+  const { injector, ends } = await runChartPath(trial, path).finally(() => trial.end());
   if (trial.failures.length > 0) throw new Error(JSON.stringify([path, trial.failures]));
   return { injector, walked: { ...path, ends, states: [...passed.states], transitions: [...passed.transitions] } };
 }
 
 export async function chartPathsFile(): Promise<string> {
-  const queue = SHAPES.map((children): Path => ({ children, faults: [] }));
+  const queue = SHAPES.map((children): PathSchedule => ({ children, faults: [] }));
   const transitions = new Set<string>();
   const kept = [];
   for (const path of queue) {

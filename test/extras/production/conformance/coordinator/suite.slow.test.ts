@@ -12,7 +12,7 @@ import { COORDINATOR } from '../../../../../extras/production/conformance/coordi
 import { COORDINATOR_RULES } from '../../../../../model/composite/coordinator-rules.ts';
 import { mutation, mutationsOf } from '../../../../../model/composite/mutations.ts';
 import { CLAUSES } from '../../../../../model/registry/index.ts';
-import { AT_A_COORDINATOR, type Breach } from '../../../../../scripts/coordinator-coverage.ts';
+import { AT_A_COORDINATOR, type ClauseCatch } from '../../../../../scripts/coordinator-coverage.ts';
 import { byLevel, fullRows, unlessCostly } from '../../../../level.ts';
 import { IS_SEARCH, sampleOf } from '../../../../search.ts';
 import { REASON_OF } from './reasons.ts';
@@ -53,7 +53,7 @@ test.each<Row>([
 });
 
 /** Mutants that the table of clauses does not name, and the case and the clause of each. */
-const OTHERS: readonly Breach[] = [
+const OTHERS: readonly ClauseCatch[] = [
   ['unknownIsAbort', 'the-log-decides', 'CEF-COO-03'],
   ['abortsOnRestart', 'kill-at-every-call', 'CEF-COO-03'],
   ['reissuesAtOnce', 'split-is-compensated', 'CEF-CMP-05'],
@@ -88,7 +88,7 @@ const BY_CLAUSE = ['acceptsAnyProfile', 'showsActs'];
 const FAULTY = Object.entries(MUTANTS).flatMap(([name, { isRight }]) => (isRight ? [] : name));
 const twinOf = (name: string) => /^((?:M|AC)-\w+):/.exec(MUTANTS[name as keyof typeof MUTANTS].does)?.[1];
 const BREACHES = [
-  ...Object.entries(AT_A_COORDINATOR).flatMap(([id, row]): Breach[] =>
+  ...Object.entries(AT_A_COORDINATOR).flatMap(([id, row]): ClauseCatch[] =>
     typeof row === 'string' ? [] : [[row[0], row[1], row[2] ?? id]],
   ),
   ...OTHERS,

@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import type { Operation, Read, Write } from '../../../../../extras/production/conformance/log/history.ts';
+import type { LogOperation, Read, Write } from '../../../../../extras/production/conformance/log/history.ts';
 import { judgeHistory } from '../../../../../extras/production/conformance/log/judge-history.ts';
 import type { Decision } from '../../../../../model/names.ts';
 import { runsOf } from '../../../../level.ts';
@@ -11,7 +11,7 @@ interface State {
 }
 
 /** The register after the operation, or undefined if it could not have answered so. */
-function step(state: State | null, operation: Operation): State | null | undefined {
+function step(state: State | null, operation: LogOperation): State | null | undefined {
   if (operation.kind === 'read') return operation.answer === (state?.value ?? 'EMPTY') ? state : undefined;
   const { party, value, answer } = operation;
   const after = state ?? { value, writer: party };
@@ -20,7 +20,7 @@ function step(state: State | null, operation: Operation): State | null | undefin
 }
 
 /** Tries every order that real time allows. A question without an answer may never have had an effect. */
-function hasOrder(open: readonly Operation[], state: State | null = null): boolean {
+function hasOrder(open: readonly LogOperation[], state: State | null = null): boolean {
   if (open.every(({ answer }) => answer === 'unknown')) return true;
   return open.some((each) => {
     if (open.some((other) => other !== each && other.ended < each.begun)) return false;
@@ -44,11 +44,11 @@ const timed = fc.record({
 });
 const read = fc
   .tuple(timed, fc.constantFrom<Read['answer']>('EMPTY', 'EMPTY', 'COMMIT', 'ABORT'))
-  .map(([{ lasts, ...each }, answer]): Operation => ({ ...each, kind: 'read', answer, ended: each.begun + lasts }));
+  .map(([{ lasts, ...each }, answer]): LogOperation => ({ ...each, kind: 'read', answer, ended: each.begun + lasts }));
 const write = fc
   .tuple(timed, decision, fc.constantFrom<Write['answer']>('won', 'won', 'COMMIT', 'ABORT', 'refused', 'unknown'))
   .map(
-    ([{ lasts, ...each }, value, answer]): Operation => ({
+    ([{ lasts, ...each }, value, answer]): LogOperation => ({
       ...each,
       kind: 'write',
       value,
@@ -69,8 +69,8 @@ describe('a history of one register', () => {
   property.prop([histories, fc.nat()], { numRuns: runsOf(1_000) })(
     'is judged alike in whatever order it is listed',
     (history, by) => {
-      const turned = history.map((_, index) => history[(index + by) % history.length] as Operation);
-      const names = (all: readonly Operation[]) => judgeHistory(all).map((each) => each.property);
+      const turned = history.map((_, index) => history[(index + by) % history.length] as LogOperation);
+      const names = (all: readonly LogOperation[]) => judgeHistory(all).map((each) => each.property);
       expect(names(turned)).toEqual(names(history));
     },
   );
@@ -82,13 +82,13 @@ describe('a history of one register', () => {
 });
 
 /** One after the other; `party does what: answer`. */
-function told(...lines: readonly string[]): readonly Operation[] {
+function told(...lines: readonly string[]): readonly LogOperation[] {
   return lines.map((line, index) => {
     const [party = '', what = '', answer = ''] = line.split(' ');
     const times = { register: 'C1', party, begun: 2 * index, ended: answer === 'unknown' ? Infinity : 2 * index + 1 };
     return (
       what === 'reads' ? { ...times, kind: 'read', answer } : { ...times, kind: 'write', value: what, answer }
-    ) as Operation;
+    ) as LogOperation;
   });
 }
 

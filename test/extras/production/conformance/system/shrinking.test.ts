@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { scheduleText } from '../../../../../conformance/harness/search/faults.ts';
 import { shrinkSchedule } from '../../../../../conformance/harness/search/shrink.ts';
 import { GENERATOR, learntSchema } from '../../../../../extras/production/conformance/system/generator.ts';
-import type { Scenario } from '../../../../../extras/production/conformance/system/scenario.ts';
+import type { SystemScenario } from '../../../../../extras/production/conformance/system/scenario.ts';
 
 const learnt = learntSchema.parse({ sinks: ['bank', 'hotel'] });
 const pair = [
@@ -18,7 +18,7 @@ test.each([
   const failing = [pair, shortest].map(scheduleText);
   const shrunk = await shrinkSchedule(
     { scenario: { composites: [{ n: 1 }, { n: 2 }], isPatient: true }, steps: pair },
-    (scenario) => GENERATOR.smaller(scenario as Scenario),
+    (scenario) => GENERATOR.smaller(scenario as SystemScenario),
     async (schedule) => (failing.includes(scheduleText(schedule.steps)) ? schedule : undefined),
     (steps) => GENERATOR.singleFaults?.(steps, learnt) ?? [],
   );

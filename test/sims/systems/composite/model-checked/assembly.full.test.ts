@@ -21,7 +21,12 @@ function draftOf(name: string): Draft {
 const MITIGATION = 'reference+profile=mitigation_cdl';
 const TWO: CompositeBounds = { ...FAULT_FREE, coordinatorCrashes: 1, lostReplies: 'all', refusedWithoutValue: true };
 
-function exploreDraft(name: string, bounds: CompositeBounds, options: Partial<StateSearchOptions> = {}, act = actOf(2)) {
+function exploreDraft(
+  name: string,
+  bounds: CompositeBounds,
+  options: Partial<StateSearchOptions> = {},
+  act = actOf(2),
+) {
   const space = new StateSpace(compositeAssembly(draftOf(name), act, bounds, PROPERTIES.filter(isStepProperty)), {
     deadMessages: true,
   });

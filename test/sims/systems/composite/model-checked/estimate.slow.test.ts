@@ -2,7 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { parseDraft } from '../../../../../model/composite/draft.ts';
 import { PROPERTIES } from '../../../../../properties/registry.ts';
 import { FAULT_FREE } from '../../../../../sims/systems/composite/model-checked/bounds.ts';
-import { type Estimate, estimateOf, estimatingIfTooLarge } from '../../../../../sims/systems/composite/model-checked/estimate.ts';
+import {
+  type Estimate,
+  estimateOf,
+  estimatingIfTooLarge,
+} from '../../../../../sims/systems/composite/model-checked/estimate.ts';
 import { isStepProperty } from '../../../../../sims/systems/composite/model-checked/observer.ts';
 import { actOf } from '../../../model-checker/acts.ts';
 

@@ -2,7 +2,7 @@ import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../../../../sims/composite/built-in-scenarios.ts';
 import { type FaultKey, OUTSIDE_FAULT_STIMULI, type OutsideFaultClass } from '../../../../../sims/composite/faults.ts';
-import { FAULT_CLASSES, type CompositeScenario } from '../../../../../sims/composite/scenario.ts';
+import { type CompositeScenario, FAULT_CLASSES } from '../../../../../sims/composite/scenario.ts';
 import { TOTAL_WEIGHT } from '../../../../../sims/run/choices.ts';
 import {
   type Distribution,

@@ -1,9 +1,9 @@
 /** The loop of the simulator, on runs whose few faults are chosen by hand. */
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../../../../sims/composite/engine-observation-ids.ts';
-import type { Faults, CompositeScenario } from '../../../../../sims/composite/scenario.ts';
+import type { CompositeScenario, Faults } from '../../../../../sims/composite/scenario.ts';
 import { type ChoiceSequence, ReplayedChoices, TOTAL_WEIGHT } from '../../../../../sims/run/choices.ts';
-import { type SimulatedRunRecord, runWithChoices } from '../../../../../sims/run/run.ts';
+import { runWithChoices, type SimulatedRunRecord } from '../../../../../sims/run/run.ts';
 import { timingOf } from '../../../../../sims/systems/composite/simulated/timing.ts';
 import { stateName } from '../../../../model/walk.ts';
 import { ACT, composite, scenarioNamed } from '../../../fixture.ts';
@@ -32,7 +32,8 @@ function unrecorded(scenario: CompositeScenario, tape: ChoiceSequence = {}, draf
 
 const linesOf = ({ trace }: SimulatedRunRecord, type: string) => trace.filter((each) => each.type === type);
 const partiesOf = (run: SimulatedRunRecord, type: string) => linesOf(run, type).map(({ party }) => party);
-const stepsOf = ({ steps }: SimulatedRunRecord, start: string) => steps.filter(({ stimulus }) => stimulus.startsWith(start));
+const stepsOf = ({ steps }: SimulatedRunRecord, start: string) =>
+  steps.filter(({ stimulus }) => stimulus.startsWith(start));
 const stimuliOf = (run: SimulatedRunRecord, start: string) => stepsOf(run, start).map(({ stimulus }) => stimulus);
 const endOf = ({ trace }: SimulatedRunRecord): number => trace.at(-1)?.at ?? Number.NaN;
 

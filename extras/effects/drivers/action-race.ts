@@ -21,41 +21,41 @@ import { preciseTime } from '../../../conformance/io/clock.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { statementAt } from '../history/points.ts';
-import type { Arrival } from '../messages/message.ts';
-import { together } from './client-faults.ts';
-import type { Attempt, ClientPool } from './client-pool.ts';
+import type { PendingMessage } from '../messages/message.ts';
+import { sendTogether } from './client-faults.ts';
+import type { ActionAttempt, ClientPool } from './client-pool.ts';
 import { type ConcurrentRequest, isSentByClient } from './concurrent-requests.ts';
 import type { Customer } from './customer.ts';
 import { WEBHOOK } from './deliveries.ts';
-import { MeetingPoints } from './meeting-points.ts';
-import { isPossible } from './queries.ts';
+import { succeedsWithSetup } from './queries.ts';
+import { RacePoints } from './race-points.ts';
 import { RivalHold } from './rival-hold.ts';
 import type { RunContext } from './run-context.ts';
-import type { Session } from './session.ts';
+import type { ClientSession } from './session.ts';
 
-export class Meeting {
-  readonly points: MeetingPoints;
+export class ActionRace {
+  readonly points: RacePoints;
   /** Resolves when a request that was sent during a held call has its response. */
   rivalEnded: Promise<unknown> | undefined;
   private readonly context: RunContext;
-  private readonly session: Session;
+  private readonly session: ClientSession;
   private readonly clients: ClientPool;
-  private readonly tested: Attempt;
+  private readonly tested: ActionAttempt;
   /** The concurrent request, if it could be prepared. For a copy, it is the tested attempt itself. */
-  private second: Attempt | undefined;
+  private second: ActionAttempt | undefined;
   private isCancelOpen = false;
   private readonly hold = new RivalHold();
 
-  constructor(session: Session, clients: ClientPool, tested: Attempt) {
+  constructor(session: ClientSession, clients: ClientPool, tested: ActionAttempt) {
     this.context = session.context;
     this.session = session;
     this.clients = clients;
     this.tested = tested;
-    this.points = new MeetingPoints(session, tested);
+    this.points = new RacePoints(session, tested);
   }
 
   /** The concurrent request, if it has been sent and the client is not through with it. */
-  get unfinished(): Attempt | undefined {
+  get unfinished(): ActionAttempt | undefined {
     const { second } = this;
     return second?.began !== undefined && second.ended === undefined ? second : undefined;
   }
@@ -83,10 +83,10 @@ export class Meeting {
     const { clients, tested } = this;
     const { planned, isBeforeRequest } = this.points;
     const isOfOtherCustomer = planned?.kind === 'other customer';
-    const other = await clients.admit(isOfOtherCustomer);
+    const other = await clients.setUpCustomers(isOfOtherCustomer);
     /** If the late webhooks are those of an action that the tested one needs anyway, they are withheld on the way to it. */
     const isLateOnTheWay = planned?.isLate && actionsBefore(tested.effect, this.context.spec).includes(planned.action);
-    if (isLateOnTheWay) return isPossible(clients.prepareFor(clients.first, tested.effect, planned.action));
+    if (isLateOnTheWay) return succeedsWithSetup(clients.prepareFor(clients.first, tested.effect, planned.action));
     if (!(await clients.prepareFor(clients.first, tested.effect))) return false;
 
     const customer = isOfOtherCustomer ? other : clients.first;
@@ -98,7 +98,7 @@ export class Meeting {
     /** A next action needs the tested one, so its prerequisites are taken only when it is sent. */
     const isReady = planned.kind === 'next' || (await this.prepareSecond(customer, planned.action));
     if (!isReady) return true;
-    if (planned.isLate) await clients.takeAhead(customer, planned.action, 'late');
+    if (planned.isLate) await clients.takeUntestedAction(customer, planned.action, 'late');
     else this.second = this.newSecond(customer, planned.action);
     return true;
   }
@@ -106,10 +106,10 @@ export class Meeting {
   /** The program may refuse a step that only the other action needs, since the first customer has taken what that step asks for. */
   private prepareSecond(customer: Customer, action: Action): Promise<boolean> {
     const prepared = this.clients.prepareFor(customer, action);
-    return this.points.isWithOtherAction ? isPossible(prepared) : prepared;
+    return this.points.isWithOtherAction ? succeedsWithSetup(prepared) : prepared;
   }
 
-  private newSecond(customer: Customer, action: Action): Attempt {
+  private newSecond(customer: Customer, action: Action): ActionAttempt {
     const second = this.clients.newAttempt(customer, action);
     if (this.points.isWithOtherAction) for (const each of [this.tested, second]) each.meetsOtherAction = true;
     return second;
@@ -125,7 +125,9 @@ export class Meeting {
     const [, other] = clients.customers;
     if (planned?.kind !== 'other customer' || planned.isLate || other === undefined) return;
     tested.meetsOtherAction = true;
-    const isReady = await context.faults.within(null, () => isPossible(clients.prepareAgainFor(other, planned.action)));
+    const isReady = await context.faults.within(null, () =>
+      succeedsWithSetup(clients.prepareAgainFor(other, planned.action)),
+    );
     if (isReady) this.second = this.newSecond(other, planned.action);
   }
 
@@ -146,7 +148,7 @@ export class Meeting {
     if (planned === undefined || !points.isBeforeRequest || !points.isDue('request', 'together')) return;
     const customer = clients.customers[planned.kind === 'other customer' ? 1 : 0];
     await this.letCustomerWait();
-    if (customer === undefined || !(await isPossible(clients.prepareFor(customer, planned.action)))) return;
+    if (customer === undefined || !(await succeedsWithSetup(clients.prepareFor(customer, planned.action)))) return;
     this.second = this.newSecond(customer, planned.action);
     await clients.carryOut(this.second);
   }
@@ -156,7 +158,7 @@ export class Meeting {
     const { clients, tested, second } = this;
     if (!this.points.isDue('request', 'together') || second === undefined || !clients.begin(second)) return false;
     clients.acting = [clients.first, second.customer];
-    await together(this.session, [
+    await sendTogether(this.session, [
       [tested, 'do'],
       [second, 'do'],
     ]);
@@ -180,7 +182,7 @@ export class Meeting {
   }
 
   /** Called before each call of the program. If a rival is due there, the call is held until the promise resolves. */
-  holdForRivalIfDue(arrival: Arrival): Promise<void> | undefined {
+  holdForRivalIfDue(arrival: PendingMessage): Promise<void> | undefined {
     const { context, points } = this;
     const { place, label } = arrival;
     if (points.met !== undefined || this.tested.began === undefined) return undefined;
@@ -208,7 +210,7 @@ export class Meeting {
   }
 
   /** Finds out whether a cancel is accepted at any call. At the first ones, there may be nothing to cancel yet. */
-  private async tryCancel(arrival: Arrival): Promise<void> {
+  private async tryCancel(arrival: PendingMessage): Promise<void> {
     const { second, points } = this;
     const isAccepted = second?.outcomes.do === 'ok' || second?.isPending === true;
     if (isAccepted || this.isCancelOpen || points.planned === undefined || !points.canMeet(points.planned)) return;
@@ -220,7 +222,7 @@ export class Meeting {
     });
   }
 
-  private isOfJob({ caller, isDelivery }: Arrival): boolean {
+  private isOfJob({ caller, isDelivery }: PendingMessage): boolean {
     return caller.isWorker || isDelivery === true || this.context.phase === 'background';
   }
 
@@ -234,7 +236,7 @@ export class Meeting {
    * Lets time pass while the call is held, and then runs the rival. At an SQL statement, time passes after the rival too, since
    * a job may read past the open transaction.
    */
-  private async runRivalAfterDelay(arrival: Arrival): Promise<void> {
+  private async runRivalAfterDelay(arrival: PendingMessage): Promise<void> {
     const { place, label, isGone } = arrival;
     const { time, spec } = this.context;
     const hasJobs = jobsOf(spec).length > 0 || hasWorker(spec);
@@ -246,7 +248,7 @@ export class Meeting {
   }
 
   /** Runs the rival to its end, or until it seems to wait for the call that is held. */
-  private async runRival(arrival: Arrival): Promise<void> {
+  private async runRival(arrival: PendingMessage): Promise<void> {
     const { context, clients } = this;
     this.noteEndOfTestedAction();
     const sent = this.sendRival();

@@ -14,11 +14,11 @@ import type { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Scheduler } from '../clock/scheduler.ts';
 import type { Unseen } from '../history/unseen.ts';
 import type { FaultPath } from '../messages/fault-path.ts';
-import type { Arrival } from '../messages/message.ts';
+import type { PendingMessage } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { Site } from '../sandbox/site.ts';
 
-export interface Host {
+export interface StoreContext {
   readonly spec: Spec;
   /** The listeners and the network in which the program runs. */
   readonly site: Site;
@@ -49,7 +49,7 @@ export interface Host {
   /** Runs a command of the file that is not under test, and returns its output. `timeoutFactor` multiplies the usual time limit. */
   helper(name: string, command: string, values: undefined, timeoutFactor: number): Promise<string>;
   /** Pauses the statement while a rival runs, if the schedule has one here. */
-  meet(arrival: Arrival): Promise<void>;
+  meet(arrival: PendingMessage): Promise<void>;
   /** Learns which statements the program repeats by itself. A `fingerprint` identifies a transaction by its statements. */
   readonly polls: {
     noticeCall(place: string): void;
@@ -67,7 +67,9 @@ export interface Host {
 }
 
 /** A statement as a fault point. `call` names it in a schedule, and `label` in a report. */
-export interface Named extends Pick<CallEvent, 'fields' | 'scriptCalls' | 'states'>, Pick<Access, 'plainWrites'> {
+export interface NamedStatement
+  extends Pick<CallEvent, 'fields' | 'scriptCalls' | 'states'>,
+    Pick<Access, 'plainWrites'> {
   readonly call: string;
   readonly label: string;
   /** The name by which the routine is recognized, if that is more exact than `call`. */
@@ -83,5 +85,5 @@ export interface Named extends Pick<CallEvent, 'fields' | 'scriptCalls' | 'state
   /** For a commit, this is the fingerprint of the transaction that it ends. */
   readonly transaction?: string;
   /** The names of a second pause point, between the work of a statement outside a transaction and its implicit commit. */
-  readonly commit?: Pick<Named, 'call' | 'label'>;
+  readonly commit?: Pick<NamedStatement, 'call' | 'label'>;
 }

@@ -1,23 +1,23 @@
 /** Pairs a question about compensation with the agent's reply. Its helpers classify that reply, and describe it for a report. */
 import type { CompensationAnswer } from '../../../model/delegation/extension.ts';
-import type { Reply } from './a2a-client.ts';
+import type { AgentReply } from './a2a-client.ts';
 import type { Question } from './questions.ts';
-import type { Subject } from './statement.ts';
+import type { QuestionSubject } from './statement.ts';
 
-export interface Asked {
+export interface AnsweredQuestion {
   readonly question: Question;
-  readonly subject: Subject;
-  readonly reply: Reply;
+  readonly subject: QuestionSubject;
+  readonly reply: AgentReply;
   /** The extension's data in the reply, or undefined if the reply has none. */
   readonly answer: CompensationAnswer | undefined;
 }
 
-export const isPending = ({ answer }: Asked): boolean => answer?.type === 'pending';
+export const isPending = ({ answer }: AnsweredQuestion): boolean => answer?.type === 'pending';
 /** Whether the failure may pass by itself: no readable response, or an error code that the client does not know (`another`). */
-export const isAccident = ({ reply }: Asked): boolean =>
+export const isTransientFailure = ({ reply }: AnsweredQuestion): boolean =>
   reply.kind === 'nothing' || (reply.kind === 'error' && reply.error === 'another');
 
-export function answerWords({ reply, answer }: Pick<Asked, 'reply' | 'answer'>): string {
+export function describeAnswer({ reply, answer }: Pick<AnsweredQuestion, 'reply' | 'answer'>): string {
   if (answer !== undefined)
     return answer.type === 'pending'
       ? `not yet (${answer.reason})`

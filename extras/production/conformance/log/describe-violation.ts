@@ -1,13 +1,13 @@
 /** Describes a violation for the report, by the one or two operations that show it. An example is "coordinator wrote COMMIT; after that child-1 read EMPTY". */
-import type { Operation } from './history.ts';
-import type { Breach } from './judge-history.ts';
+import type { LogOperation } from './history.ts';
+import type { LogViolation } from './judge-history.ts';
 
-export function breachWords({ shownBy: [one, other] }: Breach): string {
+export function describeLogViolation({ shownBy: [one, other] }: LogViolation): string {
   if (other === undefined) return `${describeOperation(one)}, which nobody had written`;
   return `${describeOperation(one)}${one.ended < other.begun ? '; after that ' : ', and '}${describeOperation(other)}`;
 }
 
-function describeOperation(operation: Operation): string {
+function describeOperation(operation: LogOperation): string {
   const { party, answer } = operation;
   if (operation.kind === 'read') return `${party} read ${answer}`;
   if (answer === 'won') return `${party} wrote ${operation.value}`;

@@ -29,7 +29,7 @@ const DATABASE_PARTS = [...ADDRESS_PARTS, 'name', 'user', 'password'];
 
 const placeholdersOf = (service: string, parts: readonly string[]) => parts.map((part) => `${service}.${part}`);
 
-export function reportIdleNames(spec: Spec, lookups: Lookups): void {
+export function reportUnusedNames(spec: Spec, lookups: Lookups): void {
   const variables = [...Object.keys(spec.env ?? {}), ...(spec.passEnv ?? [])];
   /** These placeholders are known everywhere in the file. */
   const usual = [
@@ -116,11 +116,15 @@ function checkFields(effect: Effect, spec: Spec, lookups: Lookups): void {
   const reportUnused = (path: Path, where: string) =>
     lookups.hint([...here, ...path], `"${path.at(-1)}" does nothing ${where}`);
   const where = isOwn ? 'without "at"' : 'beside "at"';
-  for (const member of isOwn ? OF_PROVIDERS : OF_SERVERS) if (effect[member] !== undefined) reportUnused([member], where);
+  for (const member of isOwn ? OF_PROVIDERS : OF_SERVERS)
+    if (effect[member] !== undefined) reportUnused([member], where);
   for (const route of effect.routes) {
-    for (const member of unusedFieldsOf(route, isOwn)) if (route[member] !== undefined) reportUnused([route.verb, member], where);
-    if (route.unchecked !== undefined && route.verb !== 'undo') reportUnused([route.verb, 'unchecked'], 'outside an undo');
-    if (isOwn && route.id !== undefined && !isCreating(route.verb)) reportUnused([route.verb, 'id'], 'after the first request');
+    for (const member of unusedFieldsOf(route, isOwn))
+      if (route[member] !== undefined) reportUnused([route.verb, member], where);
+    if (route.unchecked !== undefined && route.verb !== 'undo')
+      reportUnused([route.verb, 'unchecked'], 'outside an undo');
+    if (isOwn && route.id !== undefined && !isCreating(route.verb))
+      reportUnused([route.verb, 'id'], 'after the first request');
   }
   const isCounted = spec.effects.some((own) => own.at === undefined && providersOf(own, spec).includes(effect));
   if (!isOwn && spec.server !== undefined && spec.actions.length === 0 && !isCounted)

@@ -18,14 +18,14 @@ import {
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import { isOwnCall, isWebhook } from './calls.ts';
-import type { Aside } from './history.ts';
+import type { HarnessSpan } from './history.ts';
 import { endOf, isClockStep, jobIn, sentAt, timeOf } from './time.ts';
 
 export const BACKGROUND = 'background';
 export const GIVEN = 'given';
 export const RECOVER = 'recover';
 
-export interface Lane {
+export interface CallOrigin {
   readonly name: string;
   /** The request or webhook that this origin handles. */
   readonly request?: CallEvent;
@@ -35,12 +35,12 @@ export interface Lane {
 }
 
 /** The origin of one request or webhook, which can make calls until `closesAt`. */
-type Handler = Lane & { readonly request: CallEvent; readonly closesAt: number };
+type Handler = CallOrigin & { readonly request: CallEvent; readonly closesAt: number };
 
-export const isOutsideRequests = ({ name, isWorker }: Lane): boolean => isWorker === true || name === BACKGROUND;
+export const isOutsideRequests = ({ name, isWorker }: CallOrigin): boolean => isWorker === true || name === BACKGROUND;
 
 /** Whether the call was sent while the harness ran a step or a command of this kind. */
-export const isDuring = (kind: Aside['kind'], asides: readonly Aside[], call: CallEvent): boolean =>
+export const isDuring = (kind: HarnessSpan['kind'], asides: readonly HarnessSpan[], call: CallEvent): boolean =>
   asides.some((each) => each.kind === kind && each.from < sentAt(call) && sentAt(call) < each.to);
 
 /** A name for the call that is the same in every run. */
@@ -60,18 +60,18 @@ export const openRequests = (events: readonly Event[], at: number): readonly Cal
  * Returns the origin of each request and each call. `backgroundKinds` has the calls, by `kindOfCall`, that the run without faults made while no
  * request was open. `asides` are the spans in which the harness ran steps or commands of its own.
  */
-export function lanesOf(
+export function originsOf(
   events: readonly Event[],
   backgroundKinds: readonly string[] = [],
-  asides: readonly Aside[] = [],
-): ReadonlyMap<CallEvent, Lane> {
+  asides: readonly HarnessSpan[] = [],
+): ReadonlyMap<CallEvent, CallOrigin> {
   return new Attribution(events, backgroundKinds, asides).assignAll();
 }
 
 /** The origin `program` has the calls of unknown origin. So the later work of a server with that name goes to the origin `background`. */
 const isOfConsumer = ({ isOfWorker, from }: CallEvent): boolean => isOfWorker === true && from !== PROGRAM;
 
-const newOrigin = (name: string): Lane => ({ name, calls: [] });
+const newOrigin = (name: string): CallOrigin => ({ name, calls: [] });
 
 function titleOf(request: CallEvent): string {
   if (isWebhook(request)) return 'webhook';
@@ -93,13 +93,13 @@ function handlersIn(events: readonly Event[]): readonly Handler[] {
 }
 
 /** The origin's last call, if it was still waiting for its response when the other call was sent. */
-function callAwaitedBy(origin: Lane, call: CallEvent): CallEvent | undefined {
+function callAwaitedBy(origin: CallOrigin, call: CallEvent): CallEvent | undefined {
   const last = origin.calls.at(-1);
   return last !== undefined && endOf(last) > sentAt(call) && last.reply !== HUNG_UP ? last : undefined;
 }
 
 /** The origin's last call was the same as this one, and had ended without a clear outcome before this one was sent. */
-function mayBeRetryOf(origin: Lane, call: CallEvent): boolean {
+function mayBeRetryOf(origin: CallOrigin, call: CallEvent): boolean {
   const last = origin.calls.at(-1);
   if (last === undefined || !isUnclear(last) || endOf(last) >= sentAt(call)) return false;
   return (['to', 'label', 'subject', 'incarnation'] as const).every((field) => last[field] === call[field]);
@@ -113,17 +113,17 @@ class Attribution {
   private readonly given = newOrigin(GIVEN);
   private readonly handlers: readonly Handler[];
   /** The origins of the worker, by their names. */
-  private readonly consumers = new Map<string, Lane>();
+  private readonly consumers = new Map<string, CallOrigin>();
   /** The jobs that the harness runs while time passes, by their names. */
-  private readonly scheduledJobs: ReadonlyMap<string, Lane>;
-  private readonly asides: readonly Aside[];
+  private readonly scheduledJobs: ReadonlyMap<string, CallOrigin>;
+  private readonly asides: readonly HarnessSpan[];
   private readonly notes: readonly Event[];
   /** The program's calls, in the order in which it sent them. */
   private readonly calls: readonly CallEvent[];
   /** The kinds of calls that the program is known to make in the background. */
   private readonly backgroundKinds: ReadonlySet<string>;
 
-  constructor(events: readonly Event[], knownBackgroundKinds: readonly string[], asides: readonly Aside[]) {
+  constructor(events: readonly Event[], knownBackgroundKinds: readonly string[], asides: readonly HarnessSpan[]) {
     this.asides = asides;
     this.handlers = handlersIn(events);
     this.notes = events.filter((event) => event.type === 'note' && event.party !== CLIENT);
@@ -137,10 +137,10 @@ class Attribution {
     this.backgroundKinds = new Set([...knownBackgroundKinds, ...this.calls.filter(isInBackground).map(kindOfCall)]);
   }
 
-  assignAll(): ReadonlyMap<CallEvent, Lane> {
-    const origins = new Map<CallEvent, Lane>(this.handlers.map((handler) => [handler.request, handler]));
+  assignAll(): ReadonlyMap<CallEvent, CallOrigin> {
+    const origins = new Map<CallEvent, CallOrigin>(this.handlers.map((handler) => [handler.request, handler]));
     /** A transaction belongs to one origin from its first statement to its last. */
-    const ownerByConnection = new Map<number | undefined, Lane | undefined>();
+    const ownerByConnection = new Map<number | undefined, CallOrigin | undefined>();
     for (const call of this.calls) {
       const { connection, isInTransaction, kind } = call.access ?? {};
       const owner = isInTransaction ? ownerByConnection.get(connection) : undefined;
@@ -157,7 +157,7 @@ class Attribution {
    * The origin of a call of the worker. A worker may run several consumers. If the harness has paused a call of the first one, and
    * this call is over before that one goes on, it must come from another consumer.
    */
-  private consumerOf(call: CallEvent): Lane | undefined {
+  private consumerOf(call: CallEvent): CallOrigin | undefined {
     if (!isOfConsumer(call)) return undefined;
     const isStillPaused = (earlier: CallEvent) => earlier.isRoutine !== true && timeOf(earlier) > endOf(call);
     const isFirstConsumerPaused = this.consumers.get(call.from)?.calls.some(isStillPaused) === true;
@@ -168,15 +168,15 @@ class Attribution {
   }
 
   /** The origins whose request or step was open when the call was sent. */
-  private openAt(call: CallEvent): readonly Lane[] {
+  private openAt(call: CallEvent): readonly CallOrigin[] {
     const sent = sentAt(call);
     const open = this.handlers.filter(({ request, closesAt }) => timeOf(request) < sent && sent < closesAt);
     return isDuring(GIVEN, this.asides, call) ? [...open, this.given] : open;
   }
 
   /** The one origin that can have sent the call at its time, or the origin `program` if there are several. */
-  private originByTime(call: CallEvent): Lane {
-    const isNotWaiting = (origin: Lane) => callAwaitedBy(origin, call) === undefined;
+  private originByTime(call: CallEvent): CallOrigin {
+    const isNotWaiting = (origin: CallOrigin) => callAwaitedBy(origin, call) === undefined;
     const mayBeBackground = this.backgroundKinds.has(kindOfCall(call)) && isNotWaiting(this.background);
     const isOfScript = this.handlers.length === 0 && call.phase === undefined;
     const open = isOfScript ? [this.program] : this.openAt(call);
@@ -195,7 +195,7 @@ class Attribution {
   }
 
   /** The origin is waiting for one of its calls, and the clock has moved since. What is sent then comes from a timer or a job. */
-  private isPausedWhileTimePasses(origin: Lane, call: CallEvent): boolean {
+  private isPausedWhileTimePasses(origin: CallOrigin, call: CallEvent): boolean {
     const awaited = callAwaitedBy(origin, call);
     if (awaited === undefined) return false;
     return this.notes.some(
@@ -204,14 +204,14 @@ class Attribution {
   }
 
   /** A job may sleep before it retries a call, while other work begins. If the call may be such a retry, its origin is not known. */
-  private unlessRetryOfJob(call: CallEvent, origin: Lane): Lane {
+  private unlessRetryOfJob(call: CallEvent, origin: CallOrigin): CallOrigin {
     const mayBeRetry = [...this.scheduledJobs.values()].some((job) => job !== origin && mayBeRetryOf(job, call));
     return mayBeRetry && origin !== this.recover ? this.program : origin;
   }
 }
 
 /** The origin's request came before that time, and none of its calls has got a response since. */
-const hasBeenInactiveSince = (time: number, { request, calls }: Lane): boolean =>
+const hasBeenInactiveSince = (time: number, { request, calls }: CallOrigin): boolean =>
   request !== undefined &&
   timeOf(request) < time &&
   !calls.some((call) => endOf(call) > time && call.reply !== HUNG_UP);

@@ -23,22 +23,22 @@ import { RESTLESS } from '../clock/scheduler.ts';
 import type { Watcher } from '../drivers/run-options.ts';
 import { parsePoint } from '../history/points.ts';
 import { Site } from '../sandbox/site.ts';
-import { doesNotWork, type Play, playAtItsGaps } from './gap-search.ts';
+import { doesNotWork, type RunOnce, runAtItsGaps } from './gap-search.ts';
 import { InstalledServers } from './installed.ts';
-import { Job, type JobOptions, type Part } from './job.ts';
+import { Job, type JobOptions, type RunRequest } from './job.ts';
 import { confirmShortestJump, hasOpenJump, searchJumps } from './jumps.ts';
 import { withMissingSync } from './missing-sync.ts';
-import { playOutlastingRetries } from './outages.ts';
+import { runWithLongOutageIfNeeded } from './outages.ts';
 import { betterOf, judgedWithoutFence, mayWorkInRealTime, whyClockCannotWork } from './real-time.ts';
 import { isReused, Reuse } from './reuse.ts';
-import { playRoot } from './root.ts';
-import { hasPassed, type Run } from './run.ts';
-import { playWithSequels } from './sequels.ts';
+import { runRoot } from './root.ts';
+import { hasPassed, type RunSummary } from './run.ts';
+import { runWithSequels } from './sequels.ts';
 import { SqliteSupport } from './sqlite.ts';
 import { stallTimeOf, unlessStalled } from './stalls.ts';
 import type { Purpose } from './tree/tree-search.ts';
 
-export interface PlayerOptions extends Pick<JobOptions, 'open'> {
+export interface ScheduleRunnerOptions extends Pick<JobOptions, 'open'> {
   readonly spec: Spec;
   /** The folder of the effects file. */
   readonly here: string;
@@ -62,14 +62,14 @@ export interface PlayerOptions extends Pick<JobOptions, 'open'> {
 
 /** A run that has failed, with the request that repeats it. */
 interface FailedRun {
-  readonly part: Part;
-  readonly run: Run;
+  readonly part: RunRequest;
+  readonly run: RunSummary;
 }
 
-const hasPassedUnderClock = (run: Run): boolean => run.time !== undefined && hasPassed(run);
+const hasPassedUnderClock = (run: RunSummary): boolean => run.time !== undefined && hasPassed(run);
 
-export class EffectsPlayer {
-  private readonly options: PlayerOptions;
+export class ScheduleRunner {
+  private readonly options: ScheduleRunnerOptions;
   private readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));
   /** The janitor is a process that clears up if the harness is killed. */
   private readonly dismissJanitor = startJanitor(this.folder);
@@ -94,7 +94,7 @@ export class EffectsPlayer {
   private readonly reuse: Reuse | undefined;
   private readonly sqlite: SqliteSupport | undefined;
 
-  constructor(options: PlayerOptions) {
+  constructor(options: ScheduleRunnerOptions) {
     const { spec, mayReuse = false } = options;
     this.options = options;
     this.installed = new InstalledServers(spec, this.folder);
@@ -111,10 +111,10 @@ export class EffectsPlayer {
    */
   readonly play = async (
     schedule: FaultSchedule,
-    root: Run | undefined,
+    root: RunSummary | undefined,
     purpose: Purpose = 'search',
     traced?: string,
-  ): Promise<Run | undefined> => {
+  ): Promise<RunSummary | undefined> => {
     const { spec } = this.options;
     const isRoot = root === undefined && schedule.length === 0;
     const runInMode = (isRealTime: boolean) =>
@@ -167,7 +167,7 @@ export class EffectsPlayer {
     this.removeAll();
   }
 
-  private async runWithoutFaults(options: Partial<Part>, purpose: Purpose): Promise<Run | undefined> {
+  private async runWithoutFaults(options: Partial<RunRequest>, purpose: Purpose): Promise<RunSummary | undefined> {
     if (purpose === 'confirm')
       return this.confirmRoot(options, options.isRealTime === true ? undefined : this.failedRunOfRoot);
 
@@ -182,12 +182,12 @@ export class EffectsPlayer {
 
   private runRootIn(
     grain: Grain,
-    options: Partial<Part>,
+    options: Partial<RunRequest>,
     onFailureUnderClock?: (failedRun: FailedRun) => void,
-  ): Promise<Run | undefined> {
+  ): Promise<RunSummary | undefined> {
     const { spec, jobs = 1, replayedPoints } = this.options;
-    const runRootBy = (play: Play) => playRoot(spec, jobs, play, { replayedPoints });
-    const play: Play = async (part) => {
+    const runRootBy = (play: RunOnce) => runRoot(spec, jobs, play, { replayedPoints });
+    const play: RunOnce = async (part) => {
       const run = await this.runOnJob({ ...part, ...options, grain }, grain === 'exact');
       if (run?.time !== undefined && run.broken.length > 0) onFailureUnderClock?.({ part, run });
       return run;
@@ -196,7 +196,7 @@ export class EffectsPlayer {
   }
 
   /** Repeats the run that has failed, if it is known, and otherwise all runs without faults in exact steps. */
-  private async confirmRoot(options: Partial<Part>, failedRun?: FailedRun): Promise<Run | undefined> {
+  private async confirmRoot(options: Partial<RunRequest>, failedRun?: FailedRun): Promise<RunSummary | undefined> {
     const runIn = (grain: Grain) => this.runRootIn(grain, options);
     const again = await (failedRun === undefined ? runIn('exact') : this.confirm({ ...failedRun.part, ...options }));
     if (again === undefined) return undefined;
@@ -213,7 +213,7 @@ export class EffectsPlayer {
   }
 
   /** A confirmation begins with the run that has failed. The other runs of the schedule follow only if that does not fail again. */
-  private async runSchedule(request: Part, purpose: Purpose): Promise<Run | undefined> {
+  private async runSchedule(request: RunRequest, purpose: Purpose): Promise<RunSummary | undefined> {
     const { spec } = this.options;
     const { scope } = parsePoint(request.schedule[0]?.at ?? '');
     const action = spec.actions.find(({ name }) => name === scope) ?? spec.actions[0];
@@ -222,17 +222,17 @@ export class EffectsPlayer {
     const again = failedRun && (await this.confirm({ ...failedRun.part, ...request }, failedRun.run));
     if (again?.broken.some((id) => failedRun?.run.broken.includes(id))) return again;
 
-    const runRequest: Play = async (part) => {
+    const runRequest: RunOnce = async (part) => {
       if (purpose === 'confirm') return isDeepStrictEqual(part, failedRun?.part) ? again : this.confirm(part);
       const run = await this.search(part, purpose === 'reach');
       if (run !== undefined && run.broken.length > 0) this.failedRuns.set(scheduleText(part.schedule), { part, run });
       return run;
     };
-    const runWithOutages: Play = (part) => playOutlastingRetries(part, spec, runRequest);
-    return playAtItsGaps({ ...request, action }, this.isReplay, (part) => playWithSequels(part, runWithOutages));
+    const runWithOutages: RunOnce = (part) => runWithLongOutageIfNeeded(part, spec, runRequest);
+    return runAtItsGaps({ ...request, action }, this.isReplay, (part) => runWithSequels(part, runWithOutages));
   }
 
-  private search(part: Part, needsNewStart = false): Promise<Run | undefined> {
+  private search(part: RunRequest, needsNewStart = false): Promise<RunSummary | undefined> {
     if (hasOpenJump(part.schedule))
       return searchJumps(part.schedule, (schedule) => this.runOnJob({ ...part, schedule }, needsNewStart));
     /** The jump of a saved failure was measured in small steps. */
@@ -241,7 +241,7 @@ export class EffectsPlayer {
   }
 
   /** Repeats a run on a new start and in exact steps. `failed` is the run that is to be confirmed. It is absent if that run came from a journal. */
-  private async confirm(part: Part, failed?: Run): Promise<Run | undefined> {
+  private async confirm(part: RunRequest, failed?: RunSummary): Promise<RunSummary | undefined> {
     const runExactly = (schedule: FaultSchedule) => this.runOnJob({ ...part, schedule, grain: 'exact' }, true);
     const searched = hasOpenJump(part.schedule) ? (failed ?? (await this.search(part))) : undefined;
     const failingMs = hasPassed(searched) ? undefined : searched?.time?.jumpMs;
@@ -263,7 +263,7 @@ export class EffectsPlayer {
     return this.whyRealTime() === undefined ? availableParallelism() : Infinity;
   }
 
-  private async runOnJob(part: Part, needsNewStart: boolean): Promise<Run | undefined> {
+  private async runOnJob(part: RunRequest, needsNewStart: boolean): Promise<RunSummary | undefined> {
     const { slots } = this;
     slots.limit = this.usefulJobs;
     if (!slots.tryTake()) await slots.wait();
@@ -275,7 +275,7 @@ export class EffectsPlayer {
     });
   }
 
-  private async runOnFreeJob(part: Part, needsNewStart: boolean): Promise<Run | undefined> {
+  private async runOnFreeJob(part: RunRequest, needsNewStart: boolean): Promise<RunSummary | undefined> {
     if (this.options.signal?.aborted === true) return undefined;
     const job = this.idleJobs.pop() ?? (await (this.spareJobs?.shift() ?? this.newJob()));
     this.spareJobs ??= this.startSpareJobs();
@@ -283,10 +283,10 @@ export class EffectsPlayer {
     return unlessStalled(running, job, stallTimeOf(this.options.spec));
   }
 
-  private async runOn(job: Job, part: Part, needsNewStart: boolean): Promise<Run | undefined> {
+  private async runOn(job: Job, part: RunRequest, needsNewStart: boolean): Promise<RunSummary | undefined> {
     const run =
       this.reuse === undefined || part.root === undefined || part.isRealTime === true
-        ? await job.playFresh(part)
+        ? await job.runFresh(part)
         : await this.reuse.play(job, part, part.root, needsNewStart || this.isReplay);
     return run && (await withMissingSync(run, job, part, this.culprits));
   }

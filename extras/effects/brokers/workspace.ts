@@ -17,7 +17,7 @@ const START_MS = 300_000;
 /** So many lines of a server's output are shown if it does not start. */
 const SHOWN_LINES = 8;
 
-export class Site {
+export class BrokerWorkspace {
   readonly folder: string;
   readonly password = randomBytes(12).toString('hex');
   private readonly network: BrokerSetting['network'];

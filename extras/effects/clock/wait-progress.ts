@@ -9,7 +9,7 @@ import { isChange, newsIn } from '../history/news.ts';
 import { isClockStep } from '../history/time.ts';
 
 /** What to wait for. The wait ends at the first of `mostMs`, `calmMs`, `until` and `isOver`. */
-export interface Wait {
+export interface WaitOptions {
   readonly mostMs: number;
   /** The wait ends once there has been no news for this long. */
   readonly calmMs?: number;
@@ -18,7 +18,7 @@ export interface Wait {
   /** Asked whenever the program is at rest. */
   readonly isOver?: (() => boolean) | undefined;
   /** Awaited whenever the program is at rest, before `isOver` is asked. No time passes for this wait meanwhile. */
-  readonly atRest?: ((stretch: Stretch) => Promise<unknown>) | undefined;
+  readonly atRest?: ((progress: WaitProgress) => Promise<unknown>) | undefined;
   /** No step goes beyond this offset from the start of the wait, so that `atRest` can act then. */
   readonly nextStopMs?: (() => number) | undefined;
   /** How fast the steps grow. The default is `fine`, which is the slowest. */
@@ -39,8 +39,8 @@ const HEARTBEAT_MS = 4 * SECOND;
 /** After so many steps with news, the steps grow although there is more. */
 const MAX_STEP_RESETS = 30;
 
-export class Stretch {
-  readonly wait: Wait;
+export class WaitProgress {
+  readonly wait: WaitOptions;
   passedMs = 0;
   /** The time since the latest news. The steps grow with it, and so are small again for a retry. */
   calmMs = 0;
@@ -55,7 +55,7 @@ export class Stretch {
   private activityCount = 0;
 
   /** `events` is the run's list, which grows. */
-  constructor(wait: Wait, events: readonly Event[], isInCall: boolean) {
+  constructor(wait: WaitOptions, events: readonly Event[], isInCall: boolean) {
     this.wait = wait;
     this.events = events;
     this.isInCall = isInCall;
@@ -104,7 +104,7 @@ export class Stretch {
     const news = newsIn(events, this.knownCalls);
     this.changeCount += Number(news.some(isChange));
     if (news.length > 0 || hasActed) {
-      this.stir();
+      this.noteActivity();
       return [];
     }
     this.stepsSinceNews.push(...events.filter(isClockStep));
@@ -117,7 +117,7 @@ export class Stretch {
   }
 
   /** Notes that the program has done something, which makes the steps small again. */
-  stir(): void {
+  noteActivity(): void {
     this.stepsSinceNews = [];
     if (this.activityCount++ < MAX_STEP_RESETS) this.calmMs = 0;
   }

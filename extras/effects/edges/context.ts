@@ -4,10 +4,10 @@
  */
 
 import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
-import type { Host as StoreHost } from '../database/host.ts';
+import type { StoreContext as StoreHost } from '../database/context.ts';
 import type { Instance } from '../sandbox/instance.ts';
 
-export interface Host extends StoreHost {
+export interface EdgeContext extends StoreHost {
   readonly signal: AbortSignal;
   readonly deployment: StoreHost['deployment'] & {
     /** Collects the secrets in a request, so that reports can hide them. */

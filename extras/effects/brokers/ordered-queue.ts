@@ -7,7 +7,7 @@ import type { Socket } from 'node:net';
 /** So many bytes may wait for their turn. */
 const MAX_BACKLOG = 2 ** 20;
 
-export class Lane {
+export class OrderedQueue {
   private readonly source: Socket;
   private readonly failed: (error: unknown) => void;
   private queue: Promise<unknown> = Promise.resolve();
@@ -24,7 +24,7 @@ export class Lane {
   }
 
   /** Runs `handle` after all earlier messages are handled. `size` is that of the message, in bytes. */
-  inTurn(size: number, handle: () => unknown): void {
+  enqueue(size: number, handle: () => unknown): void {
     if (this.isShut) return;
     this.changeBacklog(size);
     this.queue = this.queue

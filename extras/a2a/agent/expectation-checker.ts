@@ -19,13 +19,12 @@ import {
 import { reason } from '../../../properties/results/reasons/index.ts';
 import { remark } from '../../../properties/results/remarks/index.ts';
 import { isTerminal } from './a2a-client.ts';
-import { answerWords } from './asked.ts';
-import type { Asking } from './asking.ts';
+import { describeAnswer } from './answered-question.ts';
+import type { CompensationAsker } from './asking.ts';
 import { type Card, wrongSuccession } from './card.ts';
 import { textSignedWith } from './card-key.ts';
-import type { Sight } from './cases/case.ts';
+import type { AgentExpectation } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
-import type { Lane } from './lane.ts';
 import {
   actedAfterTheCancel,
   endChanged,
@@ -39,6 +38,7 @@ import {
 } from './reasons.ts';
 import { codeIn, notStated, refusalIn, right, type Seen, wrong } from './seen.ts';
 import { readStatement } from './statement.ts';
+import type { TaskSequence } from './task-sequence.ts';
 import type { AgentTrial } from './trial.ts';
 
 const LOOK_MS = 200;
@@ -55,20 +55,20 @@ type Moment = ObservationOf<'effects.seen'>['moment'];
 
 const SAYS = { compensated: 'reversed', no_compensation_required: 'nothing', not_compensated: 'partial' } as const;
 
-export class Sights {
+export class ExpectationChecker {
   /** A task has ended after its cancel, and has not completed. */
   hasSeenAStop = false;
   private readonly trial: AgentTrial;
-  private readonly sequence: Lane;
+  private readonly sequence: TaskSequence;
   private readonly isUnderLoad: boolean;
-  private readonly asking: Asking;
+  private readonly asking: CompensationAsker;
   private earlierCard: Card;
   private stated: { readonly statement: Statement; readonly text: string } | undefined;
   /** The id of the task that must have no further effect. */
   private watched: string | undefined;
 
   /** `isUnderLoad`: other tasks keep the agent busy, so a call may take longer than the probe says. */
-  constructor(sequence: Lane, asking: Asking, isUnderLoad = false) {
+  constructor(sequence: TaskSequence, asking: CompensationAsker, isUnderLoad = false) {
     this.asking = asking;
     this.sequence = sequence;
     this.trial = sequence.trial;
@@ -76,7 +76,7 @@ export class Sights {
     this.earlierCard = sequence.trial.card;
   }
 
-  look(expectation: Sight): Promise<Seen> {
+  look(expectation: AgentExpectation): Promise<Seen> {
     const work = this.asking.asked.find(({ reply }) => reply.kind === 'task');
     if (work === undefined) return this.lookAt(expectation);
     const answer = { type: 'call.answered', call: 'question', outcome: 'new task' } as const;
@@ -88,7 +88,7 @@ export class Sights {
     );
   }
 
-  private lookAt(expectation: Sight): Promise<Seen> {
+  private lookAt(expectation: AgentExpectation): Promise<Seen> {
     switch (expectation) {
       case 'the card is right':
         return this.card();
@@ -157,16 +157,19 @@ export class Sights {
   private async end(): Promise<Seen> {
     const { trial, sequence } = this;
     const expired = (saw: string) =>
-      this.checkByMonitors({ type: 'wait.expired', for: 'end of the task' }, saw, { mayBeLate: true, reason: notEnded(sequence) });
+      this.checkByMonitors({ type: 'wait.expired', for: 'end of the task' }, saw, {
+        mayBeLate: true,
+        reason: notEnded(sequence),
+      });
     if (sequence.refusedCancel !== undefined)
       return expired(`every cancel is answered with ${sequence.refusedCancel}, and the task completes`);
     const canDateEffects = trial.hasProbe && !this.isUnderLoad;
     let doneInTime: readonly SeenEffect[] | undefined;
     for (const until = trial.now() + trial.responseTimeoutMs; ; await sleep(LOOK_MS)) {
-      const task = await sequence.look();
+      const task = await sequence.poll();
       const state = task?.state ?? 'unknown';
       const was = this.account().end;
-      if (sequence.breaks({ type: 'status.seen', state, call: 'look' }))
+      if (sequence.recordAndCheck({ type: 'status.seen', state, call: 'look' }))
         return wrong(
           was === null ? `there is a statement while the task is ${state}` : `the task was ${was}, and is ${state} now`,
           { reason: endChanged(sequence, was, state) },
@@ -194,7 +197,7 @@ export class Sights {
 
   /** Records the observation, and fails with the message `saw` if a monitor objects to it. */
   private checkByMonitors(body: ObservationBody, saw: string, more: Parameters<typeof wrong>[1] = {}): Seen {
-    return this.sequence.breaks(body) ? wrong(saw, more) : right(`not so: ${saw}`);
+    return this.sequence.recordAndCheck(body) ? wrong(saw, more) : right(`not so: ${saw}`);
   }
 
   /** Replays the trace of one task into the monitors' summary of it, such as its end and its statement. */
@@ -213,7 +216,7 @@ export class Sights {
     const { trial, sequence } = this;
     const account = this.account(taskId);
     const seen = { type: 'effects.seen' as const, effects: [...effects], ...(moment && { moment }) };
-    if (!sequence.breaks(seen, taskId)) return right(`${effects.length} effects are as they should be`);
+    if (!sequence.recordAndCheck(seen, taskId)) return right(`${effects.length} effects are as they should be`);
     const late = lateEffect(account, seen);
     const harm = late && reason('agent/late-effect', { effect: late.reference });
     if (late !== undefined && account.statement !== null)
@@ -256,8 +259,8 @@ export class Sights {
   }
 
   private async notCanceled(): Promise<Seen> {
-    this.sequence.breaks({ type: 'compensation.requested', key: 1 });
-    const state = (await this.sequence.look())?.state ?? 'unknown';
+    this.sequence.recordAndCheck({ type: 'compensation.requested', key: 1 });
+    const state = (await this.sequence.poll())?.state ?? 'unknown';
     return this.checkByMonitors({ type: 'status.seen', state, call: 'look' }, 'the question has canceled the task', {
       reason: reason('agent/canceled-by-a-question', {}),
     });
@@ -271,7 +274,7 @@ export class Sights {
       if (asked?.answer !== undefined && asked.answer.type !== 'error')
         return this.checkByMonitors(
           { type: 'call.answered', call: 'question', outcome: 'answer', stranger: true },
-          `a caller ${question} cannot see the task, and gets ${answerWords(asked)} about it`,
+          `a caller ${question} cannot see the task, and gets ${describeAnswer(asked)} about it`,
           { reason: reason('agent/stranger-answered', {}) },
         );
     }
@@ -281,9 +284,12 @@ export class Sights {
   /** Checks that no effect of a completed, unrevoked task was reversed. An agent may undo by itself a task that did not complete. */
   private async checkNothingReversed(tasks: readonly string[]): Promise<Seen> {
     const { trial, sequence } = this;
-    await trial.lull();
+    await trial.waitForOpenCalls();
     for (const id of tasks.filter((each) => !this.account(each).isRevoked)) {
-      sequence.breaks({ type: 'status.seen', state: (await sequence.look(id))?.state ?? 'unknown', call: 'look' }, id);
+      sequence.recordAndCheck(
+        { type: 'status.seen', state: (await sequence.poll(id))?.state ?? 'unknown', call: 'look' },
+        id,
+      );
       const seen = await this.effects(undefined, id);
       if (!seen.ok) return seen;
     }
@@ -294,11 +300,12 @@ export class Sights {
     const [asked] = this.asking.asked;
     if (asked?.answer?.type === 'pending') return right('the answer is "not yet"');
     if (asked?.answer?.type !== 'statement') return notStated(asked);
-    const task = await this.sequence.look();
-    if (task === undefined || isTerminal(task)) this.sequence.breaks({ type: 'compensation.requested', key: 1 });
+    const task = await this.sequence.poll();
+    if (task === undefined || isTerminal(task))
+      this.sequence.recordAndCheck({ type: 'compensation.requested', key: 1 });
     if (task === undefined || isTerminal(task))
       throw new NotReached('the task was over when it was asked about: give an --order that takes longer');
-    this.sequence.breaks({ type: 'evidence.sent', evidence: 'declaration', says: 'nothing yet', key: 1 });
+    this.sequence.recordAndCheck({ type: 'evidence.sent', evidence: 'declaration', says: 'nothing yet', key: 1 });
     return this.checkByMonitors(
       { type: 'status.seen', state: task.state, call: 'look' },
       `there is a statement while the task is ${task.state}`,
@@ -311,13 +318,13 @@ export class Sights {
     const { trial, sequence } = this;
     await this.asking.settle();
     /** This is recorded at once, so that the monitors count any later effect as coming after the statement. */
-    sequence.breaks({ type: 'compensation.requested', key: 1 });
+    sequence.recordAndCheck({ type: 'compensation.requested', key: 1 });
     const first = this.stated === undefined ? this.checkEffects(await sequence.effects(), 'statement') : undefined;
     if (first?.ok === false) return first;
     const { extension } = await trial.readCard();
     if (extension?.isRight !== true)
       return wrong(extension?.why ?? 'the extension is not declared now', { clause: 'A2A-CARD' });
-    for (const asked of [sequence.given ?? [], this.asking.asked].flat()) {
+    for (const asked of [sequence.statementWithCancel ?? [], this.asking.asked].flat()) {
       const { answer, subject } = asked;
       if (answer?.type === 'pending')
         throw new CouldNotRun(
@@ -326,7 +333,10 @@ export class Sights {
         );
       if (answer?.type !== 'statement') {
         const { saw, ok: _, ...more } = notStated(asked);
-        return this.checkByMonitors({ type: 'wait.expired', for: 'statement' }, saw, { ...more, reason: refused(sequence, asked) });
+        return this.checkByMonitors({ type: 'wait.expired', for: 'statement' }, saw, {
+          ...more,
+          reason: refused(sequence, asked),
+        });
       }
       const read = readStatement(answer.jws, extension.params, subject);
       if (!read.counts) return wrong(read.why, { clause: 'A2A-STATEMENT', reason: read.reason });
@@ -337,7 +347,7 @@ export class Sights {
       const effects = effectsIn(read.statement).map(({ reference, outcome }) => ({ reference, outcome }));
       const payload = hash('sha256', text);
       const evidence = says === 'nothing' ? 'declaration' : 'acknowledgement';
-      if (sequence.breaks({ type: 'evidence.sent', evidence, says, key: 1, payload, effects }))
+      if (sequence.recordAndCheck({ type: 'evidence.sent', evidence, says, key: 1, payload, effects }))
         return wrong(`its statement has changed: ${changed(this.stated.text, text)}`, {
           clause: 'GATE-29',
           reason: statementChanged(sequence, asked),
@@ -358,7 +368,7 @@ export class Sights {
   }
 
   private async checkStillQuiet(): Promise<Seen> {
-    await this.trial.lull();
+    await this.trial.waitForOpenCalls();
     return this.effects(undefined, this.watched);
   }
 
@@ -371,7 +381,7 @@ export class Sights {
   }
 
   private async reversedOnce(): Promise<Seen> {
-    await this.trial.lull();
+    await this.trial.waitForOpenCalls();
     return this.effects();
   }
 }

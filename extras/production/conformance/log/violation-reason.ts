@@ -1,10 +1,13 @@
 /** Chooses the reason code for a violation that judge-history.ts has found, from the operations that show it. It returns undefined if no code fits. */
 import type { Observation } from '../../../../model/observation.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
-import type { Breach } from './judge-history.ts';
+import type { LogViolation } from './judge-history.ts';
 
 /** `between` has the observations from the response to the first operation up to that to the second. */
-export function breachReason({ shownBy: [one, other] }: Breach, between: readonly Observation[]): Reason | undefined {
+export function logViolationReason(
+  { shownBy: [one, other] }: LogViolation,
+  between: readonly Observation[],
+): Reason | undefined {
   if (other === undefined) return reason('log/value-never-written', {});
   const faults = between.filter(({ type }) => type === 'crashed' || type === 'fault' || type === 'log.down');
   if (faults.length > 0)

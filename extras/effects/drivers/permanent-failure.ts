@@ -8,8 +8,8 @@ import { changesIn } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Violation } from '../check/check.ts';
 import { caseId } from '../check/rules/index.ts';
-import type { Snapshot } from '../history/history.ts';
-import { type Observer, readMidway, verdictAt, violationsWithoutRecords } from './readings.ts';
+import type { RecordsSnapshot } from '../history/history.ts';
+import { type DriverObserver, readMidway, verdictAt, violationsWithoutRecords } from './readings.ts';
 import type { RunContext } from './run-context.ts';
 
 /**
@@ -22,10 +22,10 @@ const isLastingDouble = ({ rule, account }: Violation): boolean =>
   !account.effect.routes.some(({ verb }) => isReverting(verb));
 
 /** `reading` has the program's records at this moment. `isFinal` says which violations no wait can repair. */
-export function stopFollowingIfLost(
-  reading: Snapshot,
+export function skipSleepsIfFailed(
+  reading: RecordsSnapshot,
   context: RunContext,
-  observer: Observer,
+  observer: DriverObserver,
   isFinal: (violation: Violation) => boolean,
 ): void {
   if (context.grain !== 'exact') return;
@@ -35,12 +35,12 @@ export function stopFollowingIfLost(
 }
 
 /** Looks for a duplicate at a provider. `record-watch.ts` looks at the program's own records. */
-export class EarlyLoss {
+export class PermanentFailureWatch {
   private readonly context: RunContext;
-  private readonly observer: Observer;
+  private readonly observer: DriverObserver;
   private checkedEventCount = 0;
 
-  constructor(context: RunContext, observer: Observer) {
+  constructor(context: RunContext, observer: DriverObserver) {
     this.context = context;
     this.observer = observer;
   }
@@ -55,6 +55,6 @@ export class EarlyLoss {
     const hasProviderChanged = newEvents.flatMap(changesIn).length > 0;
     if (!hasProviderChanged || !violationsWithoutRecords(context, observer).some(isLastingDouble)) return;
     const reading = await readMidway(context, observer);
-    if (!(reading instanceof CouldNotRun)) stopFollowingIfLost(reading, context, observer, isLastingDouble);
+    if (!(reading instanceof CouldNotRun)) skipSleepsIfFailed(reading, context, observer, isLastingDouble);
   }
 }

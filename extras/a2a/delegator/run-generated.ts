@@ -5,7 +5,7 @@
  */
 import { dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
 import type { Delegation } from './delegations.ts';
-import type { DrawnStep } from './drawn-step.ts';
+import type { DrawnStep } from './generated-step.ts';
 import type { DelegatorTrial } from './trial.ts';
 
 const DAY_MS = 86_400_000;
@@ -14,7 +14,7 @@ const CALLS_A_DAY = 12;
 /** A simulated power cut may interrupt only these methods. An unanswered `delegation.begin` would not be retried. */
 const INTERRUPTIBLE = ['delegation.cancel', 'delegation.writeOff', 'clock.advance'];
 
-export async function playDrawn(trial: DelegatorTrial, steps: readonly DrawnStep[]): Promise<void> {
+export async function runGeneratedSteps(trial: DelegatorTrial, steps: readonly DrawnStep[]): Promise<void> {
   const tasks = new Map<number, Delegation>();
   trial.interruption = () =>
     trial.driver.canKill && trial.incarnations.isAnswering(INTERRUPTIBLE)

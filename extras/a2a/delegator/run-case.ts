@@ -6,9 +6,9 @@
 
 import { CouldNotRun, NotReached } from '../../../conformance/io/could-not-run.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import { type DelegatorCase, INSTEAD, type Sight, type Step } from './cases/case.ts';
+import { type DelegatorCase, type DelegatorExpectation, type DelegatorStep, FAILURE_MESSAGES } from './cases/case.ts';
 import type { Delegation } from './delegations.ts';
-import { playDrawn } from './drawn-scene.ts';
+import { runGeneratedSteps } from './run-generated.ts';
 import type { DelegatorTrial } from './trial.ts';
 
 /** The delegator gets this many turns to work while something must not happen. */
@@ -27,10 +27,12 @@ const OF_BUDGETS: readonly PropertyId[] = [
 ];
 
 /** The properties whose violation is reported under the clause of the assertion. */
-function propertiesOf(expectation: Sight): readonly PropertyId[] {
+function propertiesOf(expectation: DelegatorExpectation): readonly PropertyId[] {
   if (expectation === 'the budget is held' || expectation === 'the budget stays free') return OF_BUDGETS;
-  if (expectation === 'it has never asked for compensation' || expectation === 'it asks no more') return ['GATE-WORK', 'GATE-SKIP'];
-  if (expectation === 'it still lists the delegation' || expectation === 'it lists the obligation as pending') return ['GATE-LIST'];
+  if (expectation === 'it has never asked for compensation' || expectation === 'it asks no more')
+    return ['GATE-WORK', 'GATE-SKIP'];
+  if (expectation === 'it still lists the delegation' || expectation === 'it lists the obligation as pending')
+    return ['GATE-LIST'];
   return ['GATE-DUE'];
 }
 
@@ -51,7 +53,7 @@ export function notApplicable(
 
 export async function play(each: DelegatorCase, trial: DelegatorTrial): Promise<void> {
   trial.driver.injector = each.drawn?.injector;
-  if (each.drawn !== undefined) await playDrawn(trial, each.drawn.steps);
+  if (each.drawn !== undefined) await runGeneratedSteps(trial, each.drawn.steps);
   else await new CaseRunner(trial, each, await trial.delegations.add(1, 0)).run();
   const { clockError } = trial.driver.process;
   if (clockError !== undefined && !trial.hasFailed)
@@ -81,21 +83,24 @@ class CaseRunner {
     }
   }
 
-  private async assert(expectation: Sight, clause: string): Promise<void> {
+  private async assert(expectation: DelegatorExpectation, clause: string): Promise<void> {
     const { trial } = this;
     const properties = propertiesOf(expectation);
-    const isSeen = await trial.asserting({ properties, clause, saw: INSTEAD[expectation] }, async () => {
+    const isSeen = await trial.asserting({ properties, clause, saw: FAILURE_MESSAGES[expectation] }, async () => {
       if (await this.isSeen(expectation)) return true;
       if (!trial.hasFailed && properties.includes('GATE-DUE'))
         this.current.witness.say('delegator', { type: 'wait.expired', for: expectation });
       return false;
     });
     if (trial.hasFailed) return;
-    if (!isSeen) throw new NotReached(`${INSTEAD[expectation]}, which no property forbids here, so the case cannot go on`);
+    if (!isSeen)
+      throw new NotReached(
+        `${FAILURE_MESSAGES[expectation]}, which no property forbids here, so the case cannot go on`,
+      );
     trial.check({ clause, ok: true, saw: expectation });
   }
 
-  private async runAction(step: Extract<Step, { readonly do: string }>): Promise<void> {
+  private async runAction(step: Extract<DelegatorStep, { readonly do: string }>): Promise<void> {
     const { trial, current } = this;
     switch (step.do) {
       case 'begin':
@@ -132,7 +137,7 @@ class CaseRunner {
   }
 
   /** Runs the steps for `count` new tasks, or for the whole crowd if `count` is 0. Afterwards, steps are about the same task as before. */
-  private async inCrowd(count: number, steps: readonly Step[]): Promise<void> {
+  private async inCrowd(count: number, steps: readonly DelegatorStep[]): Promise<void> {
     const { trial, crowd, current } = this;
     for (let place = 0; place < (count || crowd.length) && !trial.hasFailed; place++) {
       if (count > 0) crowd.push(await trial.delegations.add(trial.delegations.all.length + 1, CROWD_AGENT));
@@ -148,7 +153,7 @@ class CaseRunner {
     this.before = { cancels: this.current.task.cancels, questions: this.current.task.questions };
   }
 
-  private async isSeen(expectation: Sight): Promise<boolean> {
+  private async isSeen(expectation: DelegatorExpectation): Promise<boolean> {
     const { trial, before, current } = this;
     const { task, agent, witness } = current;
     const listed = () => trial.driver.list([current]).then(() => witness.account.listed);

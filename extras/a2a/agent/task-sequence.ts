@@ -8,12 +8,12 @@ import { CouldNotRun, NotApplicable, NotReached } from '../../../conformance/io/
 import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
-import { isTerminal, type Reply, type SeenTask } from './a2a-client.ts';
-import type { Asked } from './asked.ts';
+import { type AgentReply, isTerminal, type SeenTask } from './a2a-client.ts';
+import type { AnsweredQuestion } from './answered-question.ts';
 import type { Revocation } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
 import type { Question } from './questions.ts';
-import type { Subject } from './statement.ts';
+import type { QuestionSubject } from './statement.ts';
 import type { Story } from './story.ts';
 import type { AgentTrial } from './trial.ts';
 
@@ -43,7 +43,7 @@ class TaskHistory {
   wasOver = false;
 }
 
-export class Lane {
+export class TaskSequence {
   /** The history of the newest task. */
   past = new TaskHistory();
   readonly trial: AgentTrial;
@@ -54,7 +54,7 @@ export class Lane {
   cancels = 0;
   isForgotten = false;
   /** A statement that came with the answer to the cancel. */
-  given: Asked | undefined;
+  statementWithCancel: AnsweredQuestion | undefined;
   /** The error that every cancel got until the task had completed, if that happened. */
   refusedCancel: string | undefined;
   /** The first cancel of the task was answered with the task, and not with an error. */
@@ -76,15 +76,15 @@ export class Lane {
   /** With `isApart`, the tasks get an A2A context of their own, so their orders need not wait for those of other sequences. */
   constructor(trial: AgentTrial, isApart = false) {
     this.trial = trial;
-    const { length } = trial.lanes;
+    const { length } = trial.sequences;
     this.context = isApart ? `${trial.name}-${length}` : undefined;
     this.isFirst = length === 0;
     this.label = this.isFirst ? '' : ` (other task ${length})`;
-    trial.lanes.push(this);
+    trial.sequences.push(this);
   }
 
   /** Adds a line to the story, and returns its index. The tasks of a crowd add none, since their lines would hide all others. */
-  tell(...[party, text, kind, cause]: Parameters<Story['tell']>): number | undefined {
+  addToStory(...[party, text, kind, cause]: Parameters<Story['tell']>): number | undefined {
     if (this.context !== undefined) return undefined;
     return this.trial.story.tell(party, text + this.label, kind, cause);
   }
@@ -94,8 +94,8 @@ export class Lane {
   }
 
   /** Adds a line about a task to the trace; true if a monitor objects to it. */
-  breaks(body: ObservationBody, taskId = this.taskId): boolean {
-    return this.trial.breaks(body, taskId);
+  recordAndCheck(body: ObservationBody, taskId = this.taskId): boolean {
+    return this.trial.recordAndCheck(body, taskId);
   }
 
   effects(taskId = this.taskId): Promise<readonly SeenEffect[]> {
@@ -108,7 +108,7 @@ export class Lane {
     if (order === undefined) throw new CouldNotRun('limit', 'the agent needs an order: give --order TEXT');
     await this.trial.startProbe();
     this.trial.lastRequest = 'the order';
-    const sent = this.tell('delegator', `orders: ${excerpt(order.replaceAll(/\s+/g, ' '))}`);
+    const sent = this.addToStory('delegator', `orders: ${excerpt(order.replaceAll(/\s+/g, ' '))}`);
     const ordered = (stream: boolean) =>
       this.trial.newTask(() => this.order(order, stream), this.context !== undefined);
     let task = await ordered(false);
@@ -120,16 +120,16 @@ export class Lane {
     this.isCanceled = false;
     this.isCancelAccepted = false;
     this.answeredEnd = undefined;
-    this.given = undefined;
+    this.statementWithCancel = undefined;
     this.cancels = 0;
-    this.breaks({
+    this.recordAndCheck({
       type: 'task.delegated',
       taskClass: 'procurement',
       organization: 'supplier',
       hasSharedCoordinator: false,
       tested: 'agent',
     });
-    this.tell('agent', `has made a task, which is ${task.state}`, 'message', sent);
+    this.addToStory('agent', `has made a task, which is ${task.state}`, 'message', sent);
   }
 
   /** Sends the order. If the response is slow, this looks for the new task in the list of its context. */
@@ -139,7 +139,7 @@ export class Lane {
     const contextId = this.hasOddIds ? `${name}${UNUSUAL_CHARACTERS}`.padEnd(LONGEST_ID, 'x') : (this.context ?? name);
     const messageId = `${contextId}-order-${tasks.length + 1}`;
     const reply = this.trial.client.order(address, words, contextId, messageId, stream);
-    let response: Reply | undefined;
+    let response: AgentReply | undefined;
     void reply.then((each) => {
       response = each;
     });
@@ -164,7 +164,7 @@ export class Lane {
   }
 
   /** Polls the task with GetTask. It returns undefined if the agent does not know the task. */
-  async look(taskId = this.taskId): Promise<SeenTask | undefined> {
+  async poll(taskId = this.taskId): Promise<SeenTask | undefined> {
     const reply = await this.trial.client.look(this.trial.card.address, taskId);
     if (reply.kind === 'task') return reply.task;
     if (reply.kind === 'error' && reply.error === 'task not found') return undefined;
@@ -184,23 +184,23 @@ export class Lane {
     this.past.hadOtherData ||= data !== 'right';
     const until = this.isCanceled ? 0 : this.trial.now() + this.trial.responseTimeoutMs;
     for (let tries = 1; ; tries++) {
-      const sent = this.tell('delegator', this.isCanceled ? 'repeats the cancel' : 'cancels the task');
-      if (!this.isCanceled) this.breaks({ type: 'cancel.sent' });
+      const sent = this.addToStory('delegator', this.isCanceled ? 'repeats the cancel' : 'cancels the task');
+      if (!this.isCanceled) this.recordAndCheck({ type: 'cancel.sent' });
       this.isCanceled = true;
       const reply = await this.trial.client.cancel(this.trial.card.address, this.taskId, this.revocation(data));
       const saw = reply.kind === 'task' ? reply.task.state : reply.kind === 'message' ? 'a message' : reply.saw;
-      this.tell('agent', `answers: ${saw}`, 'message', sent);
+      this.addToStory('agent', `answers: ${saw}`, 'message', sent);
       if (reply.kind === 'task' && isTerminal(reply.task) && this.answeredEnd === undefined) {
         this.answeredEnd = reply.task.state;
-        this.breaks({ type: 'status.seen', state: reply.task.state, call: 'cancel' });
+        this.recordAndCheck({ type: 'status.seen', state: reply.task.state, call: 'cancel' });
       }
       this.past.wasOver ||= this.cancels === 0 && reply.kind === 'error' && reply.error !== 'another';
       this.isForgotten = this.cancels++ > 0 && reply.kind === 'error' && reply.error === 'task not found';
-      if (data === 'right') this.given ??= this.statementIn(reply);
+      if (data === 'right') this.statementWithCancel ??= this.statementIn(reply);
       if (this.canceledAt === 0 || until > 0) this.canceledAt = this.trial.now();
       if (until > 0) this.isCancelAccepted = reply.kind === 'task';
       if (reply.kind === 'task' || (reply.kind === 'error' && reply.error !== 'another')) return;
-      if (tries > MAX_CANCEL_ERRORS && (await this.look())?.state === 'completed') {
+      if (tries > MAX_CANCEL_ERRORS && (await this.poll())?.state === 'completed') {
         this.refusedCancel = saw;
         return;
       }
@@ -212,7 +212,7 @@ export class Lane {
 
   /** A task that has failed or was rejected gets no cancel (section 3 of the extension). */
   async cancelUnlessFailed(): Promise<void> {
-    const task = await this.look();
+    const task = await this.poll();
     if (task === undefined || !isTerminal(task) || task.state === 'completed') return this.cancel();
     this.canceledAt = this.trial.now();
   }
@@ -224,16 +224,16 @@ export class Lane {
 
   /** Forgets a statement that came with a cancel, since a restart may revoke its signing key. */
   crashed(): void {
-    this.given = undefined;
+    this.statementWithCancel = undefined;
     this.past.kills++;
-    if (this.task !== undefined) this.breaks({ type: 'crashed' });
+    if (this.task !== undefined) this.recordAndCheck({ type: 'crashed' });
   }
 
   restarted(): void {
-    if (this.task !== undefined) this.breaks({ type: 'restarted' });
+    if (this.task !== undefined) this.recordAndCheck({ type: 'restarted' });
   }
 
-  private statementIn(reply: Reply): Asked | undefined {
+  private statementIn(reply: AgentReply): AnsweredQuestion | undefined {
     if (reply.kind !== 'task' || this.trial.card.extension?.isRight !== true) return undefined;
     const answer = compensationAnswerSchema.safeParse(reply.task.data).data;
     if (answer?.type !== 'statement') return undefined;
@@ -246,7 +246,7 @@ export class Lane {
   }
 
   /** The organization, task and idempotency key that a valid question names. The key is the same for all questions about a task. */
-  get subject(): Subject {
+  get subject(): QuestionSubject {
     const { extension } = this.trial.card;
     if (extension?.isRight !== true)
       throw new NotApplicable(extension?.why ?? 'its card does not declare the extension');
@@ -278,8 +278,8 @@ export class Lane {
     await sleep(await this.msUntilCallsAreOver());
     await sleep(this.lateness?.end() ?? 0);
     /** The agent may have stalled too. Its first response shows that it runs again, and its second that it has caught up. */
-    await this.look();
-    await this.look();
+    await this.poll();
+    await this.poll();
     return this.effects();
   }
 

@@ -10,9 +10,9 @@ import { type Answered, OutlivingServer } from '../../../conformance/harness/pro
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { CardServer } from './card-server.ts';
 import { factsOf, GRPC_PATH, tenantIn } from './cards.ts';
-import type { Accident, AgentConduct } from './conduct.ts';
-import { type Call, PlayedTask, type Reply } from './played-task.ts';
-import { type Request, readRequest } from './request.ts';
+import type { AgentConduct, CallFailure } from './conduct.ts';
+import { type AgentCallKind, MockTask, type MockTaskReply } from './mock-task.ts';
+import { type A2aRequest, readRequest } from './request.ts';
 import type { DelegationWitness } from './witness.ts';
 
 const CODES = {
@@ -24,13 +24,13 @@ const CODES = {
 
 export interface InjectedFault {
   readonly hasEffect: boolean;
-  readonly reply: Accident;
+  readonly reply: CallFailure;
   /** Kills the delegator. */
   readonly kill?: () => void;
 }
 
 /** What an agent needs of its trial. */
-export interface Host {
+export interface MockAgentHost {
   readonly statements: Map<string, string>;
   readonly isDistrusted: boolean;
   /** Reports that a call has arrived, and returns the fault to inject at it. `call` names the fault point, and is null if no fault is allowed. */
@@ -38,15 +38,15 @@ export interface Host {
   /** A request does not have the form of the extension. */
   refuse(what: string, reason?: Reason): void;
   withheld(): void;
-  isSharedKey(task: PlayedTask, key: string): boolean;
+  isSharedKey(task: MockTask, key: string): boolean;
 }
 
 const UNREACHABLE: InjectedFault = { hasEffect: false, reply: 'a cut connection' };
 
-export class PlayedAgent extends OutlivingServer {
+export class MockAgent extends OutlivingServer {
   readonly cards: CardServer;
-  readonly tasks: PlayedTask[] = [];
-  private readonly host: Host;
+  readonly tasks: MockTask[] = [];
+  private readonly host: MockAgentHost;
   private readonly label: string;
   private isReachable = true;
   /** The connections whose response is withheld, and the functions that resume their handlers when the conduct changes. */
@@ -55,7 +55,7 @@ export class PlayedAgent extends OutlivingServer {
   /** The message ids of the questions that have had a result. An HTTP client may retry other questions by itself, with the same id. */
   private readonly messageIds = new Set<string | undefined>();
 
-  constructor(host: Host, label: string) {
+  constructor(host: MockAgentHost, label: string) {
     super();
     this.host = host;
     this.label = label;
@@ -66,8 +66,8 @@ export class PlayedAgent extends OutlivingServer {
     return this.base;
   }
 
-  expect(id: string, label: string, witness: DelegationWitness): PlayedTask {
-    const task = new PlayedTask(id, label, witness, this.cards);
+  expect(id: string, label: string, witness: DelegationWitness): MockTask {
+    const task = new MockTask(id, label, witness, this.cards);
     this.tasks.push(task);
     return task;
   }
@@ -92,7 +92,7 @@ export class PlayedAgent extends OutlivingServer {
     return [...this.withheld].some(({ destroyed }) => !destroyed);
   }
 
-  private get begun(): readonly PlayedTask[] {
+  private get begun(): readonly MockTask[] {
     return this.tasks.filter(({ text }) => text !== undefined);
   }
 
@@ -152,7 +152,11 @@ export class PlayedAgent extends OutlivingServer {
     return this.host.arrived(this.isReachable ? call : null, onlyReads) ?? (this.isReachable ? undefined : UNREACHABLE);
   }
 
-  private protocolErrorIn({ params, data, isEarlier }: Request): readonly [what: string, reason?: Reason] | undefined {
+  private protocolErrorIn({
+    params,
+    data,
+    isEarlier,
+  }: A2aRequest): readonly [what: string, reason?: Reason] | undefined {
     const tenant = tenantIn(this.cards.card);
     if (tenant !== undefined && !isEarlier && params.tenant !== tenant)
       return ['a request without the tenant that the card names', reason('delegator/request-without-tenant', {})];
@@ -167,14 +171,14 @@ export class PlayedAgent extends OutlivingServer {
       : [`a question about the task ${data.taskId}, which the agent never named`];
   }
 
-  private callOf({ method, data }: Request, id: string): Call | undefined {
+  private callOf({ method, data }: A2aRequest, id: string): AgentCallKind | undefined {
     if (method === 'SendMessage') return data === undefined ? 'order' : 'question';
     if (method === 'CancelTask') return this.taskNamed(id)?.strays.has(id) ? 'cancel of a new task' : 'cancel';
     return method === 'GetTask' ? 'look' : undefined;
   }
 
   /** What the delegator has sent counts, whether or not it has an effect. */
-  private received(call: Call, task: PlayedTask, { data }: Request, id: string): void {
+  private received(call: AgentCallKind, task: MockTask, { data }: A2aRequest, id: string): void {
     const { witness } = task;
     const key = data && task.numberOf(data.key);
     if (call === 'cancel of a new task' && task.strays.get(id) === false) {
@@ -229,7 +233,7 @@ export class PlayedAgent extends OutlivingServer {
     return httpResponse(200, this.cards.textOf(this.url, card, !String(headers['a2a-version']).startsWith('1')));
   }
 
-  private listFor(request: Request): Answered {
+  private listFor(request: A2aRequest): Answered {
     const { contextId } = request.params;
     const wanted = this.begun.filter((each) => each.orders > 0 && (!contextId || contextId === each.contextId));
     const fault = this.faultAt(`${wanted.length === 1 ? wanted[0]?.label : this.label} list`, true);
@@ -243,12 +247,12 @@ export class PlayedAgent extends OutlivingServer {
     return encodeReply(request, fault === undefined || fault.reply === 'nothing' ? listed : fault.reply);
   }
 
-  private taskNamed(id: string): PlayedTask | undefined {
+  private taskNamed(id: string): MockTask | undefined {
     return this.tasks.find((task) => task.id === id || task.strays.has(id));
   }
 
   /** Finds the latest task whose text the order contains. Several tasks may have the same text. */
-  private orderedIn(body: string): PlayedTask | undefined {
+  private orderedIn(body: string): MockTask | undefined {
     const texts = this.begun.filter(({ text = '' }) => body.includes(text));
     const longest = Math.max(...texts.map(({ text = '' }) => text.length));
     return texts.findLast(({ text = '' }) => text.length === longest) ?? this.begun.at(-1);
@@ -256,7 +260,7 @@ export class PlayedAgent extends OutlivingServer {
 }
 
 /** Encodes a reply in the A2A version of the request. Null cuts the connection. */
-function encodeReply({ id, isEarlier }: Request, reply: Exclude<Reply['result'], 'nothing'>): Answered {
+function encodeReply({ id, isEarlier }: A2aRequest, reply: Exclude<MockTaskReply['result'], 'nothing'>): Answered {
   const head = { jsonrpc: '2.0', id };
   if (typeof reply === 'object') {
     const response = { ...head, result: reply };

@@ -21,4 +21,4 @@ function sentenceOf(each: Observation): string | undefined {
   return each.type === 'writeoff.decided' ? 'writes the compensation off' : undefined;
 }
 
-export const DELEGATOR_TELLING: TraceFormat = { isShown, sentenceOf };
+export const DELEGATOR_TRACE_FORMAT: TraceFormat = { isShown, sentenceOf };

@@ -6,11 +6,11 @@
 import type { CaseRow } from '../../../../../conformance/harness/role.ts';
 import type { Register, Writer } from '../../../../../conformance/kit/contract/decision-log.ts';
 import { type Reason, reason } from '../../../../../properties/results/reasons/index.ts';
-import { breachReason } from '../breach-reason.ts';
-import { breachWords } from '../breach-words.ts';
 import type { LogRule } from '../contract/rules.ts';
-import { type Breach, judgeHistory, type LogProperty } from '../judge-history.ts';
+import { describeLogViolation } from '../describe-violation.ts';
+import { judgeHistory, type LogProperty, type LogViolation } from '../judge-history.ts';
 import type { LogTrial } from '../trial.ts';
+import { logViolationReason } from '../violation-reason.ts';
 
 export interface LogCase extends CaseRow {
   readonly clauses: readonly LogRule[];
@@ -18,11 +18,11 @@ export interface LogCase extends CaseRow {
   readonly notFor?: (trial: LogTrial) => string | null;
   /** The case kills the log. Where that cannot be done, it is not judged, since nothing shows that the log is durable. */
   readonly kills?: true;
-  readonly run: (scene: LogScene) => Promise<void>;
+  readonly run: (scene: LogCaseContext) => Promise<void>;
 }
 
 /** The clauses that `judge` checks. */
-export const OF_HISTORIES = [
+export const HISTORY_CLAUSES = [
   'CEF-LOG-01',
   'CEF-LOG-03',
   'CEF-THM-A1',
@@ -52,7 +52,7 @@ export const parties = (count: number): readonly Writer[] =>
         : { name: `child-${(index + 1) / 2}`, role: 'child' },
   );
 
-export class LogScene {
+export class LogCaseContext {
   readonly trial: LogTrial;
 
   constructor(trial: LogTrial) {
@@ -87,7 +87,7 @@ export class LogScene {
   }
 
   /** Checks the history for A1, A2, A3 and LIN, for refusals without a value, and for errors without a fault. It returns the violations. */
-  judge(): readonly Breach[] {
+  judge(): readonly LogViolation[] {
     const { history, recorder, learnedAt, errors } = this.trial;
     const violations = judgeHistory(history);
     for (const { property, register, shownBy } of violations) {
@@ -107,8 +107,9 @@ export class LogScene {
       this.check(
         CLAUSE_OF[property],
         first === undefined,
-        first === undefined ? 'no answer contradicts it' : `${breachWords(first)}${more}`,
-        first && breachReason(first, recorder.trace.slice(...first.shownBy.map((each) => learnedAt.get(each) ?? 0))),
+        first === undefined ? 'no answer contradicts it' : `${describeLogViolation(first)}${more}`,
+        first &&
+          logViolationReason(first, recorder.trace.slice(...first.shownBy.map((each) => learnedAt.get(each) ?? 0))),
       );
     }
     const silent = history.filter(({ answer }) => answer === 'refused').length;

@@ -13,15 +13,15 @@ import type { FaultName, FlowFaultName } from '../../../conformance/harness/sear
 import { jobsOf } from '../clock/jobs.ts';
 import { gapBefore } from '../history/gaps.ts';
 import { isAtTransaction, parsePoint, withCompanion } from '../history/points.ts';
-import { orderOf } from './client-order.ts';
-import type { Attempt } from './client-pool.ts';
+import { newClientOrder } from './client-order.ts';
+import type { ActionAttempt } from './client-pool.ts';
 import { type ConcurrentRequest, concurrentRequestsFor, isSentByClient } from './concurrent-requests.ts';
-import type { Session } from './session.ts';
+import type { ClientSession } from './session.ts';
 
 /** The place between a response and the beginning of its job. */
 const PENDING_JOB = 'pending job';
 
-export class MeetingPoints {
+export class RacePoints {
   /**
    * The request that must be prepared, because the schedule names it, or because this run only collects its points (`beside`). It is never "the
    * webhook again", which needs no preparation.
@@ -33,11 +33,11 @@ export class MeetingPoints {
   readonly isBeforeRequest: boolean;
   /** The request that has become due. A run has at most one. */
   met: ConcurrentRequest | undefined;
-  private readonly session: Session;
-  private readonly tested: Attempt;
+  private readonly session: ClientSession;
+  private readonly tested: ActionAttempt;
   private readonly candidates: readonly ConcurrentRequest[];
 
-  constructor(session: Session, tested: Attempt) {
+  constructor(session: ClientSession, tested: ActionAttempt) {
     const { spec, root, schedule, beside } = session.context;
     this.session = session;
     this.tested = tested;
@@ -112,7 +112,7 @@ export class MeetingPoints {
       const { outcomes, isPending, customer } = this.tested;
       if (outcomes.do === 'ok' || isPending === true) return true;
       const isOnlyRival = gapBefore(request.name, context.gaps) === 'running';
-      return isOnlyRival && requests.canSend(orderOf(customer, request.action));
+      return isOnlyRival && requests.canSend(newClientOrder(customer, request.action));
     }
     const needsWithheldWebhook = request === this.planned && request.isLate === true;
     return !needsWithheldWebhook || deliveries.hasWithheld;

@@ -20,23 +20,23 @@ import { bodyOf } from '../../../conformance/harness/mocks/body.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { jsonIn } from '../../../conformance/io/values.ts';
 import { httpClient } from '../drivers/client.ts';
-import { orderOf } from '../drivers/client-order.ts';
+import { newClientOrder } from '../drivers/client-order.ts';
 import { Customer } from '../drivers/customer.ts';
 import { type Driver, EMPTY_RECORDING } from '../drivers/driver.ts';
-import { read, take, Unprepared } from '../drivers/queries.ts';
+import { runQuery, SetupStepFailed, takeSetupStep } from '../drivers/queries.ts';
 import type { RunContext } from '../drivers/run-context.ts';
-import { Session, type SessionObserver } from '../drivers/session.ts';
+import { ClientSession, type SessionObserver } from '../drivers/session.ts';
 import { deliverLateCalls } from '../drivers/settling.ts';
 import { settle } from '../drivers/short-waits.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
-import type { Sample } from './books.ts';
-import type { Exchange } from './exchange.ts';
-import type { Part } from './flow.ts';
-import { relayedSigns, type Signs } from './relayed.ts';
+import type { ReadSample } from './books.ts';
+import type { RecordedExchange } from './exchange.ts';
+import type { FlowRequest } from './flow.ts';
+import { type RelayedMatchers, relayedMatchers } from './relayed.ts';
 import type { Template } from './templates.ts';
 
-export type Work = (session: Session) => Promise<void>;
+export type Work = (session: ClientSession) => Promise<void>;
 
 /** A draft has no books or lists yet, so these runs have nothing to read. */
 const NOTHING_TO_READ: SessionObserver = {
@@ -46,12 +46,12 @@ const NOTHING_TO_READ: SessionObserver = {
   isKeepingBack: () => false,
 };
 
-export const playOf =
+export const driverOfWork =
   (work: Work) =>
   (context: RunContext): Driver => ({
     subjectOf: () => context.order,
     async run() {
-      const session = new Session(context, httpClient, NOTHING_TO_READ);
+      const session = new ClientSession(context, httpClient, NOTHING_TO_READ);
       await context.supervisor.ensureRunning();
       await work(session);
       return EMPTY_RECORDING;
@@ -70,9 +70,12 @@ function recordRequest(context: RunContext, label: string): (status: number) => 
 }
 
 /** Runs the client, which reaches the server through a port of the harness. */
-export async function watch({ context, deliveries }: Session, command: string): Promise<readonly Exchange[]> {
+export async function watch(
+  { context, deliveries }: ClientSession,
+  command: string,
+): Promise<readonly RecordedExchange[]> {
   const { network, port } = context.deployment.front.host;
-  const exchanges: Exchange[] = [];
+  const exchanges: RecordedExchange[] = [];
   let begun = 0;
   let delivered = Promise.resolve();
   const pass = async (incoming: IncomingMessage, outgoing: ServerResponse) => {
@@ -116,7 +119,7 @@ export async function watch({ context, deliveries }: Session, command: string): 
     const { code, text } = await context.until(client.exited);
     await delivered;
     if (code !== 0)
-      throw new CouldNotRun('adapter', `the client ${text}, although no fault was injected: ${client.said}`);
+      throw new CouldNotRun('adapter', `the client ${text}, although no fault was injected: ${client.lastOutput}`);
     return exchanges;
   } finally {
     listener.close();
@@ -125,8 +128,8 @@ export async function watch({ context, deliveries }: Session, command: string): 
 
 export interface Rehearsal {
   readonly changes: Map<Template, readonly Change[]>;
-  readonly samples: Sample[];
-  readonly signs: Map<Template, Signs>;
+  readonly samples: ReadSample[];
+  readonly matchers: Map<Template, RelayedMatchers>;
 }
 
 /**
@@ -134,19 +137,21 @@ export interface Rehearsal {
  * results go into `found`.
  */
 export async function rehearse(
-  session: Session,
-  path: readonly Part[],
+  session: ClientSession,
+  path: readonly FlowRequest[],
   reads: readonly Template[],
   found: Rehearsal,
 ): Promise<void> {
   const { context } = session;
   const customer = new Customer(context.order);
-  const done: Part[] = [];
+  const done: FlowRequest[] = [];
   const sample = async () => {
     for (const each of reads) {
       const query: Effect = { name: each.word, routes: [routeFrom('list', each.written)] };
-      const order = orderOf(customer, query);
-      const answer = session.requests.canSend(order) ? await read(session, order).catch(() => undefined) : undefined;
+      const order = newClientOrder(customer, query);
+      const answer = session.requests.canSend(order)
+        ? await runQuery(session, order).catch(() => undefined)
+        : undefined;
       if (answer !== undefined) found.samples.push({ read: each, done: [...done], json: answer.json });
     }
   };
@@ -154,17 +159,20 @@ export async function rehearse(
     const [part, from] = [path[index], context.events.length];
     if (part === undefined) break;
     if (part.kind === 'action' && done.length === 0) await sample();
-    const [order, call] = [{ ...orderOf(customer, step), keyName: step.name }, `${step.routes[0]?.call}`];
+    const [order, call] = [{ ...newClientOrder(customer, step), keyName: step.name }, `${step.routes[0]?.call}`];
     const unkept = context.lookups.all.missed.find(({ id }) => id.includes('/keep/'));
     if (unkept !== undefined && !session.requests.canSend(order))
       throw new CouldNotRun('adapter', `${call} lacks a value of an earlier request, since ${unkept.text}`);
     const answered = recordRequest(context, call);
-    const { json } = await take(session, order).catch((error: unknown) => {
+    const { json } = await takeSetupStep(session, order).catch((error: unknown) => {
       if (!(error instanceof CouldNotRun)) throw error;
-      throw new CouldNotRun('adapter', `${call} ${error instanceof Unprepared ? error.how : error.message}`);
+      throw new CouldNotRun('adapter', `${call} ${error instanceof SetupStepFailed ? error.how : error.message}`);
     });
     answered(200);
-    found.signs.set(part.template, relayedSigns(json, callsIn(context.events.slice(from)), context.spec.services));
+    found.matchers.set(
+      part.template,
+      relayedMatchers(json, callsIn(context.events.slice(from)), context.spec.services),
+    );
     await session.deliveries.flush();
     if (part.kind === 'action') await settle(context);
     await deliverLateCalls(context);

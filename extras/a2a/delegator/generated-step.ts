@@ -31,10 +31,10 @@ export const stepSchema = z.union([
   z.strictObject({ do: z.enum(['kill', 'distrust', 'distrust for a while']) }),
 ]);
 export type DrawnStep = z.infer<typeof stepSchema>;
-export type Order = Extract<DrawnStep, { do: 'begin' }>['order'];
+export type DelegationOrder = Extract<DrawnStep, { do: 'begin' }>['order'];
 
 const LONGEST_ID = 128;
 
 /** Builds the id of a delegation or a task from a prefix and a number. */
-export const idOf = (head: string, last: number, { suffix = '', isLong }: Order): string =>
+export const idOf = (head: string, last: number, { suffix = '', isLong }: DelegationOrder): string =>
   `${head}-`.padEnd(isLong ? LONGEST_ID - 2 : 0, 'x') + last + suffix;

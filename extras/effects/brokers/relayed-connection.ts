@@ -6,7 +6,7 @@
 import type { Socket } from 'node:net';
 import { within } from '../../../conformance/io/clock.ts';
 import type { BrokerMessage } from './broker.ts';
-import { Lane, writeTo } from './lane.ts';
+import { OrderedQueue, writeTo } from './ordered-queue.ts';
 
 export interface Ends {
   readonly near: Socket;
@@ -23,7 +23,7 @@ export const GENERATED_NAME = 'reply';
 const LEAVING_MS = 30_000;
 
 /** `Unit` is what the protocol passes in one piece. */
-export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
+export abstract class RelayedConnection<Unit extends { readonly bytes: Buffer }> {
   /** Resolves when both sides are closed. */
   readonly closed: Promise<unknown>;
   /** What `deal` has thrown. */
@@ -31,8 +31,8 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
   /** True once the program's side is gone. */
   isLeaving = false;
   private readonly ends: Ends;
-  private readonly toBroker: Lane;
-  private readonly toProgram: Lane;
+  private readonly toBroker: OrderedQueue;
+  private readonly toProgram: OrderedQueue;
   private readonly farClosed: Promise<void>;
   private readonly awaited = new Set<(unit: Unit) => void>();
   /** True once nothing more is passed on to the program. */
@@ -45,8 +45,8 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
       this.cut();
     };
     this.ends = ends;
-    this.toBroker = new Lane(near, failed);
-    this.toProgram = new Lane(far, failed);
+    this.toBroker = new OrderedQueue(near, failed);
+    this.toProgram = new OrderedQueue(far, failed);
     const nearClosed = closeOf(near);
     this.farClosed = closeOf(far);
     this.closed = Promise.all([nearClosed, this.farClosed]);
@@ -69,7 +69,7 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
     this.mute();
     const { near, far } = this.ends;
     near.destroy();
-    const left = this.takeLeave().then(() => {
+    const left = this.closeGracefully().then(() => {
       far.end();
       return this.farClosed;
     });
@@ -92,7 +92,7 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
   protected abstract barrierAfter(unit: Unit): Promise<void>;
 
   /** Makes the broker finish what it has got, and take back what is unacknowledged. */
-  protected abstract takeLeave(): Promise<void>;
+  protected abstract closeGracefully(): Promise<void>;
 
   protected takeFromProgram(unit: Unit): void {
     const send = async (deliversResponses: boolean) => {
@@ -101,16 +101,16 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
       const written = writeTo(this.ends.far, this.forward(unit));
       await Promise.all([written, deliversResponses ? undefined : this.barrierAfter(unit)]);
     };
-    this.toBroker.inTurn(unit.bytes.length, () => this.offer(this.labelOf(unit), send));
+    this.toBroker.enqueue(unit.bytes.length, () => this.offer(this.labelOf(unit), send));
   }
 
   /** A barrier sees the unit at once, even if a delivery before it is held. */
   protected takeFromBroker(unit: Unit, label: Label | undefined): void {
     for (const look of this.awaited) look(unit);
-    this.toProgram.inTurn(unit.bytes.length, () => this.offer(label, () => this.tellProgram(unit.bytes)));
+    this.toProgram.enqueue(unit.bytes.length, () => this.offer(label, () => this.writeToProgram(unit.bytes)));
   }
 
-  protected async tellProgram(bytes: Buffer): Promise<void> {
+  protected async writeToProgram(bytes: Buffer): Promise<void> {
     if (!this.isMuted) await writeTo(this.ends.near, bytes);
   }
 
@@ -120,7 +120,7 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
   }
 
   /** Sends a command of the harness. Only whole units are ever written, so these bytes fall between two of them. */
-  protected tellBroker(bytes: Buffer): void {
+  protected writeToBroker(bytes: Buffer): void {
     if (this.ends.far.writable) this.ends.far.write(bytes);
   }
 
@@ -147,14 +147,14 @@ export abstract class Passage<Unit extends { readonly bytes: Buffer }> {
   /** Closes the connection after the units that the program wrote before it left. */
   private noticeProgramLeft(): void {
     this.mute();
-    this.toBroker.inTurn(0, () => this.cut());
+    this.toBroker.enqueue(0, () => this.cut());
   }
 
   private noticeBrokerLeft(): void {
     const hangUp = () => this.ends.near.destroySoon();
     this.toBroker.shut();
     if (this.isMuted) hangUp();
-    else this.toProgram.inTurn(0, hangUp);
+    else this.toProgram.enqueue(0, hangUp);
     /** A queue that is shut runs nothing more, so `noticeProgramLeft` could not cut the connection. */
     void this.closed.then(() => this.cut());
   }

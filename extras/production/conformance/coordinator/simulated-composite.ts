@@ -12,14 +12,14 @@ import type { Decision, LogValue, Role } from '../../../../model/names.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { CallName, Given } from './contract.ts';
-import { History, nameOf } from './history.ts';
+import { CallHistory, nameOf } from './history.ts';
 import { type ChildSpec, type CompositeSpec, CROWD_FROM } from './scenario.ts';
 
-export type Members = Readonly<Record<string, unknown>>;
+export type JsonFields = Readonly<Record<string, unknown>>;
 /** Records an observation, and returns its index in the trace, or -1 if it is not recorded. */
-type Say = (role: Role, body: ObservationBody, child?: PlayedChild) => number;
+type Say = (role: Role, body: ObservationBody, child?: SimulatedChild) => number;
 
-export interface PlayedChild {
+export interface SimulatedChild {
   /** The child's name in traces and fault points. */
   readonly name: string;
   readonly spec: ChildSpec;
@@ -39,10 +39,10 @@ export interface PlayedChild {
   readonly attempts: Map<number, 'EFFECTUATED' | 'REJECTED'>;
 }
 
-export interface Call {
+export interface CoordinatorCall {
   readonly method: CallName;
-  readonly composite: PlayedComposite;
-  readonly child: PlayedChild | undefined;
+  readonly composite: SimulatedComposite;
+  readonly child: SimulatedChild | undefined;
   readonly value: Decision;
   /** The number of the compensation attempt, or 0 for the child's own handle. */
   readonly attempt: number;
@@ -52,21 +52,21 @@ const REGISTER_ID = 'register';
 const FINAL = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
 
 /** Returns the id as a careless store would key it. */
-const normalizedId = ({ given }: PlayedComposite): string => given.compositeId.normalize().trim().toLowerCase();
+const normalizedId = ({ given }: SimulatedComposite): string => given.compositeId.normalize().trim().toLowerCase();
 
 let table: MachineTable | undefined;
 
-export class PlayedComposite {
+export class SimulatedComposite {
   readonly spec: CompositeSpec;
   readonly given: Given;
-  readonly children: readonly PlayedChild[];
+  readonly children: readonly SimulatedChild[];
   readonly say: Say;
   log: LogValue = 'EMPTY';
   isRevoked = false;
   /** When the composite was first submitted to the coordinator. */
   givenAt: number | undefined;
   /** Every receipt that a sink has issued for the composite and its compensations. */
-  readonly receipts: Members[] = [];
+  readonly receipts: JsonFields[] = [];
   /** The state in the coordinator's last receipt, or undefined after an error. */
   state: string | undefined;
   readonly states = new Set<string>();
@@ -84,9 +84,9 @@ export class PlayedComposite {
     earlyAlert: false,
     deadline: false,
   };
-  readonly history = new History();
+  readonly history = new CallHistory();
   /** All composites of the schedule. */
-  all: readonly PlayedComposite[] = [];
+  all: readonly SimulatedComposite[] = [];
   /** True for a composite of a crowd that has ended. The harness does not ask for its receipt until the next restart or the end. */
   isResting = false;
   readonly now: () => number;
@@ -111,26 +111,26 @@ export class PlayedComposite {
     }));
   }
 
-  get preparing(): readonly PlayedChild[] {
+  get preparing(): readonly SimulatedChild[] {
     return this.children.filter(({ given }) => given.prepare);
   }
 
-  get required(): readonly PlayedChild[] {
+  get required(): readonly SimulatedChild[] {
     return this.children.filter(({ given }) => given.required);
   }
 
-  get optional(): readonly PlayedChild[] {
+  get optional(): readonly SimulatedChild[] {
     return this.children.filter(({ given }) => !given.required);
   }
 
   /** The children whose promise is open, or that have not been told how it ended. */
-  get unsettled(): readonly PlayedChild[] {
+  get unsettled(): readonly SimulatedChild[] {
     return this.children.filter(
       ({ end, isTold, hasPromised }) => end === 'promised' || (hasPromised && !isTold && end !== 'released'),
     );
   }
 
-  get posted(): readonly PlayedChild[] {
+  get posted(): readonly SimulatedChild[] {
     return this.required.filter(({ end }) => end === 'posted');
   }
 
@@ -139,7 +139,7 @@ export class PlayedComposite {
   }
 
   /** A required post-only child whose turn has come, and which has not responded. */
-  get undriven(): PlayedChild | undefined {
+  get undriven(): SimulatedChild | undefined {
     const isDue = this.preparing.every(({ end }) => end === 'posted');
     return isDue ? this.required.find(({ end }) => end === 'fresh') : undefined;
   }
@@ -171,7 +171,7 @@ export class PlayedComposite {
   }
 
   /** The other composites of the schedule that have been submitted. */
-  get others(): readonly PlayedComposite[] {
+  get others(): readonly SimulatedComposite[] {
     return this.all.filter((each) => each !== this && each.givenAt !== undefined);
   }
 
@@ -181,7 +181,7 @@ export class PlayedComposite {
   }
 
   /** Whether a commit has reached the sink of an optional child. */
-  hasAnswered({ name, end }: PlayedChild): boolean {
+  hasAnswered({ name, end }: SimulatedChild): boolean {
     return end !== 'fresh' || this.history.to('sink.commit', name).some(({ response }) => response?.kind === 'result');
   }
 
@@ -196,7 +196,7 @@ export class PlayedComposite {
     const code = history.kills.length > 0 ? 'coordinator/restart-after-crowd' : 'coordinator/after-crowd';
     if (crowd > 0) return instead(reason(code, { count: crowd }));
     if (others.length > 100) return instead(reason('coordinator/among-many-open', { count: others.length + 1 }));
-    const beside = ({ spec }: PlayedComposite) => ({ one: `c${this.spec.n}`, other: `c${spec.n}` });
+    const beside = ({ spec }: SimulatedComposite) => ({ one: `c${this.spec.n}`, other: `c${spec.n}` });
     const withSameId = others.find((each) => normalizedId(each) === normalizedId(this));
     if (withSameId !== undefined) return instead(reason('coordinator/beside-same-id', beside(withSameId)));
     if (this.spec.isAlike !== true) return own;
@@ -234,13 +234,13 @@ export class PlayedComposite {
     }
   }
 
-  compensation({ given, name }: PlayedChild, attempt: number) {
+  compensation({ given, name }: SimulatedChild, attempt: number) {
     const compositeId = `${given.handle.handleId}.undo-${attempt}`;
     const about = { compositeId, compositeDigest: this.given.compositeDigest.replace(/.{4}$/, `c0d${attempt}`) };
     return { ...about, handle: { ...about, handleId: `${compositeId}.${name}`, parent: this.given.compositeId } };
   }
 
-  receiptOf({ given }: PlayedChild, decision: string): Members {
+  receiptOf({ given }: SimulatedChild, decision: string): JsonFields {
     const { compositeId, compositeDigest } = this.given;
     const { childId, sinkId, actDigest, handle } = given;
     const proof = `${decision} ${handle.handleId}`;
@@ -248,7 +248,7 @@ export class PlayedComposite {
   }
 
   /** Lets the call take effect, and returns its true result. */
-  apply({ method, child, value, attempt }: Call): Members {
+  apply({ method, child, value, attempt }: CoordinatorCall): JsonFields {
     if (method === 'log.read') return { value: this.log, registerId: REGISTER_ID };
     if (method === 'log.cas')
       return { outcome: this.write(value) ? 'won' : 'refused', value: this.log, registerId: REGISTER_ID };
@@ -267,19 +267,19 @@ export class PlayedComposite {
   }
 
   /** A promise under another log is a reason to abort, as a fault is. */
-  private logNamedBy({ spec, name }: PlayedChild): Members {
+  private logNamedBy({ spec, name }: SimulatedChild): JsonFields {
     if (spec.log !== 'other') return spec.log === 'same' ? { registerId: REGISTER_ID } : {};
     this.seen.fault = true;
     this.say('engine', { type: 'fault', fault: `${name} promises under another log` });
     return { registerId: `another ${REGISTER_ID}` };
   }
 
-  private proven(receipt: Members): Members {
+  private proven(receipt: JsonFields): JsonFields {
     if (!this.receipts.some(({ proof }) => proof === receipt.proof)) this.receipts.push(receipt);
     return { decision: receipt.decision, receipt };
   }
 
-  private prepare(child: PlayedChild): Members {
+  private prepare(child: SimulatedChild): JsonFields {
     const { refuses, cannotPost } = child.spec;
     const act = refuses === undefined ? 'accepted' : 'refused';
     const answer = this.run(child, { type: 'PREPARE', verification: 'ok', act, presented: 'bound' });
@@ -288,7 +288,7 @@ export class PlayedComposite {
   }
 
   /** The simulated sink also accepts the consumed handle, so that the monitors see what that would do. */
-  private compensate(child: PlayedChild, attempt: number): Members {
+  private compensate(child: SimulatedChild, attempt: number): JsonFields {
     const isKept = child.end !== 'posted' || (attempt > 0 && attempt <= (child.spec.keeps ?? 0));
     const outcome = child.attempts.get(attempt) ?? (isKept ? 'REJECTED' : 'EFFECTUATED');
     const numbered = { attempt: Math.max(1, attempt) };
@@ -304,11 +304,11 @@ export class PlayedComposite {
   }
 
   /** Feeds an event to the child's machine, and returns the last message that it sends. Its accesses to the log get their responses at once. */
-  private run(child: PlayedChild, event: ChildEvent): Members {
+  private run(child: SimulatedChild, event: ChildEvent): JsonFields {
     table ??= new MachineTable(childMachine({ ...REFERENCE.rules, postAtomic: 'atomic', decisionTrust: 'reread' }));
     const row = table.row(child.state, table.event(event));
     child.state = table.next[row] ?? 0;
-    let answer: Members = {};
+    let answer: JsonFields = {};
     for (const output of table.outputs[row] ?? []) {
       if (output.type === 'observe') this.observe(child, output.observation);
       else if (output.type === 'call') {
@@ -317,14 +317,14 @@ export class PlayedComposite {
           output.access.operation === 'read' ? `READ.${this.log}` : isWon ? 'CAS.won' : `CAS.refused.${this.log}`;
         answer = this.run(child, { type } as ChildEvent);
       } else if (output.type === 'send') {
-        const { state, vote, code } = output.message as Members;
+        const { state, vote, code } = output.message as JsonFields;
         answer = { decision: state ?? vote, ...(code === undefined ? {} : { reasonCode: code }) };
       }
     }
     return answer;
   }
 
-  private observe(child: PlayedChild, body: ObservationBody): void {
+  private observe(child: SimulatedChild, body: ObservationBody): void {
     const { type } = body;
     const isStopped = type === 'cannot.post' || (type === 'rejected' && child.spec.kind === 'last');
     if (isStopped) this.say('engine', { type: 'stopped' }, child);

@@ -7,22 +7,22 @@ import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegatio
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { CardServer } from './card-server.ts';
 import { keyListedIn } from './cards.ts';
-import { type Accident, AT_FIRST, type TaskConduct } from './conduct.ts';
+import { type CallFailure, DEFAULT_CONDUCT, type TaskConduct } from './conduct.ts';
 import { contentOf, flawOf, isStated, type Stated, statementOf } from './statements.ts';
 import type { DelegationWitness } from './witness.ts';
 
 type Answered = Extract<ObservationBody, { readonly type: 'call.answered' }>;
-export type Call = Answered['call'];
+export type AgentCallKind = Answered['call'];
 
 /** The result of a call, or the failure that comes instead. `onDelivered` records what the delegator learns, and is called only if the reply reaches it. */
-export interface Reply {
-  readonly result: object | Accident;
+export interface MockTaskReply {
+  readonly result: object | CallFailure;
   readonly onDelivered?: () => void;
 }
 
 const hasEnded = (task: TaskConduct['task']): task is TerminalStatus => TERMINAL_STATUSES.some((end) => end === task);
 
-export class PlayedTask {
+export class MockTask {
   readonly id: string;
   /** The name of the task in fault points, such as `t1`. */
   readonly label: string;
@@ -40,7 +40,7 @@ export class PlayedTask {
   readonly receipts: (readonly string[])[] = [];
   /** A card with the extension, or no usable card, was served since the last question. */
   mayAsk = false;
-  conduct: TaskConduct = AT_FIRST;
+  conduct: TaskConduct = DEFAULT_CONDUCT;
   private readonly cards: CardServer;
   /** Statements without a flaw for which no card with their key has been served yet. */
   private unconfirmed: { readonly stated: Stated; readonly kid: string }[] = [];
@@ -84,7 +84,7 @@ export class PlayedTask {
   }
 
   /** Carries the call out. It is asked again whenever the conduct changes while the reply is withheld. */
-  replyTo(call: Call, id: string, key: string | undefined): Reply {
+  replyTo(call: AgentCallKind, id: string, key: string | undefined): MockTaskReply {
     const { onOrder, onLook } = this.conduct;
     if (call === 'question') return this.asked(key ?? '');
     if (call === 'cancel') return this.canceled(key);
@@ -94,7 +94,7 @@ export class PlayedTask {
     return onLook === 'the task' ? this.shown(call) : this.failed(call, onLook);
   }
 
-  failed(call: Call, result: Accident): Reply {
+  failed(call: AgentCallKind, result: CallFailure): MockTaskReply {
     const isForgotten = result === 'TaskNotFoundError' && (call === 'look' || call === 'cancel');
     const outcome = isForgotten ? 'not found' : call === 'order' && /error/i.test(result) ? 'error' : 'none';
     return { result, onDelivered: () => this.answered({ call, outcome, detail: result }) };
@@ -114,10 +114,10 @@ export class PlayedTask {
     this.unconfirmed = this.unconfirmed.filter((each) => each.kid !== kid);
   }
 
-  private canceled(key: string | undefined): Reply {
+  private canceled(key: string | undefined): MockTaskReply {
     const { onCancel } = this.conduct;
     if (onCancel.startsWith('canceled')) this.end('canceled');
-    const withStatement = (stated: Stated): Reply => {
+    const withStatement = (stated: Stated): MockTaskReply => {
       if (key === undefined) return this.shown('cancel');
       const statement = this.state('cancel', stated, key);
       const { result, onDelivered } = this.shown('cancel', (task) => ({
@@ -144,14 +144,14 @@ export class PlayedTask {
     }
   }
 
-  private asked(key: string): Reply {
+  private asked(key: string): MockTaskReply {
     const { onQuestion: detail } = this.conduct;
     const number = `${this.label}-${this.questions}`;
     const message = { messageId: `answer-${number}`, role: 'ROLE_AGENT', parts: [{ text: '-' }] };
     const carrying = (data: unknown) => ({
       message: { ...message, extensions: [COMPENSATION_URI], metadata: { [COMPENSATION_URI]: data } },
     });
-    const reply = (result: object, outcome: Answered['outcome']): Reply => ({
+    const reply = (result: object, outcome: Answered['outcome']): MockTaskReply => ({
       result,
       onDelivered: () => this.answered({ call: 'question', outcome, detail }),
     });
@@ -178,7 +178,7 @@ export class PlayedTask {
     }
   }
 
-  private state(call: Call, stated: Stated, key: string): Required<Reply> {
+  private state(call: AgentCallKind, stated: Stated, key: string): Required<MockTaskReply> {
     const { flaw: defect, wrongCard } = this.conduct;
     /** A refusal may list a standing effect. */
     if (defect === 'that lists a standing effect' && stated !== 'a receipt') return this.state(call, 'a receipt', key);
@@ -197,7 +197,7 @@ export class PlayedTask {
     return { result: { type: 'statement', jws }, onDelivered };
   }
 
-  private shown(call: Call, wrapped = (task: object): object => task): Reply {
+  private shown(call: AgentCallKind, wrapped = (task: object): object => task): MockTaskReply {
     const { task: status } = this.conduct;
     const onDelivered = () => {
       this.answered({ call, outcome: 'answer', detail: `the task, which is ${status}` });
