@@ -1,6 +1,6 @@
 /**
  * The sink's client of the decision log. It turns each response into a `LogValue`. An error, and a response that cannot be trusted, both become
- * `unreachable` (CEF-TIM-07). It also limits the number of open calls. Mutants wrap `valueIn`, `valueAfterCas` and `isSameRegister`.
+ * `unreachable` (CEF-TIM-07). It also limits the number of open calls.
  */
 
 import { isObject } from '../../io/values.ts';

@@ -1,6 +1,6 @@
 /**
  * The reference sink (`builtin:reference`) is the kit inside the harness's process. Its hooks call the simulated provider (`world.*`), and it uses
- * the simulated log and disk. The mutants wrap its methods.
+ * the simulated log and disk.
  */
 import { isDefinite, Refusal } from '../contract/errors.ts';
 import type { TargetHost } from '../contract/target-host.ts';

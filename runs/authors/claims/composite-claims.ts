@@ -9,7 +9,6 @@
  * If a written transition is still untaken after that, the claims are proved or searched again with all faults.
  */
 
-import { isDeepStrictEqual } from 'node:util';
 import { withDishonestCoordinator } from '../../../model/composite/dishonest.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { withTables } from '../../../model/composite/tables-for-proof.ts';
@@ -109,7 +108,7 @@ function refutationsIn(
 const isSafetySearchWithin = (inner: CompositeSetting, outer: CompositeSetting | undefined): boolean =>
   inner.judgedBy === 'steps' &&
   outer?.judgedBy === 'steps' &&
-  isDeepStrictEqual(inner.act, outer.act) &&
+  JSON.stringify(inner.act) === JSON.stringify(outer.act) &&
   isWithinBounds(inner.bounds, outer.bounds);
 
 /** Whether a search for safety has an optional child or more than two children, such as one more than a fold counts. */

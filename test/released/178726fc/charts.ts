@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 
 const digest = (value: unknown) => createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12);
 
-/** `load` imports a file of `model/`, of this tree or of the release. A chart is named `machine; rule=value; …`. */
+/** `load` imports a file of `model/`. A chart is named `machine; rule=value; …`. */
 export async function digestsOf(load: (file: string) => Promise<unknown>) {
   const files = [
     'composite/machines',
@@ -20,7 +20,7 @@ export async function digestsOf(load: (file: string) => Promise<unknown>) {
   const roleOf = (name: string) => {
     const [kind = '', ...settings] = name.split('; ');
     const changed = Object.fromEntries(settings.map((each) => each.split('=')));
-    if (kind !== 'delegator') return model.BUILT[kind]({ ...model.REFERENCE.rules, ...changed });
+    if (kind !== 'delegator') return model.MACHINE_BUILDERS[kind]({ ...model.REFERENCE.rules, ...changed });
     return model.builtForDelegation(
       { ...model.GATE_FAMILY.reference.rules, ...changed },
       { ...model.ANY_TASK, ...changed },

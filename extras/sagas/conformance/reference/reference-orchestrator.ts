@@ -1,6 +1,6 @@
 /**
  * A correct orchestrator, the target `builtin:reference`. `handle` serves the contract's methods, and each saga runs in a `SagaRun` from its journal,
- * also after a crash. The methods are public because the mutants replace them by name.
+ * also after a crash.
  */
 import { Agent } from 'node:http';
 import { Refusal, type TargetObject } from '../../../../conformance/harness/process/targets/in-process.ts';

@@ -1,7 +1,7 @@
 /**
  * Runs one saga of the reference orchestrator, from wherever its journal says that it is to its end. It calls the steps in the order of their
  * dependencies, undoes them in reverse if one fails, and escalates whatever cannot be settled. All state is in the journal, and `of(step)` reads a
- * step's status from it. The methods are small and public because `../mutants/` replaces them by name.
+ * step's status from it.
  */
 import type { Agent } from 'node:http';
 import type { SagaEnd } from '../../../../model/saga/observations.ts';

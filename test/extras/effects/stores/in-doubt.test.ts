@@ -12,7 +12,7 @@ function reasonFor(words: string): string | undefined {
     const access = { kind: 'commit', branch: { id, step } };
     return { type: 'call', at: index, to, label: `${step} ?`, reply: kind, fault: null, access, response: { kind } };
   });
-  const failure = { finding: {}, calls, name: String, laneOf: String, describe: String };
+  const failure = { finding: {}, calls, name: String, originOf: String, describe: String };
   const history = { events: calls, hasPreparedTransaction: true } as unknown as RunHistory;
   return whyBranchesDiffer(failure as unknown as FailureContext, history)?.reason.code;
 }

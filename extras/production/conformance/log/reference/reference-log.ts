@@ -1,7 +1,4 @@
-/**
- * The target `builtin:reference`: a correct decision log, with one write-once register for each composite id and digest. mutants/log.ts wraps its methods by
- * name, so they are small and public, and a rename must be made there too.
- */
+/** The target `builtin:reference`: a correct decision log, with one write-once register for each composite id and digest. */
 
 import {
   Refusal,
