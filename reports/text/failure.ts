@@ -1,7 +1,7 @@
 /** Explanations as text: the harm, the steps that did it, the cause, the fix, and the command that replays it. */
 
 import type { FailureSummary } from '../../properties/results/result.ts';
-import { placeOf, type PrintedStep } from '../../properties/results/timeline-steps.ts';
+import { type PrintedStep, placeOf } from '../../properties/results/timeline-steps.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import type { Evidence } from '../check.ts';
 import { evidenceOfFailure } from '../evidence.ts';

@@ -1,6 +1,6 @@
 /** Draws the key steps of a failure of hooks as a table in which concurrent calls stand side by side, and time runs down. */
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import type { Step } from '../../../properties/results/timeline-steps.ts';
+import type { PrintedStep } from '../../../properties/results/timeline-steps.ts';
 import { stepMark } from '../figure/index.ts';
 import { html, type Markup, name, type Part } from '../markup.ts';
 
@@ -43,15 +43,15 @@ function columnsOf(threads: readonly Thread[]): ReadonlyMap<Thread, number> {
   );
 }
 
-function cellOf({ text, statement }: Step): Markup {
+function cellOf({ text, statement }: PrintedStep): Markup {
   if (statement === undefined) return html`${text}`;
   return html`${statement.place !== '' && html`<span class="hint">${name(statement.place)}</span> `}<code>${statement.text}</code>`;
 }
 
 /** Returns nothing unless two calls among these steps overlap. */
-export function concurrentCalls(steps: readonly Step[], timeline: Timeline): Part {
+export function concurrentCalls(steps: readonly PrintedStep[], timeline: Timeline): Part {
   const threads = threadsOf(timeline);
-  const threadOf = ({ events: [first = -1] }: Step): Thread | undefined => threads.get(first);
+  const threadOf = ({ events: [first = -1] }: PrintedStep): Thread | undefined => threads.get(first);
   const columns = columnsOf([...new Set(steps.flatMap((step) => threadOf(step) ?? []))]);
   const count = new Set(columns.values()).size;
   if (count < 2 || count > MOST_COLUMNS) return undefined;

@@ -1,7 +1,7 @@
 /** The tests of one route of `table.json`. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ConformanceResult } from '../../../../properties/results/result.ts';
-import type { Route } from '../../../../scripts/verdict-table.ts';
+import type { WalletRoute } from '../../../../scripts/verdict-table.ts';
 import { KNOWN } from '../../../known.ts';
 import { searchRows, searchTest, seedOr } from '../../../search.ts';
 import { type OpenRoute, openRoute } from './routes.ts';
