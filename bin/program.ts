@@ -1,6 +1,6 @@
 /**
- * The composition root of the command line. Commands set `process.exitCode`; what goes wrong on the way ends here, as an
- * exit code and a sentence, never as a stack trace.
+ * Puts the commands together, and runs the one that the command line names. Commands set `process.exitCode`. Any error ends here, as an exit code and a
+ * message without a stack trace. A command that judges something first writes a placeholder record, so that the CI gate notices if it is killed.
  */
 import { Command, CommanderError, Help, Option } from 'commander';
 import { exemptLoopbackFromProxies } from '../conformance/io/proxies.ts';
@@ -48,7 +48,7 @@ async function program(asked: string | undefined): Promise<Command> {
       const { ci } = self.opts<{ readonly ci?: string }>();
       if (ci !== undefined) process.env.FINALITY_CI = ci;
     })
-    /** `command-line.ts` knows `finality help sim`. */
+    /** `command-line.ts` handles `finality help sim`. */
     .helpCommand(false)
     .addHelpOption(new Option('-h, --help').hideHelp())
     .showHelpAfterError('(add --help for usage and examples)')
@@ -76,7 +76,7 @@ function exitCodeOf(error: unknown): number {
     return error.exitCode;
   }
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.held : EXIT.usage;
-  /** `MachineRefused`, by its name: its module loads the whole model. */
+  /** The class is recognised by its name, since importing it would load the whole model. */
   if (error instanceof Error && error.name === 'MachineRefused') {
     note(`the machines cannot be used: ${error.message}`);
     return EXIT.badInput;
@@ -99,7 +99,10 @@ async function concluded(error: unknown): Promise<number> {
 guardRunnerLog();
 NOTICES.subscribe((text) => note(String(text)));
 
-/** A reader that has gone (`finality … | head`) changes no verdict; output that could not be written does. */
+/**
+ * A closed pipe (`finality …
+ * head`) changes no exit code. Any other failure to write the result turns a pass into an error.
+ */
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE') return;
   note(`the result cannot be written to standard output: ${systemReason(error)}`);
@@ -107,10 +110,10 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     process.exitCode = notWritten(code);
   });
 });
-/** What is only said by the way must not decide. */
+/** A failure to write a note must not change the exit code. */
 process.stderr.on('error', () => {});
 
-/** Thrown where no caller waits. Left to Node.js it would end with 1, which says that something is violated. */
+/** Node.js would exit with 1 after an uncaught error, and that code means a violation. */
 process.on('uncaughtException', (error) => process.exit(exitCodeOf(error)));
 
 watchSignals();
@@ -135,6 +138,6 @@ if (record !== undefined) {
 
 /** The command is over. A sink that was loaded into this process (`module:FILE`) may have timers or servers left, which would keep it alive. */
 await new Promise((resolve) => process.stdout.write('', resolve));
-/** If that failed, the error is told to its listener first. */
+/** If that write has failed, this lets the listener for the error run first. */
 await new Promise((resolve) => setImmediate(resolve));
 process.exit();

@@ -1,4 +1,7 @@
-/** What the extras add to the commands of the core. An adapter is loaded only by its command. */
+/**
+ * Lists what the extras add to the commands of the core, such as `finality explore` for a user's own model. `kind-adapter.ts` defines these adapters. Each is
+ * imported only when its command runs, so that other commands start fast.
+ */
 
 import type { ModelOptions } from '../../runs/library/tester.ts';
 import type { KindAdapter } from './kind-adapter.ts';

@@ -1,4 +1,7 @@
-/** `finality compare A B`: whether the claims survive a change of a draft, and from which other rules it departs. */
+/**
+ * Defines the options and the help of `finality compare A B`, which says whether a changed draft keeps its claims and which other properties it breaks.
+ * `runs/library/compare.ts` does the work. Tests pin the help text.
+ */
 
 import { Command } from 'commander';
 import { compare } from '../../runs/library/compare.ts';

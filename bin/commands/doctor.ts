@@ -1,4 +1,7 @@
-/** `finality doctor [ROLE] TARGET`: the handshake and one simple run, and what to change if they do not work. */
+/**
+ * Defines `finality doctor [ROLE] TARGET`, which tries the handshake and one simple run, and says what to change if they fail. `runs/library/doctor.ts` does
+ * the work. `attended` supplies the progress line and the handling of Ctrl-C.
+ */
 import { Command } from 'commander';
 import { usageError } from '../../runs/input-error.ts';
 import type { Count } from '../../runs/inputs/documents.ts';

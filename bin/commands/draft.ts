@@ -1,4 +1,7 @@
-/** `finality draft`: a draft as a file to start from, and what a draft says: readings, rules, machines as statecharts. */
+/**
+ * Defines `finality draft init`, which writes a draft file to start from, and `finality draft show`, which prints what a draft changes and its machines as
+ * statecharts. A `Source` is a machine to draw: either a table, or an XState machine as the user wrote it. A draft's `written` has the edits of its file.
+ */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -153,7 +156,7 @@ Examples:
         if (svg !== undefined) await writeCharts(graphs, svg);
         return print(data.charts[chart ?? ''] ?? (json === true ? JSON.stringify(data, null, 2) : text));
       }
-      const shown: Shown = family === undefined ? shownComposite(draftFrom(name)) : shownFamily(family, name);
+      const shown: ShownDraft = family === undefined ? shownComposite(draftFrom(name)) : shownFamily(family, name);
       if (editable !== undefined) return print(editableText(shown, editable));
       refuseChart([...shown.sources.keys()]);
       if (svg !== undefined)
@@ -169,7 +172,7 @@ Examples:
     });
 }
 
-interface Shown {
+interface ShownDraft {
   readonly name: string;
   readonly base: string;
   readonly written: { readonly from: string; readonly claims?: readonly string[] } | undefined;
@@ -177,11 +180,11 @@ interface Shown {
   /** By the names of the machines. */
   readonly sources: ReadonlyMap<string, Source>;
   readonly additions?: Additions;
-  /** Against the draft that the file extends, or else against the reference. */
+  /** Returns the changed transitions, compared with the draft that the file extends, or else with the reference. */
   transitions(): readonly OutlineChange[];
 }
 
-const shownComposite = (draft: Draft): Shown => ({
+const shownComposite = (draft: Draft): ShownDraft => ({
   name: draft.name,
   base: draft.base,
   written: draft.written,
@@ -191,7 +194,7 @@ const shownComposite = (draft: Draft): Shown => ({
   transitions: () => compositeChange([(draft.written && baselineDraftOf(draft)) ?? REFERENCE, draft]).transitions,
 });
 
-/** Drawn by Graphviz, which is loaded only here. */
+/** Writes each chart as SVG. Graphviz is an optional package, and is loaded only here. */
 async function writeCharts(graphs: readonly (readonly [string, string])[], folder: string): Promise<void> {
   const [lack] = missing(['@viz-js/viz']);
   if (lack !== undefined) throw new InputError('--svg', [lack]);
@@ -207,7 +210,7 @@ async function writeCharts(graphs: readonly (readonly [string, string])[], folde
 const closed = (source: RoleSource): ClosedMachine => withoutIdleTimers(new MachineTable(source).closed());
 const chartOf = (source: Source): string => (isWritten(source) ? machineMermaid(source) : statechart(closed(source)));
 
-/** Readings other than the reference's, and rules that no reading explains. */
+/** Returns the switches that differ from the reference, and the changed rules that no switch accounts for. */
 function changesOf(draft: Draft) {
   const read = SWITCH_NAMES.filter((name) => SWITCHES[name].domain === 'composite');
   const switches = read
@@ -237,7 +240,7 @@ function changesOf(draft: Draft) {
   return { switches, rules, machines, omission: draft.omission?.name ?? null };
 }
 
-function dataOf({ name, base, written, changes, sources, additions, transitions }: Shown) {
+function dataOf({ name, base, written, changes, sources, additions, transitions }: ShownDraft) {
   const ofEach = (make: (source: Source) => unknown) =>
     Object.fromEntries([...sources].map(([kind, source]) => [kind, make(source)]));
   return {
@@ -257,14 +260,14 @@ function definitionOf(source: Source): unknown {
   return isClosed(source) ? source.definition : prunedChart(source);
 }
 
-function editableText({ sources }: Shown, machine: string): string {
+function editableText({ sources }: ShownDraft, machine: string): string {
   const source = sources.get(machine);
   if (source === undefined) throw usageError(`--editable ${machine}: there is ${[...sources.keys()].join(', ')}`);
   const chart = inspect(definitionOf(source), { depth: null, maxArrayLength: null, compact: 6, breakLength: 140 });
   return `// Branches that this draft never takes are left out, so find a branch by its guard, and not by its place.\n${chart}`;
 }
 
-function textOf(draft: Shown): string {
+function textOf(draft: ShownDraft): string {
   const { switches, rules, machines, omission } = draft.changes;
   const added = draft.additions === undefined ? [] : additionLines(draft.additions);
   const isReference = switches.length + rules.length + machines.length + added.length === 0 && omission === null;

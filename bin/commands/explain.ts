@@ -1,4 +1,7 @@
-/** `finality explain ID`: what a clause, assumption, ambiguity, mutation, control or property says. `explained-ids.ts` has the other ids. */
+/**
+ * Defines `finality explain ID`, which prints what a clause, an assumption, an ambiguity, a mutation, a control or a property says. The texts come from the
+ * tables in `model/registry/`. `explained-ids.ts` explains warnings, cases and faults.
+ */
 
 import { Command } from 'commander';
 import type { Role } from '../../conformance/harness/role.ts';
@@ -195,7 +198,7 @@ function clauseExplanation(row: Clause): Explanation {
   const obliges = needsWitness(id);
   const witnesses = obliges ? witnessesOf(id) : [];
   const why = obliges ? whyUnnoticed(id) : undefined;
-  /** Of a MUST only those that were seen to notice a breach of it; of other clauses, which no omission breaks, all that name it. */
+  /** For a MUST, only the properties that are known to catch its violation are listed. For other clauses, all properties that cite it are. */
   const properties = ALL_PROPERTIES.filter((each) =>
     obliges ? witnesses.some(({ by }) => by.includes(each.id)) : names(each.clauses),
   );

@@ -1,4 +1,4 @@
-/** What `finality explain` says of the ids that a report of a test prints: those of remarks, cases and faults. */
+/** Explains the ids that a test's report prints, for `finality explain`: warnings and notes (`REMARKS`), cases, and faults. */
 import { POWER_FAULTS } from '../../conformance/harness/power/faults.ts';
 import { FAULT_NAMES, type FaultKind, faultNamed } from '../../conformance/harness/search/faults.ts';
 import { clause } from '../../model/registry/index.ts';
@@ -13,7 +13,7 @@ import { type Explanation, labelled } from '../output/explanation.ts';
 
 type FaultTable = Readonly<Record<string, Pick<FaultKind, 'text'>>>;
 
-/** By the command that injects them. One name may stand in several tables. */
+/** The tables of faults, by the command that injects them. One name may be in several tables. */
 const FAULT_TABLES: Readonly<Record<string, FaultTable>> = {
   'test effects': Object.fromEntries(FAULT_NAMES.map((name) => [name, faultNamed(name)])),
   ...Object.fromEntries(ROLES.map(({ name, faults = {} }) => [`test ${name}`, faults])),

@@ -1,4 +1,7 @@
-/** `finality explore [FILE]`: a page on which one goes through an act step by step. */
+/**
+ * Defines `finality explore [FILE]`, which serves a local web page on which the user steps through a model or a saved failure. This file builds the
+ * `Exploration`, and `explore/server.ts` serves it until Ctrl-C.
+ */
 
 import { Command, Option } from 'commander';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
@@ -37,7 +40,7 @@ interface ExploreOptions {
   readonly json?: boolean;
 }
 
-/** Options that mean something for a failure. */
+/** The only options that apply if the file is a saved failure. */
 const FOR_FAILURES = ['draft', 'port', 'json'];
 
 export function exploreCommand(): Command {
@@ -101,7 +104,7 @@ async function explore(file: string, options: ExploreOptions, command: Command):
   return EXIT.held;
 }
 
-/** A failure file comes from anywhere: code that it names is never run without being asked for. */
+/** A failure file may come from anywhere. So a draft file that it names is run only if the user names it too. */
 function systemOf(recorded: string, kind: SystemKind['name'], asked: string | undefined): Parsed<System> {
   if (asked !== undefined) return parsed(systemFrom(asked, kind, undefined, [], recorded));
   if (!isDraftFile(recorded)) return systemNamed(recorded);

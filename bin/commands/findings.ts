@@ -1,4 +1,7 @@
-/** `finality findings`: a review of the Internet-Draft, with every run and every repair searched anew. */
+/**
+ * Defines `finality findings`, which prints our review of the Internet-Draft. Every counterexample and every repair is searched again. The option `lanes` is
+ * the number of searches that run at once.
+ */
 import { Command } from 'commander';
 import type { ReviewIssue } from '../../properties/results/findings.ts';
 import { findingsText } from '../../reports/index.ts';

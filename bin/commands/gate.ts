@@ -1,4 +1,7 @@
-/** `finality gate RUN… --policy FILE`: whether what was run is enough and holds, with every reason. */
+/**
+ * Defines `finality gate RUN… --policy FILE`, which decides whether the records of a pipeline meet the policy, and prints every reason. It also writes
+ * policies and updates baselines. The decision itself is made by the pure code in `reports/policy`.
+ */
 import { existsSync } from 'node:fs';
 import { Command } from 'commander';
 import {
@@ -107,10 +110,11 @@ function gate(given: GivenRuns, options: GateOptions): number {
       );
     refuseUnfinished(judging);
     for (const run of judging) {
-      const standing = standingOf(run, run.record.header.job);
-      if (standing.kind !== 'counts') note(`the CI gate will not count this run: ${standing.why}`);
+      const status = standingOf(run, run.record.header.job);
+      if (status.kind !== 'counts') note(`the CI gate will not count this run: ${status.why}`);
     }
     const records = judging.map(({ record }) => record);
+    // These runs have other files than those in the working folder or beside the policy.
     const elsewhere = judging.filter(({ otherFiles }) => otherFiles?.here.length !== 0).map(({ record }) => record);
     const derived = policyOf(
       records,
@@ -135,7 +139,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
   return exitCodeOfDecision(decision);
 }
 
-/** Of a run that was killed a policy would ask for nothing, and be content with anything. */
+/** A policy made from an unfinished run would demand nothing, and so accept anything. */
 function refuseUnfinished(runs: readonly NamedRecord[]): void {
   const unfinished = runs.filter(({ record: { end } }) => end === null || end.conclusion === 'part');
   if (unfinished.length === 0) return;

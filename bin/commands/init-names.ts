@@ -1,6 +1,6 @@
 /**
- * Starters in TypeScript are ES modules, which `node` runs without a compiler. But in a package of `"type": "commonjs"`, as `npm init -y`
- * writes it, Node reads a `.ts` file as CommonJS.
+ * Chooses the file name and the advice for a starter in TypeScript, for `finality init`. Starters are ES modules, which `node` runs without a compiler. But in
+ * a package of `"type": "commonjs"`, as `npm init -y` writes it, Node reads a `.ts` file as CommonJS.
  */
 import { createRequire, findPackageJSON } from 'node:module';
 import { pathToFileURL } from 'node:url';

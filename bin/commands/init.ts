@@ -15,7 +15,7 @@ import { SKELETONS } from './adapters.ts';
 import { initModule } from './init-module.ts';
 import { nameForNode, stepsBeforeNode } from './init-names.ts';
 
-/** For a role without a starter there is an example to copy from. */
+/** The roles that have a starter. For the others, an error names an example to copy from. */
 const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).length > 0).map(({ name }) => name);
 
 export function initCommand(): Command {
@@ -93,6 +93,6 @@ Examples:
     );
 }
 
-/** Two starters may share a file. */
+/** Whether the file already has the starter's content. Two starters may share a file, which is then not written again. */
 const isCopy = (starter: string, file: string): boolean =>
   existsSync(file) && readFileSync(file).equals(readFileSync(packaged(`starters/${starter}`)));

@@ -1,4 +1,7 @@
-/** What a kind of model adds to the commands that print or serve by themselves. Each function returns undefined for another kind. */
+/**
+ * Defines what a kind of model from the extras can add to `explore`, `draft show` and `mutate`. `adapters.ts` lists the implementations. Each function returns
+ * undefined if its input is of another kind, and the command then handles the input itself.
+ */
 
 import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
@@ -9,9 +12,11 @@ import type { Exploration } from './explore/exploration.ts';
 import type { OpenedFailure } from './explore/played-failure.ts';
 
 export interface Explorer {
-  /** `options`: those that the user has typed. */
+  /** Builds the exploration of a model's file. `options` has only those that the user has typed. */
   exploration(file: string, options: { readonly children?: string }): Exploration | undefined;
+  /** Opens a path that the model checker has saved. */
   openedWalk(system: System, saved: SavedPath): OpenedFailure | undefined;
+  /** Opens a failure that the simulator has saved. */
   openedRun(system: System, failure: SavedRunFailure<unknown, AnyScenario>): OpenedFailure | undefined;
 }
 
@@ -20,18 +25,18 @@ export interface ShownModel {
   /** The names that `--chart` takes. */
   readonly machines: readonly string[];
   shown(): {
-    /** By machine, for Graphviz. */
+    /** The name of each machine, with its chart in Graphviz's format. */
     readonly graphs: readonly (readonly [string, string])[];
     readonly data: { readonly charts: Readonly<Record<string, string>> };
     readonly text: string;
   };
 }
 
-/** By command. */
+/** The adapter for each command. */
 export interface KindAdapter {
   readonly explore: Explorer;
   show(name: string): ShownModel | undefined;
-  /** Returns the exit code. `isPatient`: the user has said how many states a mutant may have. */
+  /** Returns the exit code. `isPatient` is true if the user has given `--max-states`. */
   mutate(
     file: string,
     options: Output & RunPlace & { readonly maxStates: string; readonly only?: string },

@@ -1,4 +1,7 @@
-/** `finality list WHAT`: the project's tables, as they are in the code. */
+/**
+ * Defines `finality list WHAT`, which prints the project's tables, such as its properties, mutations and faults. Each `Listing` has `rows` for the text and
+ * `data` for `--json`. A *family* is a built-in model other than the composite: the delegation gate, or sagas.
+ */
 
 import { Command } from 'commander';
 import { BINDING_MUTATIONS } from '../../model/composite/binding-mutations.ts';
@@ -213,7 +216,7 @@ function faults() {
 
 const weightOf = (weight: number): string => (weight === 0 ? 'only if named' : `weight ${weight}`);
 
-/** Of composite documents, then of workflows. */
+/** Returns the lint rules of composites, and then those of workflows. */
 function lintRules() {
   return ALL_LINT_RULES.map(({ id, level, clauses }) => ({ id, level, clauses }));
 }
@@ -226,7 +229,7 @@ function claims() {
   }));
 }
 
-/** The rows of the mutation table, of every system, and failures seen in the field that are drafts of a delegated task. */
+/** Returns the mutations of composites, and then those of delegated tasks and sagas. */
 function mutations() {
   return [
     ...ofComposites(),

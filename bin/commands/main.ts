@@ -1,4 +1,7 @@
-/** The main job (`npm start`): the four claims under fast-check and by proof, seeded runs of all properties, and planted bugs that must be caught. */
+/**
+ * Defines `finality main` (`npm start`), the demonstration. It makes seeded runs of all properties, catches planted bugs, checks the four claims under
+ * fast-check and by proof, and shows one defect of the Internet-Draft. `journaled` stores each finished block of runs, for `--resume`.
+ */
 
 import { basename } from 'node:path';
 import { Command } from 'commander';
@@ -33,7 +36,7 @@ import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';
 
-/** How often a property must be exercised over the main job's list to count as held. */
+/** A property passes only if the runs have exercised it this often. */
 export const MAIN_MINIMUM = 1_000;
 /** Each mutant must be caught within this many runs. */
 export const MUTANT_RUNS = 100_000;
@@ -130,7 +133,7 @@ async function main(options: MainOptions): Promise<number> {
   return code;
 }
 
-/** The mutations that the main job must catch are those with an accepted length. */
+/** Runs each planted bug until it is caught. The mutations with a limit on their counterexample's length (`atMost`) are the planted bugs. */
 async function hunt(
   runner: RunJobs,
   plan: CompositePlan,

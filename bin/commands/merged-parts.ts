@@ -1,4 +1,7 @@
-/** `finality runs merge PART…`: the records of all parts of one run give the report that the run would have given on one machine. */
+/**
+ * Runs `finality runs merge PART…`. It joins the records of all shards (*parts*) of one run, and gives the report that one machine would have given. The
+ * *units* of a record are its finished cases or blocks of runs, so nothing is run again.
+ */
 
 import { problemsOf } from '../../model/json/schema-problems.ts';
 import { jobOfParts, joined, type RunHeader } from '../../reports/index.ts';
@@ -41,7 +44,7 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
     case 'campaign':
       return addUpCampaign(names[0] ?? '', header, units, { ...options, workers });
     case 'conformance': {
-      /** An unknown role is refused by the schema, which says where it stands. */
+      /** For an unknown role, the default tester's schema refuses the plan, and names the place of the role in it. */
       const tester = testerNamed(Object(header.plan).role) ?? DEFAULT_TESTER;
       checkRelease(header);
       const plan = tester.planSchema.safeParse(planWithoutWarningRules(header));
@@ -58,7 +61,7 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
   }
 }
 
-/** The weakest statement of any part holds for the whole. */
+/** Returns the CI job and the build of the merged run. If the files of any shard do not identify its build, the same goes for the whole. */
 function identityOf(parts: readonly RunHeader[]): Pick<RunHeader, 'job' | 'build'> {
   const job = jobOfParts(
     parts.map((part) => part.job),

@@ -1,4 +1,7 @@
-/** `finality mutate`: whether every rule of a draft is needed, and every property: each single-rule mutation over all schedules. */
+/**
+ * Defines `finality mutate`, which breaks one rule of a draft at a time and checks that some property notices. It has four modes: the model checker (the
+ * default), `--omit`, `--simulate`, and a user's own FILE. The option `lanes` is the number of jobs that run at once.
+ */
 
 import { Command, Option } from 'commander';
 import { mutationMatrixText } from '../../reports/index.ts';
@@ -116,7 +119,7 @@ Examples:
 
 const FOR_PROTOCOLS = ['only', 'maxStates', 'json', 'junit', 'html', 'events'];
 
-/** Between them they come to every transition of the gate: approvals, delegates, the atomic call, a shared coordinator. */
+/** Together these tasks reach every transition of the delegation gate: approvals, delegates, the atomic call, and a shared coordinator. */
 const GATE_EXAMPLES = ['purchase', 'transfers', 'hotel', 'report-upload'] as const;
 
 async function omit(options: MutateOptions): Promise<number> {

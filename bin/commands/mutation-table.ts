@@ -1,4 +1,7 @@
-/** `finality mutate --simulate`: seeded runs of every mutation in the registry, until each property that must notice it has. */
+/**
+ * Runs `finality mutate --simulate`. Each mutation in the registry gets seeded runs until every property that should catch it has failed. `journaled` stores
+ * finished jobs for `--resume`, and `lanes` is the number of mutations that are judged at once.
+ */
 
 import type { MutationTableResult } from '../../properties/results/result.ts';
 import { mutationTableText } from '../../reports/index.ts';

@@ -1,4 +1,7 @@
-/** `finality replay FAILURE`: the recorded schedule again, against today's machines. */
+/**
+ * Defines `finality replay FAILURE`, which runs a saved schedule again and says whether it still fails. A failure of `finality test` is replayed against its
+ * real program, and any other against the current model.
+ */
 import { Command } from 'commander';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { type ReplayOptions, replay } from '../../runs/library/replay.ts';

@@ -1,4 +1,7 @@
-/** `finality report RUN…`: runs that were kept, in the format that a reader wants, without doing anything again. */
+/**
+ * Defines `finality report RUN…`, which prints stored records in another format, such as JUnit or HTML, without running anything again. A record's *envelope*
+ * has the times and the host of its run.
+ */
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
@@ -21,7 +24,7 @@ interface ReportOptions {
   readonly verbose?: boolean;
 }
 
-/** Formats that GitHub reads, and looks for the files in the repository. */
+/** GitHub reads these formats, and needs their paths to be relative to the repository. */
 const NAMES_FILES = /^(annotations|sarif)$/;
 
 export function reportCommand(): Command {
@@ -100,7 +103,7 @@ function refuseInputAsOutput(output: string, runs: readonly KeptRun[]): void {
   }
 }
 
-/** The same for all names of one file, links included; undefined if there is no such file. */
+/** Returns a text that is equal for all names and links of one file, or undefined if there is no such file. */
 function identityOf(path: string): string | undefined {
   try {
     const stat = statSync(path, { bigint: true });

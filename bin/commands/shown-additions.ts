@@ -1,4 +1,8 @@
-/** What `finality draft show` says of the machines, timers, folds, roles and properties that a composite's draft adds. */
+/**
+ * Collects the machines of a composite's draft for `finality draft show`, and lists the timers, folds, roles and properties that the draft adds. A *fold* is a
+ * condition on all children that the coordinator waits for. A draft's `written` has the tables of its file, and `open` the parts that only the generic engine
+ * runs.
+ */
 
 import type { Draft } from '../../model/composite/draft.ts';
 import { chartOf, LOG_CLIENT } from '../../model/composite/generic-part.ts';
@@ -8,7 +12,7 @@ import { MachineTable } from '../../model/machine/table.ts';
 import { modelPropertiesOf } from '../../model/system/claims.ts';
 import type { RoleDefinition } from '../../model/system/definition.ts';
 
-/** A machine whose messages carry any data has no table, and is drawn as it is written. */
+/** A machine to draw: a table, or an XState machine as the user wrote it. A machine whose messages carry arbitrary data has no table. */
 export type Source = RoleSource | RoleDefinition['machine'];
 
 export const isWritten = (source: Source): source is RoleDefinition['machine'] => 'root' in source;
@@ -18,7 +22,7 @@ export function ownChartsOf({ written, open }: Draft): readonly ChartName[] {
   return CHARTS.filter((name) => name in own);
 }
 
-/** Children that differ share one table, which is taken apart again. */
+/** If the first or last child has its own chart, all children share one table, and `starts` has the first state of each. This splits that table again. */
 function childrenOf(draft: Draft): readonly (readonly [string, Source])[] {
   const { starts, machines } = draft.written ?? {};
   const all = machines?.child;

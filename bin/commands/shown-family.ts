@@ -1,4 +1,7 @@
-/** What `finality draft show` says of a draft of the delegation gate, or of sagas. */
+/**
+ * Collects what `finality draft show` prints for a draft of a *family*: the delegation gate, or sagas. That is its machines, and the switches, rules and
+ * transitions in which it differs. A rule is listed only if no switch accounts for its value.
+ */
 
 import { editedTablesOf, type Family } from '../../model/family/family.ts';
 import { trusted } from '../../model/input.ts';
@@ -8,7 +11,7 @@ import { familyChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { kindRecordedAs } from '../../runs/kinds/index.ts';
 
-/** The machines are those for a task with one effect, or for the example of an order. */
+/** A family's machines depend on a document. They are shown for a task with one effect, or for the example workflow of an order. */
 export function shownFamily(family: Family, name: string) {
   const act = kindRecordedAs(family.kind).drafts?.shownAct();
   const draft = familyDraftFrom(family, name, [act]);

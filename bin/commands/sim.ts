@@ -1,4 +1,7 @@
-/** `finality sim FILE`: many seeded runs of one document, judged by every property; or one run, as a trace or by a plan. */
+/**
+ * Defines the options and the help of `finality sim FILE`, which makes many seeded runs of a model and checks every property. With `--trace` or `--plan`, it
+ * makes one run. `runs/library/` does the work. Tests pin the help text.
+ */
 import { Command, Option } from 'commander';
 import { oneLine } from '../../reports/characters.ts';
 import type { Count } from '../../runs/inputs/documents.ts';
@@ -8,7 +11,7 @@ import { type Reporting, typed, withReporting, withResume, withWorkers } from '.
 import { runAndShow } from '../output/conclude.ts';
 import { note, print } from '../output/terminal.ts';
 
-/** They are about many runs, or about their result, and would do nothing for a single trace. */
+/** These options are about many runs or their result, and would do nothing for a single run. */
 const NOT_FOR_A_TRACE = [
   'runs',
   'minimum',

@@ -1,4 +1,4 @@
-/** Which options `finality test [ROLE] --help` shows, and what follows them. */
+/** Has the help texts of `finality test [ROLE] --help`, and decides which options each role's help shows. Tests pin these texts. */
 import type { Option } from 'commander';
 import type { Role } from '../../conformance/harness/role.ts';
 import { refusesFlag } from '../../conformance/harness/runner/role-options.ts';
@@ -7,7 +7,7 @@ import { roleNamed } from '../../runs/roles.ts';
 
 interface RoleHelp {
   readonly about: string;
-  /** In the package's folder `docs`. */
+  /** The path of the role's manual, below `docs/`. */
   readonly page: string;
   readonly examples?: readonly string[];
 }

@@ -1,4 +1,7 @@
-/** `finality verify [FILE]`: every schedule of a composite act up to a bound, judged by every property. */
+/**
+ * Defines the options and the help of `finality verify [FILE]`, which model-checks every schedule up to a bound. `runs/library/verify.ts` does the work.
+ * `typed` gives only the options that the user has typed. Tests pin the help text.
+ */
 
 import { Command, Option } from 'commander';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';

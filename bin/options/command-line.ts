@@ -1,4 +1,7 @@
-/** Splits the words of a command line before anything else reads them. */
+/**
+ * Splits a command line into the options of `finality` itself and the command, before commander parses it. `program.ts` needs the command's name early, to
+ * load only that command. `--ci` is the only option before the command that takes a value.
+ */
 export interface CommandLine {
   /** Options of `finality` itself, which stand before the command. */
   readonly before: readonly string[];

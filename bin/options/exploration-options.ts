@@ -1,8 +1,11 @@
-/** What an exploration is of and what may go wrong in it: the same options wherever every schedule is meant. */
+/**
+ * Adds the options that describe a search of the model checker: the number of children, and the faults that may happen. `finality verify` and `finality export
+ * promela` share them.
+ */
 import { type Command, Option } from 'commander';
 import { allowanceLines, MOST_ALLOWED } from '../../sims/systems/composite/model-checked/allow-option.ts';
 
-/** `allowed`: what may go wrong if `--allow` is not given. */
+/** `allowed` is the default of `--allow`. */
 export function withExploration(command: Command, allowed: string): Command {
   return command
     .option('--children <n>', 'number of required children, each like the first (default: as in the document)')

@@ -1,10 +1,10 @@
-/** The role that `finality test`, `doctor` and `init` are about: their first word, or `sink` if that names no role. */
+/** Finds the role among the arguments of a command such as `finality doctor` or `init`. It is the first word, or `sink` if that word names no role. */
 import type { Role } from '../../conformance/harness/role.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { ROLE_NAMES } from '../../runs/library/target.ts';
 import { DEFAULT_ROLE, roleNamed } from '../../runs/roles.ts';
 
-/** `what`: names of the other words, the last of which may be absent if `isLastOptional`. */
+/** `what` has the names of the other arguments, for errors. The last one may be absent if `isLastOptional` is true. */
 export function roleIn(
   words: readonly (string | undefined)[],
   what: readonly string[],

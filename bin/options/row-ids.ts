@@ -1,11 +1,11 @@
-/** Rows of the registry's mutation tables by their ids: which are asked for, and where the others are. */
+/** Handles the ids of mutations (M-nn) and controls (N-nn) for `finality mutate`: it parses `--only`, and names the ids that the command does not cover. */
 import { idOfAlias } from '../../model/mutation-aliases.ts';
 import { CONTROLS, MUTATION_ROWS } from '../../model/registry/index.ts';
 import { TABLE_IDS } from '../../runs/authors/mutations/expectations.ts';
 import { MATRIX_IDS } from '../../runs/authors/mutations/matrix.ts';
 import { usageError } from '../../runs/input-error.ts';
 
-/** In the order of the table; all of them where nothing was asked for. */
+/** Returns the ids that `--only` names, in the order of `rows`. Without the option, it returns all of them. */
 export function idsFrom(text: string | undefined, rows: readonly string[]): readonly string[] {
   if (text === undefined) return rows;
   const asked = text.split(',').map(idOfAlias);
@@ -21,7 +21,7 @@ const COMMANDS = {
   'finality mutate': MATRIX_IDS,
 } as const;
 
-/** Of the 98 mutations and 14 controls those that a command does not show, and who does. */
+/** Returns the line that names the mutations and controls which this command leaves to the other one. */
 export function elsewhere(command: keyof typeof COMMANDS): string {
   const known = [...MUTATION_ROWS, ...CONTROLS].map(({ id }) => id);
   const others = known.filter((id) => !COMMANDS[command].includes(id));
@@ -29,7 +29,7 @@ export function elsewhere(command: keyof typeof COMMANDS): string {
   return `Elsewhere: ${ranges(others)} in \`${other}\`.`;
 }
 
-/** `M-62 to M-79, N-12`: neighbours as one range. */
+/** Joins consecutive ids into ranges, as in `M-62 to M-79, N-12`. */
 function ranges(ids: readonly string[]): string {
   const follows = (id: string, before: string | undefined) =>
     before?.[0] === id[0] && Number(id.slice(2)) === Number(before?.slice(2)) + 1;

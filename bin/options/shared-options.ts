@@ -1,8 +1,9 @@
+// The options that several commands share. Each `with…` function adds a group of them to a commander `Command`. Tests pin the help texts.
 import { type Command, Option } from 'commander';
 import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { Output } from '../output/conclude.ts';
 
-/** What becomes of a result, besides the exit code. */
+/** The options that say where a result and its record are written. */
 export type Reporting = Output & RunPlace;
 
 const REPORTS = 'Reports:';
@@ -50,7 +51,7 @@ export const setOption = (): Option =>
 
 export const DRAFT = 'reference or published, followed by +switch=value or +M-nn; or a draft file';
 
-/** The options that were typed, without the defaults that the help shows: the library has those. */
+/** Returns only the options that the user has typed. The defaults that the help shows are left out, since the library applies those itself. */
 export const typed = <Options extends object>(command: Command): Options =>
   Object.fromEntries(
     Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) === 'cli'),

@@ -1,4 +1,4 @@
-/** What the server needs of the thing that is explored, whichever engine runs it. */
+/** Defines what the server of `finality explore` needs of a model, whichever engine runs it, and implements that for the specialised engine. */
 
 import { placeOfKey } from '../../../model/machine/statechart.ts';
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
@@ -9,16 +9,18 @@ import { Explorer } from '../../../sims/model-checker/explorer/explorer.ts';
 import { type SavedPath, savedPathOf } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { NearestViolation } from './nearest-violation.ts';
 
-type Surroundings = Parameters<typeof explorerPage>[1];
+type PageContext = Parameters<typeof explorerPage>[1];
 
-/** `taken`: the number of each step among those that were possible. */
+/** A position is given by `taken`: for each step so far, its index among the steps that were possible then. */
 export interface Exploration {
-  /** Undefined if one of the steps is not possible. */
+  /** Returns the state after these steps with the steps that may follow, or undefined if one of them is not possible. */
   at(taken: readonly number[]): ExploredPlace | undefined;
-  ahead(taken: readonly number[], budget: number): Surroundings['ahead'];
-  /** Undefined unless the steps violate something. */
+  /** Searches for the nearest violation after these steps, looking at about `budget` steps at most. */
+  ahead(taken: readonly number[], budget: number): PageContext['ahead'];
+  /** Returns the failure file of these steps, or undefined if they violate nothing. */
   saved(taken: readonly number[]): SavedPath | undefined;
-  readonly words: Pick<Surroundings, 'meaningOf' | 'protocol'>;
+  /** The texts of the properties and, for a user's model, the names of the parties. */
+  readonly words: Pick<PageContext, 'meaningOf' | 'protocol'>;
 }
 
 export function tunedExploration(explorable: Explorable): Exploration & { readonly places: Explorer } {
@@ -33,7 +35,7 @@ export function tunedExploration(explorable: Explorable): Exploration & { readon
   };
 }
 
-/** A protocol of one's own brings its rules and its participants, and its ids may be the same as ours. */
+/** A user's protocol has its own properties and participants, and its ids may equal ours. So their texts come from that protocol. */
 function wordsOf({ explorable: { context, system } }: Explorer): Exploration['words'] {
   const { role, keys, initial } = context.space.machines.child;
   if (role !== 'participant') return { meaningOf };

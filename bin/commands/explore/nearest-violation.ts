@@ -1,10 +1,13 @@
-/** The shortest schedule from a place of an exploration to a violation, by a breadth-first search with a budget. */
+/**
+ * Finds the shortest path from the user's position in `finality explore` to a violation, by a breadth-first search with a budget. A state is an array of
+ * integers, and `violated` and `required` are bit sets of properties.
+ */
 import { hasProperty, NO_PROPERTIES } from '../../../properties/property-set.ts';
 import type { explorerPage } from '../../../reports/index.ts';
 import type { Explorer } from '../../../sims/model-checker/explorer/explorer.ts';
 import type { Successor } from '../../../sims/model-checker/successors/successors.ts';
 
-/** Steps that are looked at: for every page, and when a user asks for more. */
+/** How many steps a search may look at: for every page, and when the user asks for more. */
 export const BUDGETS = { usual: 20_000, further: 200_000 } as const;
 
 type ViolationAhead = NonNullable<Parameters<typeof explorerPage>[1]['ahead']>;
@@ -17,14 +20,14 @@ interface Visit {
 
 export class NearestViolation {
   private readonly places: Explorer;
-  /** By state: the rest of a way that was found, so that a user can follow it without another search. */
+  /** For each state on a path that was found: the rest of that path, so that the user can follow it without another search. */
   private readonly ways = new Map<string, readonly Successor[]>();
 
   constructor(places: Explorer) {
     this.places = places;
   }
 
-  /** `taken`: the numbers of steps that are possible. */
+  /** `taken` is the position: the index of each step so far among those that were possible. */
   from(taken: readonly number[], budget: number): ViolationAhead {
     const { choices, explorable } = this.places;
     const steps = choices.stepsOf(taken) ?? [];

@@ -1,4 +1,7 @@
-/** A saved failure as a place in an exploration: one that was explored, or one that was simulated. */
+/**
+ * Opens a saved failure in `finality explore`: it builds the exploration, and the steps that lead to the violation. A path of the model checker (a *walk*) is
+ * simply taken again. A simulated run has other steps than the model checker, so a path that gives the same trace is searched for.
+ */
 
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { isWalk, type Named, readWalk } from '../../../runs/inputs/read-walk.ts';
@@ -18,7 +21,7 @@ import { firstAnswer } from '../adapters.ts';
 import { tunedExploration } from './exploration.ts';
 import { type OpenedFailure, originOf, originOfWalk, playedAgain } from './played-failure.ts';
 
-/** Steps that are looked at. */
+/** The search for a path that matches a trace looks at this many steps at most. */
 const MOST_FOLLOWED = 200_000;
 
 export async function openedFailure(value: unknown, named: Named): Promise<Parsed<OpenedFailure>> {
@@ -33,22 +36,22 @@ export async function openedFailure(value: unknown, named: Named): Promise<Parse
       return opened === undefined ? cannotOpen() : parsed(opened);
     }
     const { steps, diverged } = retakeSteps(walk.explorable, walk.saved.schedule);
-    return parsed({ ...along(walk.explorable, steps), origin: originOfWalk(walk.saved, diverged?.step) });
+    return parsed({ ...explorationAlong(walk.explorable, steps), origin: originOfWalk(walk.saved, diverged?.step) });
   }
   const read = readAnyFailure(value, named);
   if (!read.ok) return read;
   const { failure, system } = read.value;
-  if (system instanceof CompositeSystem) return simulated(failure as SavedRunFailure<Act, CompositeScenario>, system);
+  if (system instanceof CompositeSystem) return openSimulatedRun(failure as SavedRunFailure<Act, CompositeScenario>, system);
   const opened = await firstAnswer('explore', (explorer) => explorer.openedRun(system, failure));
   return opened === undefined ? cannotOpen() : parsed(opened);
 }
 
-function along(explorable: Explorable, steps: readonly Successor[]): Omit<OpenedFailure, 'origin'> {
+function explorationAlong(explorable: Explorable, steps: readonly Successor[]): Omit<OpenedFailure, 'origin'> {
   const exploration = tunedExploration(explorable);
   return { exploration, taken: exploration.places.choices.indexesOf(steps) };
 }
 
-function simulated(failure: SavedRunFailure<Act, CompositeScenario>, system: CompositeSystem): Parsed<OpenedFailure> {
+function openSimulatedRun(failure: SavedRunFailure<Act, CompositeScenario>, system: CompositeSystem): Parsed<OpenedFailure> {
   const { act, scenario, id } = failure;
   const { cut, isFixed } = playedAgain(failure, system);
   const shown = cut.filter(({ composite }) => composite === cut.at(-1)?.composite);
@@ -60,10 +63,10 @@ function simulated(failure: SavedRunFailure<Act, CompositeScenario>, system: Com
   };
   const alone = followedWith(false);
   /** No observation says which node of the log has answered. */
-  const isElsewhere = alone.followed?.matched !== trace.length && scenario.faults.replica > 0;
-  const { explorable, followed } = isElsewhere ? followedWith(true) : alone;
+  const mayNeedReplica = alone.followed?.matched !== trace.length && scenario.faults.replica > 0;
+  const { explorable, followed } = mayNeedReplica ? followedWith(true) : alone;
   if (followed === undefined)
     return refused('/recorded', 'it would take too many states to find this schedule', 'replay it instead');
   const steps = followed.steps.map(({ step }) => step);
-  return parsed({ ...along(explorable, steps), origin: originOf(id, isFixed, trace[followed.matched]) });
+  return parsed({ ...explorationAlong(explorable, steps), origin: originOf(id, isFixed, trace[followed.matched]) });
 }

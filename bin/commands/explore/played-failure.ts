@@ -1,4 +1,7 @@
-/** What all engines share when a saved failure is opened. */
+/**
+ * The parts of opening a saved failure in `finality explore` that all engines share: replaying a simulated run, and the sentence by which the page introduces
+ * the failure.
+ */
 
 import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
@@ -10,16 +13,17 @@ import type { Exploration } from './exploration.ts';
 
 export interface OpenedFailure {
   readonly exploration: Exploration;
+  /** The steps of the failure, each as its index among those that were possible. */
   readonly taken: readonly number[];
-  /** Which failure it is, and whether all of it is there. */
+  /** A sentence that says which failure this is, and whether all of it is shown. */
   readonly origin: string;
 }
 
-/** `parted`: the first step that is not possible any more. */
-export const originOfWalk = ({ id }: SavedPath, parted: number | undefined): string =>
-  `This is the failure ${id}.${parted === undefined ? '' : ` From step ${parted} on it goes another way than it is in the file.`}`;
+/** `divergedAt` is the number of the first saved step that is no longer possible. */
+export const originOfWalk = ({ id }: SavedPath, divergedAt: number | undefined): string =>
+  `This is the failure ${id}.${divergedAt === undefined ? '' : ` From step ${divergedAt} on it goes another way than it is in the file.`}`;
 
-/** The trace of a failure up to its violation. */
+/** Replays a simulated failure from its recorded choices (`tape`). `cut` is the trace up to the violation, and `isFixed` says that there was none. */
 export function playedAgain<A, S extends AnyScenario>(
   { act, scenario, tape, property }: SavedRunFailure<A, S>,
   system: System<A, S>,
@@ -32,10 +36,11 @@ export function playedAgain<A, S extends AnyScenario>(
   };
 }
 
-export function originOf(id: string, isFixed: boolean, stray: Observation | undefined): string {
+/** `unmatched` is the first observation of the run that the exploration cannot reproduce. */
+export function originOf(id: string, isFixed: boolean, unmatched: Observation | undefined): string {
   const missing =
-    stray === undefined
+    unmatched === undefined
       ? ''
-      : ` This is its beginning, because an exploration of one act without a clock does not show "${stray.party}: ${eventWords(stray)}" next.`;
+      : ` This is its beginning, because an exploration of one act without a clock does not show "${unmatched.party}: ${eventWords(unmatched)}" next.`;
   return `This is the failure ${id}.${isFixed ? ' It violates nothing under this draft.' : ''}${missing}`;
 }

@@ -1,6 +1,6 @@
 /**
- * The pages of an exploration over HTTP, for the person at this machine only: it listens on loopback, and refuses requests
- * that were sent to another name, so that no web page can reach it by a name of its own.
+ * Serves the pages of `finality explore`. A URL holds the whole position: `/?of=0&steps=2.0.1` is the first open exploration after three steps, each given by
+ * its index among those that were possible. The server listens on loopback, and refuses other Host names, so that no web page can reach it by DNS rebinding.
  */
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -20,7 +20,7 @@ import { openedFailure } from './opened-failure.ts';
 const HOST = '127.0.0.1';
 const MOST_BODY_BYTES = 16 * 2 ** 20;
 const MOST_STEPS = 2_000;
-/** Each keeps its tables. */
+/** Each open exploration keeps its transition tables in memory, so their number is limited. */
 const MOST_OPENED = 20;
 
 interface Opened {
@@ -30,7 +30,7 @@ interface Opened {
   readonly stepsOfOrigin: readonly number[];
 }
 
-interface Answer {
+interface HttpResponse {
   readonly status: number;
   readonly type: string;
   readonly body: string;
@@ -54,7 +54,7 @@ export class ExplorationServer {
     this.server = createServer((request, response) => void this.answer(request, response));
   }
 
-  /** Returns the address of its page. */
+  /** Adds an exploration, and returns the path of its page. */
   add(exploration: Exploration, taken: readonly number[] = [], origin?: string): string {
     return `/?of=${this.opened.push({ exploration, origin, stepsOfOrigin: taken }) - 1}&steps=${taken.join('.')}`;
   }
@@ -74,7 +74,7 @@ export class ExplorationServer {
   }
 
   private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    let answer: Answer;
+    let answer: HttpResponse;
     try {
       answer = await this.answerTo(request);
     } catch (error) {
@@ -94,12 +94,12 @@ export class ExplorationServer {
     response.end(request.method === 'HEAD' ? undefined : answer.body);
   }
 
-  private asPage(problem: Answer, { headers: { referer = '' } }: IncomingMessage): Answer {
+  private asPage(problem: HttpResponse, { headers: { referer = '' } }: IncomingMessage): HttpResponse {
     const back = `/${URL.parse(referer)?.search ?? ''}`;
     return { ...problem, type: 'text/html', body: explorerProblemPage(problem.body, back, this.options.assets) };
   }
 
-  private async answerTo(request: IncomingMessage): Promise<Answer> {
+  private async answerTo(request: IncomingMessage): Promise<HttpResponse> {
     const { host = '', origin } = request.headers;
     const { port } = this.server.address() as AddressInfo;
     const own = [HOST, 'localhost'].map((name) => `${name}:${port}`);
@@ -120,7 +120,7 @@ export class ExplorationServer {
     }
   }
 
-  private show(what: '/' | '/place.json' | '/failure.json', query: URLSearchParams): Answer {
+  private show(what: '/' | '/place.json' | '/failure.json', query: URLSearchParams): HttpResponse {
     const of = numbersIn(query.get('of') ?? '0');
     const taken = numbersIn(query.get('steps') ?? '');
     const opened = of?.length === 1 ? this.opened[of[0] ?? -1] : undefined;
@@ -142,7 +142,7 @@ export class ExplorationServer {
     return { status: 200, type: 'text/html', body };
   }
 
-  private async open(request: IncomingMessage): Promise<Answer> {
+  private async open(request: IncomingMessage): Promise<HttpResponse> {
     const bytes = await bodyOf(request);
     if (bytes === undefined) return plain(413, `the file is larger than ${MOST_BODY_BYTES} bytes`);
     if (this.opened.length >= MOST_OPENED)
@@ -157,13 +157,13 @@ export class ExplorationServer {
   }
 }
 
-const plain = (status: number, body: string): Answer => ({ status, type: 'text/plain', body: `${body}\n` });
-const json = (value: object): Answer => ({
+const plain = (status: number, body: string): HttpResponse => ({ status, type: 'text/plain', body: `${body}\n` });
+const json = (value: object): HttpResponse => ({
   status: 200,
   type: 'application/json',
   body: `${JSON.stringify(value, null, 2)}\n`,
 });
-const notAllowed = (allow: string): Answer => ({ ...plain(405, `use ${allow}`), headers: { allow } });
+const notAllowed = (allow: string): HttpResponse => ({ ...plain(405, `use ${allow}`), headers: { allow } });
 
 const problemText = (problems: readonly InputProblem[]): string =>
   problems
@@ -177,13 +177,13 @@ const fileNameOf = ({ id }: SavedPath): string => `${id}.json`;
 const replayCommandOf = (saved: SavedPath): string =>
   `finality replay ./${fileNameOf(saved)}${isDraftFile(saved.draft) ? ` --draft ${draftWord(saved.draft)}` : ''}`;
 
-function failureFile(exploration: Exploration, taken: readonly number[]): Answer {
+function failureFile(exploration: Exploration, taken: readonly number[]): HttpResponse {
   const saved = exploration.saved(taken);
   if (saved === undefined) return plain(409, 'these steps violate nothing that the draft claims');
   return { ...json(saved), headers: { 'content-disposition': `attachment; filename="${fileNameOf(saved)}"` } };
 }
 
-/** `0.3.12`; nothing is an empty list. */
+/** Parses a list such as `0.3.12`. An empty text is an empty list. */
 function numbersIn(text: string): readonly number[] | undefined {
   if (text === '') return [];
   return /^\d{1,5}(\.\d{1,5})*$/.test(text) ? text.split('.').map(Number) : undefined;

@@ -1,4 +1,7 @@
-/** `finality check TRACE`: a recorded log, judged by every property, composite by composite. */
+/**
+ * Defines `finality check TRACE`, which checks every property on a recorded trace. With `--system`, the files are logs of the parties of a user's model.
+ * `refuseIdle` refuses the options that would do nothing. Tests pin the help text.
+ */
 
 import { Command, Option } from 'commander';
 import { SWITCHES } from '../../../model/composite/switches.ts';

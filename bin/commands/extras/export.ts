@@ -1,4 +1,7 @@
-/** `finality export`: a draft for Spin, a counterexample for tools that read ITF. */
+/**
+ * Defines `finality export promela`, which writes a draft as a model for the model checker Spin, and `finality export itf`, which writes a trace in the
+ * Informal Trace Format of Apalache and Quint.
+ */
 
 import { Command } from 'commander';
 import { itfOf } from '../../../extras/incidents/trace-checker/itf.ts';

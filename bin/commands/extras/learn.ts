@@ -159,11 +159,11 @@ async function learn(command: readonly string[], options: LearnOptions): Promise
   }
   const draft = await attended(async ({ signal, onStart }) => {
     onStart?.();
-    const learnt = await drafted(command, options, signal);
+    const learnedDraft = await drafted(command, options, signal);
     const conceal = concealing(process.argv.slice(2), process.env, [], Object.entries(pairsOf('--env', options.env)));
     return signal?.aborted === true
       ? undefined
-      : orThrow('', learnt.ok ? learnt : conceal(learnt), EXIT.targetUnusable);
+      : orThrow('', learnedDraft.ok ? learnedDraft : conceal(learnedDraft), EXIT.targetUnusable);
   });
   if (draft === undefined) {
     process.exitCode = EXIT.interrupted;

@@ -1,4 +1,7 @@
-/** `finality saga JOURNAL`: what an operator needs to know of sagas that are still open. */
+/**
+ * Defines `finality saga JOURNAL`, which reads the journals of a saga orchestrator, and tells an operator which sagas are stuck and what to do next. That
+ * analysis is a `Recovery`.
+ */
 import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { workflowRulesOf } from '../../../extras/incidents/recovery/workflow-rules.ts';

@@ -1,4 +1,7 @@
-/** `finality campaign collect`: what all workers did, added up to the report of one machine. Nothing is judged while anything is missing. */
+/**
+ * Runs `finality campaign collect`, which adds up the blocks of all workers into the report that one machine would have given. Nothing is judged while a block
+ * is missing. A *block* is a range of seeded runs, and one job of the queue.
+ */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { missingText } from '../../../../reports/index.ts';
@@ -22,7 +25,7 @@ export interface CollectOptions extends DatabaseChoice, Reporting, WorkerOptions
   readonly draft?: string;
 }
 
-const LOOK_MS = 1_000;
+const POLL_MS = 1_000;
 
 export async function collect(name: string, options: CollectOptions): Promise<number> {
   refuseOverwriting(undefined, options);
@@ -42,7 +45,7 @@ export async function collect(name: string, options: CollectOptions): Promise<nu
   );
 }
 
-/** Waiting helps while jobs are open, and not once one was given up or got lost. */
+/** Returns once all blocks are done. With `wait`, it waits while blocks are open, but throws as soon as one has been given up or lost. */
 async function allDone(database: Database, name: string, wait: boolean, reached: () => void): Promise<void> {
   const line = progressLine();
   try {
@@ -59,7 +62,7 @@ async function allDone(database: Database, name: string, wait: boolean, reached:
       }
       const now = doing === 0 ? 'no worker is running: start `finality campaign work`' : `${doing} being done`;
       line.show(`${name}: ${done} of ${blocks} blocks done, ${now}`);
-      await pause(LOOK_MS);
+      await pause(POLL_MS);
       await giveBackWhatTheDeadHold(database.pool);
     }
   } finally {

@@ -1,4 +1,7 @@
-/** `finality campaign enqueue`: the plan of a campaign, and a job for each of its blocks. */
+/**
+ * Runs `finality campaign enqueue`. It stores the plan of a campaign in the database, and adds a job for each *block*, which is a range of seeded runs. The
+ * campaign is named after a digest of its plan, so enqueuing it twice adds nothing.
+ */
 
 import { EXIT } from '../../../../runs/exit-code.ts';
 import { enqueueCampaign } from '../../../../runs/extras/campaigns/campaigns.ts';

@@ -1,4 +1,4 @@
-/** `finality campaign status` and `remove`. */
+/** Runs `finality campaign status` and `finality campaign remove`. A campaign consists of *blocks* of seeded runs, each of which is one job of the queue. */
 import * as z from 'zod';
 import { type QueuedCampaign, queueJson, queueText } from '../../../../reports/index.ts';
 import { EXIT } from '../../../../runs/exit-code.ts';
@@ -15,7 +15,7 @@ import { note, paint, print } from '../../../output/terminal.ts';
 
 const workerRow = z.object({ host: z.string(), process: z.int(), threads: z.int(), release: z.string() });
 
-/** 0 only where every block is done. */
+/** The exit code is 0 only if there is a campaign, and every block is done. */
 export async function status(name: string | undefined, options: DatabaseChoice & { readonly json?: boolean }) {
   const queue = await withDatabase(options, 1, async (database) => {
     if (!(await isInstalled(database))) return { campaigns: [], workers: [] };

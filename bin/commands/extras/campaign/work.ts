@@ -1,4 +1,7 @@
-/** `finality campaign work`: one machine's share of whatever is in the queue. */
+/**
+ * Runs `finality campaign work`. It takes jobs from the queue (graphile-worker), runs each job's *block* of seeded runs in a thread, and stores the result.
+ * `Presence` holds the database lock that shows other workers that this one is alive.
+ */
 import type { JobHelpers, Runner, WorkerEvents } from 'graphile-worker';
 import * as z from 'zod';
 import { bundledLibrary } from '../../../../conformance/io/libraries/bundled.ts';
@@ -33,10 +36,10 @@ export interface WorkOptions extends DatabaseChoice, WorkerOptions {
   readonly draft?: string;
 }
 
-/** How often a worker looks for dead ones, for the end of the work and, idle, for a job. */
-const LOOK_MS = 1_000;
+/** How often a worker looks for dead workers, for the end of the work and, while it is idle, for a job. */
+const POLL_MS = 1_000;
 /** A block takes a second at most; one that takes longer than this after SIGTERM is given back. Docker and systemd wait longer. */
-const PATIENCE_MS = 8_000;
+const SHUTDOWN_TIMEOUT_MS = 8_000;
 
 export async function work(options: WorkOptions): Promise<number> {
   const threads = workersFrom(options);
@@ -45,7 +48,7 @@ export async function work(options: WorkOptions): Promise<number> {
     if (stay) await install(database);
     else if (!(await isInstalled(database)))
       throw new DatabaseProblem('nothing was ever enqueued here', 'enqueue a campaign first, or wait for one: --stay');
-    /** The worker listens to signals itself, because it has more patience after SIGTERM than other commands. */
+    /** The worker handles signals itself, because it waits longer after SIGTERM than other commands do. */
     const runner = threadPool(threads);
     const progress = progressLine();
     try {
@@ -63,7 +66,7 @@ class Worker {
   private readonly show: (text: string) => void;
   private readonly file: string | undefined;
   private readonly tasks: readonly string[];
-  /** Blocks are open that need a file of code. */
+  /** True if open blocks need a draft file, which this worker may not have been given. */
   private isWorkLeft = false;
   private readonly plans = new Map<string, Promise<Planned | undefined>>();
   private done = 0;
@@ -105,7 +108,7 @@ class Worker {
     return this.givenUp > 0 ? EXIT.inconclusive : EXIT.held;
   }
 
-  /** For as long as the connection stands: with it goes the lock that says that this worker lives. */
+  /** Works for as long as the connection lasts. The lock that shows this worker to be alive ends with that connection. */
   private async workConnected(threads: number, stay: boolean, reached: () => void): Promise<void> {
     const presence = await Presence.enter(this.database, threads);
     try {
@@ -126,7 +129,7 @@ class Worker {
           this.isWorkLeft = (await openBlocks(presence, [`${taskOf(VERSION)} %`])) > 0;
           if (open === 0 && !stay) break;
           this.show(`blocks done here: ${this.done}, open: ${open}`);
-          await this.pause(LOOK_MS);
+          await this.pause(POLL_MS);
           await presence.giveBackWhatTheDeadHold();
         }
       } finally {
@@ -144,9 +147,9 @@ class Worker {
         schema: QUEUE,
         logger: QUIET,
         concurrency: threads,
-        pollInterval: LOOK_MS,
+        pollInterval: POLL_MS,
         noHandleSignals: true,
-        gracefulShutdownAbortTimeout: PATIENCE_MS,
+        gracefulShutdownAbortTimeout: SHUTDOWN_TIMEOUT_MS,
         parsedCronItems: [],
         taskList: Object.fromEntries(this.tasks.map((task) => [task, this.block.bind(this)])),
         preset: {
@@ -182,7 +185,7 @@ class Worker {
     const { campaign, from, runs } = blockJob.parse(payload);
     const planned = await this.planned(campaign);
     if (planned === undefined) return;
-    /** Its last worker may have died between keeping the result and saying so. */
+    /** An earlier worker may have died after it stored the result, and before it told the queue. */
     if (job.attempts > 1 && (await isBlockDone(this.database, campaign, { from }))) return;
     const { act, scenarios, seed } = planned.plan;
     const plan = { act, scenarios, seed };
@@ -198,7 +201,7 @@ class Worker {
   private planned(campaign: string): Promise<Planned | undefined> {
     const known = this.plans.get(campaign) ?? plannedCampaign(this.database, campaign, this.file);
     this.plans.set(campaign, known);
-    /** One that could not be read, or was removed, may be there the next time. */
+    /** A plan that could not be read or was removed is not cached, since it may be there the next time. */
     known.then(
       (planned) => planned ?? this.plans.delete(campaign),
       () => this.plans.delete(campaign),
@@ -218,7 +221,7 @@ class Worker {
   }
 }
 
-/** Blocks of these tasks, which may have wildcards, that are neither done nor given up. */
+/** Counts the blocks that are neither done nor given up. The names in `tasks` may have SQL wildcards. */
 async function openBlocks(presence: Presence, tasks: readonly string[]): Promise<number> {
   const sql = `select count(*)::int as open from ${QUEUE}.jobs
     where task_identifier like any($1::text[]) and (locked_at is not null or attempts < max_attempts)`;
@@ -226,7 +229,7 @@ async function openBlocks(presence: Presence, tasks: readonly string[]): Promise
   return row?.open ?? 0;
 }
 
-/** Another release may come to other results. */
+/** Refuses to work if all open jobs are of other releases, which may compute other results. */
 async function refuseOtherReleases(presence: Presence): Promise<void> {
   const sql = `select distinct release from finality.campaigns join ${QUEUE}.jobs on split_part(key, ' ', 1) = name
     where attempts < max_attempts order by release`;

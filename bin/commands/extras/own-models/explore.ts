@@ -1,4 +1,7 @@
-/** `finality explore` of a system or a protocol of one's own. */
+/**
+ * The adapter by which `finality explore` steps through a user's system or protocol, and opens their saved failures (see `kind-adapter.ts`). A system runs on
+ * the generic engine, and a protocol on the specialised one. A *walk* is a path of steps through the model.
+ */
 
 import { GenericExplorer } from '../../../../extras/own-models/engine/explorer.ts';
 import { followedRun } from '../../../../extras/own-models/engine/followed-run.ts';
@@ -40,9 +43,7 @@ export const OWN_EXPLORER: Explorer = {
     return { exploration: openExploration(places), taken: places.numbersOf(walk), origin: originOfWalk(saved, parted) };
   },
   openedRun: (system, failure) =>
-    system instanceof GenericSystem
-      ? simulatedOpen(failure as SavedRunFailure<object, GenericScenario>, system)
-      : undefined,
+    system instanceof GenericSystem ? openSimulatedRun(failure as SavedRunFailure<object, GenericScenario>, system) : undefined,
 };
 
 export function openExploration(places: GenericExplorer): Exploration {
@@ -59,7 +60,7 @@ export function openExploration(places: GenericExplorer): Exploration {
   };
 }
 
-function simulatedOpen(failure: SavedRunFailure<object, GenericScenario>, system: GenericSystem): OpenedFailure {
+function openSimulatedRun(failure: SavedRunFailure<object, GenericScenario>, system: GenericSystem): OpenedFailure {
   const { cut, isFixed } = playedAgain(failure, system);
   const places = new GenericExplorer(system);
   const { walk, stray } = followedRun(places, cut);

@@ -1,4 +1,7 @@
-/** `finality mutate FILE`: whether the properties of a system or protocol of one's own notice every piece that could be missing. */
+/**
+ * Runs `finality mutate FILE` for a user's system or protocol. Each mutant lacks one *piece*, such as a transition or an action, and some property should
+ * notice. `whole` is the complete model.
+ */
 
 import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
 import { systemPieces } from '../../../../extras/own-models/system/pieces.ts';
@@ -27,7 +30,7 @@ import { attended } from '../../../output/attended.ts';
 import { conclude, type Output } from '../../../output/conclude.ts';
 import { note, paint } from '../../../output/terminal.ts';
 
-/** `isPatient`: the user has said how many states a mutant may have. */
+/** Returns the exit code, or undefined if the file is no such model. `isPatient` is true if the user has given `--max-states`. */
 export async function mutateOwn(
   file: string,
   options: Output & RunPlace & { readonly maxStates: string; readonly only?: string },
@@ -38,9 +41,9 @@ export async function mutateOwn(
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const { whole, mutants: all, plan, test } = mutantsOf(file, mostStates, isPatient);
   const only = options.only?.split(',').map((each) => each.trim().replace(OMIT, ''));
-  const stray = only?.find((each) => !all.some(({ piece }) => piece.startsWith(each)));
-  if (stray !== undefined)
-    throw usageError(`--only ${stray}: no piece begins so`, `there is ${all.map(({ piece }) => piece).join(', ')}`);
+  const unknownPrefix = only?.find((each) => !all.some(({ piece }) => piece.startsWith(each)));
+  if (unknownPrefix !== undefined)
+    throw usageError(`--only ${unknownPrefix}: no piece begins so`, `there is ${all.map(({ piece }) => piece).join(', ')}`);
   const mutants = all.filter(({ piece }) => only?.some((each) => piece.startsWith(each)) ?? true);
   const asked = { draft: file, ...plan, mostStates, ...(only && { only }) };
   const run = new OpenRun({ ...headerOf('matrix', filesOfOptions({ draft: file }), asked), test }, options);

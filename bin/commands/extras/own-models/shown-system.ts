@@ -1,4 +1,7 @@
-/** `finality draft show FILE` for a system of one's own: what it assumes, what it claims, and a chart of each role. */
+/**
+ * Runs `finality draft show FILE` for a user's system. It describes the roles, the network, the faults and the properties, and draws a chart of each role: as
+ * Markdown (`text`), as JSON (`data`), and for Graphviz (`graphs`). `happenings` are the events that no party sends.
+ */
 
 import type { RoleDefinition } from '../../../../model/system/definition.ts';
 import { machineDefinition, machineDot, machineMermaid } from '../../../../model/system/drawing.ts';
