@@ -1,4 +1,4 @@
-/** What the file of a draft, a protocol or a system imports from the package. */
+/** The part of the package that a user's draft, protocol or system file may import. Every name here is public, so users' files depend on it. */
 
 export * from '../extras/own-models/protocol/model/definition.ts';
 export { type DraftDefinition, defineDraft, type MachineChange } from '../model/composite/draft-definition.ts';

@@ -17,7 +17,7 @@ const OUR_SARIF =
   /^\{\s*"\$schema":\s*"[^"]*sarif[^[]*\[\s*\{\s*"tool":\s*\{\s*"driver":\s*\{\s*"name":\s*"composite-finality"/;
 
 /**
- * Any other record is green for nobody. `--resume` may still need one without an end, and `keepDisplaced` keeps a failed one for the CI
+ * Only a record that has finished with exit code 0 is removed. `--resume` may still need an unfinished one, and `keepDisplaced` keeps a failed one for the CI
  * gate, so that a retry cannot hide the failure.
  */
 const OUR_GREEN_RECORD =
@@ -56,7 +56,7 @@ function removeOurs(path: string, kinds: readonly RegExp[]): void {
   }
 }
 
-/** For the options of a function of the library. */
+/** Removes the earlier outputs that the options of a library function name. */
 export function removeEarlierOutputs(
   options: { readonly [Option in 'junit' | 'html' | 'tables' | 'events' | 'resume']?: unknown },
 ): void {
@@ -67,7 +67,7 @@ export function removeEarlierOutputs(
   }
 }
 
-/** For a command line, which is not parsed yet, since it may be refused. A file that it also names as an input stays. */
+/** Removes the earlier outputs that a command line names. This happens before parsing, since the line may be refused. A file that is also an input stays. */
 export function removeOutputsNamedIn(line: readonly string[]): void {
   if (line.includes('--help') || line.includes('-h')) return;
   const words = line.flatMap((word) => /^(--[\w-]+)=(.*)$/s.exec(word)?.slice(1) ?? word);

@@ -1,4 +1,4 @@
-/** The exit code, computed from verdicts in this one place. Zero means that something required was judged, and all of it held. */
+/** Computes the exit code of every command from its verdicts. Zero means that at least one required check was judged, and that all required checks held. */
 
 import type { Recovery } from '../properties/results/recovery.ts';
 import type { CouldNotRunCause, PropertyVerdict } from '../properties/results/verdict.ts';
@@ -7,17 +7,19 @@ import { EXIT, type ExitCode } from './exit.ts';
 
 export { EXIT, type ExitCode, notWritten } from './exit.ts';
 
-/** Yes; no by the policy; nothing to decide on. */
+/** Returns the exit code of the CI gate: the policy is met, is violated, or a required run is missing. */
 export function exitCodeOfDecision({ answer }: Decision): ExitCode {
   return { yes: EXIT.held, no: EXIT.violated, missing: EXIT.inconclusive }[answer];
 }
 
+/** Returns the exit code for the sagas in a journal. It is inconclusive if lines of the journal are missing or may have been misread. */
 export function exitCodeOfRecovery({ sagas, journal }: Recovery): ExitCode {
   if (sagas.some(({ state }) => state === 'needs a person')) return EXIT.violated;
   const isInDoubt = journal.timeUnit !== undefined || journal.unknownNames?.some((each) => each.mayChangeVerdict);
   return journal.unread > 0 || journal.missing > 0 || isInDoubt === true ? EXIT.inconclusive : EXIT.held;
 }
 
+/** Returns the exit code for a comparison of two runs. A new failure counts as a violation. */
 export function exitCodeOfDifference(differences: readonly Difference[]): ExitCode {
   const changes = new Set(differences.map(({ change }) => change));
   return changes.has('new') ? EXIT.violated : changes.has('not run') ? EXIT.inconclusive : EXIT.held;
@@ -25,17 +27,17 @@ export function exitCodeOfDifference(differences: readonly Difference[]): ExitCo
 
 /** One thing that came out of a command. */
 export type Outcome =
-  /** A property, a mutant, a document, a replay: see `reports/checks.ts`. */
+  /** A check is a verdict on a property, a mutant, a document or a replay. `reports/checks.ts` lists the checks of a result. */
   | { readonly kind: 'check'; readonly required: boolean; readonly verdict: PropertyVerdict }
   | { readonly kind: 'could not run'; readonly fault: Exclude<CouldNotRunCause, 'limit'> }
   | { readonly kind: 'usage' }
   | { readonly kind: 'bad input' }
   | { readonly kind: 'interrupted' };
 
-/** The first of these that any outcome asks for. What was seen violated counts, whatever else could not run. */
+/** The first of these codes that any outcome has is the exit code (see `EXIT`). So a violation counts even if something else could not run. */
 const PRECEDENCE: readonly ExitCode[] = [130, 65, 64, 1, 70, 3, 2, 0];
 
-/** From a result, or from single outcomes where a command has no result. */
+/** Takes a result, or single outcomes if the command has no result. */
 export function exitCode(input: (Report & { readonly interrupted?: boolean }) | readonly Outcome[]): ExitCode {
   const outcomes = 'kind' in input ? outcomesOf(input) : input;
   const codes = new Set(outcomes.map(codeOf));
@@ -44,7 +46,7 @@ export function exitCode(input: (Report & { readonly interrupted?: boolean }) | 
 
 function outcomesOf(report: Report & { readonly interrupted?: boolean }): readonly Outcome[] {
   const checks = checksOf(report).map(({ required, verdict }): Outcome => ({ kind: 'check', required, verdict }));
-  const stuck = faultsIn(report).flatMap(stuckBy);
+  const stuck = faultsIn(report).flatMap(outcomesOfCause);
   return [...checks, ...stuck, ...(report.interrupted === true ? [{ kind: 'interrupted' } as const] : [])];
 }
 
@@ -58,11 +60,10 @@ function faultsIn(report: Report): readonly CouldNotRunCause[] {
   return [...faults, ...(random?.stuck ? [random.stuck.fault] : [])];
 }
 
-/** A limit of the run is no fault: what it kept from running is a check that was not judged, and nothing more. */
-const stuckBy = (fault: CouldNotRunCause): readonly Outcome[] =>
-  fault === 'limit' ? [] : [{ kind: 'could not run', fault }];
+/** A case that a limit has kept from running already counts as a check that was not judged, so it adds no outcome. */
+const outcomesOfCause = (fault: CouldNotRunCause): readonly Outcome[] => (fault === 'limit' ? [] : [{ kind: 'could not run', fault }]);
 
-/** Nothing for what is not required: it neither fails a command nor proves that anything was judged. */
+/** A check that is not required has no code: it neither fails a command nor shows that anything was judged. */
 function codeOf(outcome: Outcome): ExitCode | undefined {
   switch (outcome.kind) {
     case 'check':

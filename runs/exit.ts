@@ -1,4 +1,4 @@
-/** The exit codes of every command. */
+/** The exit codes of every command. They are public, so CI scripts depend on them. `exit-code.ts` chooses one from the verdicts. */
 export const EXIT = {
   held: 0,
   violated: 1,
@@ -11,6 +11,6 @@ export const EXIT = {
 } as const;
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
-/** What was found stands. Only a good result that is not where it was asked for is none. */
+/** Returns the exit code after an output file could not be written. A pass becomes an error, and any other code stays. */
 export const notWritten = <Code extends number>(code: Code): Code | ExitCode =>
   code === EXIT.held ? EXIT.badInput : code;

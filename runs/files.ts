@@ -1,4 +1,7 @@
-/** Reads and writes whole files. */
+/**
+ * Reads and writes files for the commands and the library, with size limits and atomic replacement. Most functions return a `Parsed` value, which is either
+ * the result or a list of problems with their remedies.
+ */
 import { randomUUID } from 'node:crypto';
 import {
   chmodSync,
@@ -19,12 +22,12 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import { LIMITS, type Parsed, parsed, refused } from '../model/input.ts';
 
-/** In place of a path. */
+/** The path that stands for standard input. */
 export const STDIN = '-';
 
 export const shownName = (path: string): string => (path === STDIN ? 'standard input' : path);
 
-/** Whether an option that takes a name or a file is given a document. What kind it is stands in the file. */
+/** Whether the value of an option is a document's file, as opposed to a name. */
 export const isDocumentName = (text: string): boolean => text === STDIN || /\.(?:jsonc?|ya?ml|gz)$/i.test(text);
 
 /** Standard input and pipes can be read only once, and a command may first look at the format of a file and then read it. */
@@ -171,7 +174,7 @@ export function discard(path: string): void {
   try {
     rmSync(path, { force: true });
   } catch {
-    /** It never came into being; why is what the caller reports. */
+    /** The file may never have been created. The caller reports its own error. */
   }
 }
 
@@ -209,7 +212,7 @@ export function systemReason(error: unknown): string {
   }
 }
 
-/** None of a folder that is not there or may not be read. */
+/** Returns the names in a folder, or none if the folder is missing or unreadable. */
 export function namesIn(folder: string): readonly string[] {
   try {
     return readdirSync(folder);

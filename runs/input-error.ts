@@ -1,4 +1,7 @@
-/** The one error by which the library refuses what it was given. A command prints its message and exits with its code. */
+/**
+ * Defines the one error by which the library refuses its input. A command prints the message and exits with the error's code. Each problem has a `pointer` to
+ * the place, a `reason` and a `remedy`.
+ */
 import type { InputProblem, Parsed } from '../model/input.ts';
 import { oneLine } from '../reports/characters.ts';
 import { EXIT, type ExitCode } from './exit.ts';
@@ -20,11 +23,11 @@ export class InputError extends Error {
   }
 }
 
-/** Options that cannot be used as they were given. */
+/** Makes the error for options that cannot be used as they were given. */
 export const usageError = (reason: string, remedy = ''): InputError =>
   new InputError('', [{ pointer: '', reason, remedy }], EXIT.usage);
 
-/** A file that cannot be read or written. */
+/** Makes the error for a file that cannot be read or written. */
 export const badInput = (reason: string, remedy = ''): InputError =>
   new InputError('', [{ pointer: '', reason, remedy }]);
 

@@ -1,12 +1,12 @@
-/** Which signal first asked this process to end, as the command reports it. */
-let heard: NodeJS.Signals | undefined;
+/** Remembers which signal first asked this process to end. The command line sets it, and the library asks it how to end a run. */
+let firstSignal: NodeJS.Signals | undefined;
 
 export function interruptedBy(signal: NodeJS.Signals): void {
-  heard ??= signal;
+  firstSignal ??= signal;
 }
 
 /** True after Ctrl-C. Another signal may be the timeout of a CI job, and then the target may be what hangs. */
-export const isStoppedByHand = (): boolean => heard === 'SIGINT';
+export const isStoppedByHand = (): boolean => firstSignal === 'SIGINT';
 
 /** After any signal but Ctrl-C, the process has only seconds left. */
-export const isBeingTerminated = (): boolean => heard !== undefined && !isStoppedByHand();
+export const isBeingTerminated = (): boolean => firstSignal !== undefined && !isStoppedByHand();

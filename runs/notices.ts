@@ -1,4 +1,6 @@
-/** Remarks that change no result. The library publishes them on a diagnostics channel, and the command prints them. */
+/**
+ * Publishes notes and warnings that change no result. The library never prints, so it sends them to a diagnostics channel, and the command line prints them.
+ */
 import { channel } from 'node:diagnostics_channel';
 
 export const NOTICES = channel('composite-finality:notice');
@@ -9,7 +11,7 @@ export function notice(text: string): void {
   if (!isMuted) NOTICES.publish(text);
 }
 
-/** For synchronous work whose remarks would only repeat earlier ones, such as reading a file again. */
+/** Mutes the notices of synchronous work that would only repeat earlier ones, such as reading a file again. */
 export function withoutNotices<Result>(work: () => Result): Result {
   const wasMuted = isMuted;
   isMuted = true;

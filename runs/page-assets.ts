@@ -1,4 +1,7 @@
-/** Style and script of pages: built with the package, and in a clone bundled from their sources each time. */
+/**
+ * Returns the script and the style sheet of the HTML reports, and the script's digest for the page's Content Security Policy. An installed package has them
+ * prebuilt. In a clone they are bundled from their sources at each call.
+ */
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,6 +1,6 @@
 /**
- * The roles that have a contract. A test runner needs the cases of one at once, so `import()` is no way to load it. Instead, the build
- * of the library treats these imports as `import defer` will: a role's modules run when it is first asked for.
+ * Finds a role, such as `sink`, by its name. A test runner needs a role's cases synchronously, so `import()` cannot be used. The library's build treats these
+ * imports like `import defer`: a role's modules run when the role is first asked for.
  */
 
 import type { Role } from '../conformance/harness/role.ts';

@@ -1,6 +1,6 @@
 /**
- * What the roles demand beside the clauses of the drafts. Every report may quote it, so it is listed apart from the roles,
- * whose cases would make `lint` or `sim` take half as long again to start.
+ * Lists the rules that the roles demand besides the clauses of the sources, such as `CONTRACT-…`. Any report may quote them. They are kept apart from
+ * `roles.ts`, since loading all cases would make `lint` or `sim` start much more slowly.
  */
 
 import { HOOK_RULES } from '../conformance/hooks/record/violation.ts';
@@ -14,7 +14,7 @@ import { LOG_RULES } from '../extras/production/conformance/log/contract/rules.t
 import { SYSTEM_RULES } from '../extras/production/conformance/system/rules.ts';
 import { SAGA_RULES } from '../extras/sagas/conformance/contract/rules.ts';
 
-/** By id. Of several with one id, the last words count. */
+/** The text of each rule, by its id. If several roles have the same id, the last in this list wins. */
 export const ROLE_RULES: ReadonlyMap<string, string> = new Map(
   [
     EFFECTS_RULES,

@@ -5,9 +5,9 @@ import { EFFECTS } from '../extras/effects/role.ts';
 import { PARTY } from '../extras/own-models/party/conformance/role.ts';
 import { ROLE_LOADERS } from './role-named.ts';
 
-/** A program without a contract: it is searched, and has no cases. */
+/** The role `effects` has no contract and no cases. Its program is only searched. */
 export * from '../extras/effects/role.ts';
-/** A role of the user's own system: its cases come from that model. */
+/** The role `party` gets its cases from the user's own model. */
 export * from '../extras/own-models/party/conformance/role.ts';
 
 export const ROLES: readonly Role[] = Object.values(ROLE_LOADERS).map((load) => load());

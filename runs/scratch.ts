@@ -1,4 +1,7 @@
-/** A folder for as long as a run takes. The folder and every process that was started with a data folder in it end with the run. */
+/**
+ * A temporary folder for one run, from which each target gets its data folders. When the run ends, the folder is removed, and every process that was started
+ * with one of those data folders is killed. If this process dies first, a helper process, the *janitor*, does both.
+ */
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -46,16 +49,17 @@ export class Scratch {
     START_LISTENERS.add(this.tellJanitor);
   }
 
-  /** A new one, and empty. */
+  /** Creates a new, empty data folder. */
   folder(): string {
     return mkdtempSync(join(this.path, 'data-'));
   }
 
+  // Records the tag by which the janitor finds the processes of a target that has just been started.
   private readonly tellJanitor = (dataDir: string, tag: Tag): void => {
     if (!dataDir.startsWith(this.path)) return;
-    const site = join(this.path, 'processes');
-    mkdirSync(site, { recursive: true });
-    announceTag(site, tag);
+    const processesFolder = join(this.path, 'processes');
+    mkdirSync(processesFolder, { recursive: true });
+    announceTag(processesFolder, tag);
   };
 
   readonly end = (): void => {

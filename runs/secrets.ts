@@ -87,7 +87,7 @@ const ASSIGNMENT = /(?<=^|[\s:])([A-Z_][A-Z\d_]*)=(?:"([^"]*)"|'([^']*)'|([^\s"'
 
 const REFERENCE = /^\$\{?(\w+)\}?$/;
 
-/** Members that hold the harness's own words. A secret that equals one, such as `failed`, must not change a result. */
+/** These fields hold the harness's own words. A secret that equals such a word, such as `failed`, must not change a result. */
 const OWN_WORDS = new Set(
   'id verdict fault role level kind clock clause clauses property suite requirements profile cases kept format title rule'.split(
     ' ',
@@ -100,7 +100,7 @@ const LONGEST_WORD = 15;
 export type Variable = readonly [name: string, value: string | undefined];
 
 export interface Conceal {
-  /** Every text in a value, such as a result. */
+  /** Hides the secrets in every string of a value, such as a result. */
   <Value>(value: Value): Value;
   /** A target or command that was given. Short secrets are hidden by their place only, so that the rest can be run again. */
   readonly command: (text: string) => string;
@@ -108,7 +108,7 @@ export interface Conceal {
   readonly quoted: (text: string) => string;
 }
 
-/** `Name: ***`. The scheme of an `Authorization` stays, and nothing of a line that is no header. */
+/** Turns a header into `Name: ***`. The scheme of an `Authorization` stays. A line that is no header is hidden completely. */
 export const withoutValue = (header: string): string =>
   `${/^(?:authorization:\s*(?:basic|bearer|digest|token) +|[\w-]+:\s*)/i.exec(header)?.[0] ?? ''}${HIDDEN}`;
 

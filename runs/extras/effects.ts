@@ -1,4 +1,8 @@
-/** Tests a program as it is: the search over the faults at its calls, as an effects file describes them. */
+/**
+ * The library function behind `finality test effects`. It reads an effects file, makes the plan and the record of the run, and starts the search over the
+ * faults at the program's calls. `EFFECTS` is the engine in `extras/`. A `Spec` is the file with its defaults filled in, and `written` is the file as the user
+ * wrote it.
+ */
 
 import { dirname, resolve } from 'node:path';
 import { bySchema } from '../../model/files/document.ts';
@@ -93,7 +97,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   const { files, program } = namedFiles(path, spec, options.sources ?? []);
   const plan = planOf(nameOfFile(path), digestOfAll(asked(files)), spec, options);
   const header = headerOfTest({ files: [...files, ...filesOfOptions(options)], program }, plan, shard);
-  /** As it is written: what a client has sent may differ from run to run. */
+  /** The test's fingerprint uses the file as it is written, because what a client sends may differ from run to run. */
   const { written = {} } = spec.client === undefined ? spec : fileFrom(path, EFFECTS.file);
   const run = openTest(
     {
@@ -138,7 +142,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   }
 }
 
-/** They are left out as if the file said so, which is how the gate learns of it. */
+/** Returns the faults that `--only` leaves out. They are added to the file's `without`, so that the CI gate sees that they were not tried. */
 function faultsBeside({ only, powerLoss }: EffectsOptions): typeof EFFECTS.faults {
   if (only === undefined) return [];
   const faults = [...EFFECTS.faults, ...(powerLoss === true ? EFFECTS.syncFaults : [])];
@@ -154,7 +158,7 @@ function faultsBeside({ only, powerLoss }: EffectsOptions): typeof EFFECTS.fault
   return faults.filter((fault) => !names.includes(fault));
 }
 
-/** A file that has a `client` is complete only once that has been watched. */
+/** Reads an effects file. If it has a `client`, that client is run once, and its requests complete the spec. */
 export async function specFrom(
   path: string,
   options: RunOptions & Containment,
@@ -175,7 +179,7 @@ export async function specFrom(
   });
 }
 
-/** The names of calls and rules come from the file, and the search needs them back as they were. */
+/** Hides the secrets in a run that is stored for `--resume`. The names of calls and rules stay, since the search needs them unchanged. */
 function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unknown {
   const { points, broken, alsoBroken, ending: end } = Object(run);
   return { ...conceal(Object(run)), points, broken, alsoBroken, ending: end };
@@ -183,7 +187,7 @@ function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unkn
 
 const routesOf = (spec: EffectsSpec) => [...spec.effects, ...EFFECTS.flowPartsOf(spec)].flatMap(({ routes }) => routes);
 
-/** Those that start no service of the user. */
+/** Returns the commands of the file that do not start one of the user's services. */
 function otherCommandsOf(spec: EffectsSpec): readonly string[] {
   const { client, setup, recover, installed, services } = spec;
   const commands = [
@@ -199,7 +203,7 @@ function otherCommandsOf(spec: EffectsSpec): readonly string[] {
 
 const concealingOf = ({ written }: EffectsSpec): Conceal => concealingRun({ described: written });
 
-/** The file, and those that its commands name. They stand for the program only if every service has one. */
+/** Returns the effects file and the files that its commands name. They count as the program only if every service's command names a program file. */
 function namedFiles(path: string, spec: EffectsSpec, sources: readonly string[]): TargetFiles {
   const here = dirname(path);
   const services = spec.ownServices.map(({ run = '', cwd = spec.cwd }) => filesOfCommand(run, here, cwd));
@@ -224,8 +228,8 @@ const remoteIn = ({ services }: Reach) =>
   services.find(({ upstream }) => upstream !== undefined && !LOOPBACK.test(upstream));
 
 /**
- * Whether the program is contained. Wherever something real could be reached, the user must say that it is a sandbox. That does not
- * help a system with a `needForOwnHosts`.
+ * Returns whether the program will be contained in a network namespace. It throws if a real system could be reached, unless the user has given
+ * `--yes-sandbox`. `needForOwnHosts` says why the services need separate hosts, which only containment can give them.
  */
 export function containment({ contain, yesSandbox }: Containment, spec: Reach, needForOwnHosts?: string): boolean {
   const running = spec.server?.url;

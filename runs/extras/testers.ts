@@ -1,4 +1,7 @@
-/** The roles without a contract, for `finality test`. Each loads its search when it is tested. */
+/**
+ * Registers `finality test effects` and `finality test party`, which have no JSON-RPC contract. `obeys` says which options of `finality test` apply, and the
+ * others are refused. Each engine is imported only when its test runs.
+ */
 
 import * as z from 'zod';
 import { badInput } from '../input-error.ts';

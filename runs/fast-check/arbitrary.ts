@@ -1,6 +1,7 @@
 /**
- * The arbitrary of schedules. A tape is drawn by running the simulator, so each choice has the range and the weights of its site, as in
- * `finality sim`. Shrinking depends on the value and its context alone, so fast-check's `seed` and `path` replay a failure.
+ * The fast-check arbitrary of schedules. A *tape* holds the choices of one simulated run, as a list for each *site* (choice point). It is drawn by running the
+ * simulator, so the choices have the same weights as in `finality sim`. Shrinking depends only on the value and its context, so fast-check's `seed` and `path`
+ * replay a failure.
  */
 import * as fc from 'fast-check';
 import type * as z from 'zod';
@@ -35,13 +36,13 @@ const asShrinks: <Value>(values: Generator<fc.Value<Value>>) => Shrinks<Value> =
   Reflect.get(fc, 'stream') ?? ((values) => values);
 
 export class Schedules<Id extends string, Scenario extends AnyScenario> extends fc.Arbitrary<Schedule<Id, Scenario>> {
-  readonly #players: Players;
+  readonly #simulatorOf: Players;
   readonly #scenarios: readonly Scenario[];
   readonly #schema: z.ZodType<Scenario>;
 
-  constructor(players: Players, scenarios: readonly Scenario[], schema: z.ZodType<Scenario>) {
+  constructor(simulatorOf: Players, scenarios: readonly Scenario[], schema: z.ZodType<Scenario>) {
     super();
-    this.#players = players;
+    this.#simulatorOf = simulatorOf;
     this.#scenarios = scenarios;
     this.#schema = schema;
   }
@@ -62,17 +63,17 @@ export class Schedules<Id extends string, Scenario extends AnyScenario> extends 
       throw new RangeError(
         `no scenario ${String(scenario)}; use ${this.#scenarios.map(({ name }) => name).join(', ')}`,
       );
-    const sites = this.#players().sitesOf(found);
+    const sites = this.#simulatorOf().sitesOf(found);
     const unknown = Object.keys(tape).find((site) => !sites.includes(site));
     if (unknown !== undefined) throw new RangeError(`the document has no site "${unknown}"; use ${sites.join(', ')}`);
-    return new Schedule(this.#players, found, choiceSequenceSchema.parse(tape));
+    return new Schedule(this.#simulatorOf, found, choiceSequenceSchema.parse(tape));
   }
 
   generate(random: fc.Random): fc.Value<Schedule<Id, Scenario>> {
     const scenario = this.#scenarios[random.nextInt(0, this.#scenarios.length - 1)] as Scenario;
     const int32 = (): number => random.nextInt(-(2 ** 31), 2 ** 31 - 1);
-    const tape = this.#players().draw(scenario, `${int32()}/${int32()}`);
-    return new fc.Value(new Schedule(this.#players, scenario, tape), 0);
+    const tape = this.#simulatorOf().draw(scenario, `${int32()}/${int32()}`);
+    return new fc.Value(new Schedule(this.#simulatorOf, scenario, tape), 0);
   }
 
   canShrinkWithoutContext(value: unknown): value is Schedule<Id, Scenario> {
@@ -85,11 +86,11 @@ export class Schedules<Id extends string, Scenario extends AnyScenario> extends 
   }
 
   *#smaller({ scenario, tape }: Schedule<Id, Scenario>, first: number): Generator<fc.Value<Schedule<Id, Scenario>>> {
-    const player = this.#players();
+    const simulator = this.#simulatorOf();
     const candidate = (of: Scenario, smaller: ChoiceSequence, pass: number): fc.Value<Schedule<Id, Scenario>> =>
-      new fc.Value(new Schedule(this.#players, of, player.consumed(of, smaller)), pass);
-    for (const simpler of player.simpler(scenario)) yield candidate(simpler as Scenario, tape, first);
-    const sites = player.sitesOf(scenario);
+      new fc.Value(new Schedule(this.#simulatorOf, of, simulator.consumed(of, smaller)), pass);
+    for (const simpler of simulator.simpler(scenario)) yield candidate(simpler as Scenario, tape, first);
+    const sites = simulator.sitesOf(scenario);
     const passes = PASSES.length * sites.length;
     for (let done = 0; done < passes; done++) {
       const pass = (first + done) % passes;

@@ -1,4 +1,7 @@
-/** For `finality main` and our tests, which have fast-check 5. The subpath does not import it, since a user may have version 4. */
+/**
+ * Gets the details of a fast-check run, for `finality main` and our tests. It needs fast-check 5. The public subpath must not import this file, since a user
+ * may have version 4.
+ */
 import * as fc from 'fast-check';
 
 /** Searches and shrinks as `fc.assert` does, but a failure is a result and not an error. */

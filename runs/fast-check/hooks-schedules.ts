@@ -17,7 +17,7 @@ export interface HooksSchedule {
   readonly steps: readonly Injection<string>[];
 }
 
-/** For the first, second and third call of each hook. A fault at `reserve` aborts its key, so those are rarer. */
+/** The chance of a fault in percent, for the first, second and third call of each hook. A fault at `reserve` aborts its key, so those are rarer. */
 const FAULT_PERCENT: Readonly<Record<HookName, readonly number[]>> = {
   reserve: [15, 15],
   post: [40, 30, 20],
@@ -25,7 +25,10 @@ const FAULT_PERCENT: Readonly<Record<HookName, readonly number[]>> = {
   lookUp: [25, 20],
 };
 
-/** For the first call of each hook. Most races need one exact statement, so stops are frequent. */
+/**
+ * The chance in percent that the first call of each hook is *stopped*: paused at a statement, where a fault or a rival is injected. Most races need one exact
+ * statement, so stops are frequent.
+ */
 const STOP_PERCENT: Readonly<Record<HookName, number>> = { reserve: 60, post: 70, release: 80, lookUp: 50 };
 const WAIT_PERCENT = 5;
 
@@ -41,7 +44,7 @@ const STATEMENT = fc.oneof(
   { arbitrary: fc.noBias(fc.integer({ min: 6, max: 16 })), weight: 1 },
 );
 
-/** A store without a reader gets a script, a pipeline or a short transaction. */
+/** Draws the number of a write, for a store without SQL. A call makes only a few writes there. */
 const WRITE = fc.constantFrom(1, 1, 1, 2, 2, 3, 4, 5, 6);
 
 type Faults = Lists<Injection<string>>;
@@ -58,7 +61,7 @@ function stopIn(hook: string, percent: number, rows = AT_STATEMENTS, number: fc.
   return inPercent(percent, fc.tuple(plainRecord({ at, fault: fc.constantFrom(...names) })));
 }
 
-/** The name of the key is still missing before `at`. */
+/** `at` names the call without its key. `hooksSchedules` adds the key. */
 const faultAt = (at: string, percent: number, names: readonly string[]): Faults =>
   inPercent(percent, fc.tuple(plainRecord({ at: fc.constant(at), fault: fc.constantFrom(...names) })));
 
@@ -71,7 +74,7 @@ function faultsAt(prefix: string, names: readonly string[]): Faults {
 
 const wait = (): Faults => inPercent<Injection<string>>(WAIT_PERCENT, fc.constant([WAIT]));
 
-/** Released seeds depend on what this draws. */
+/** Draws one order when the options are unknown. Do not change what this draws, since users' seeds depend on it. */
 function orderForAnyHooks(): DrawnOrder {
   const stops = Object.entries(STOP_PERCENT).map(([hook, percent]) => stopIn(hook, percent));
   return plainRecord({

@@ -1,4 +1,4 @@
-/** Lists that are often empty, and that fast-check can always shrink to empty. */
+/** Small fast-check combinators for the arbitraries of this folder. They make lists that are often empty, and that can always shrink to empty. */
 import * as fc from 'fast-check';
 
 export type Lists<Item> = fc.Arbitrary<readonly Item[]>;

@@ -1,4 +1,7 @@
-/** The arbitrary of fault plans. It is made of fast-check's own combinators, so fast-check also shrinks it. */
+/**
+ * The fast-check arbitrary of fault plans. A plan is a list of entries, such as a crash at some time. An `EntryKind` describes one kind of entry: its `names`
+ * under the field `key`, its further `fields`, and how many are drawn at most. Only fast-check's own combinators are used, so fast-check also shrinks a plan.
+ */
 import * as fc from 'fast-check';
 import type { EntryKind, Field } from '../../sims/simulator/plan-language.ts';
 import { concatenated, inPercent, type Lists, plainRecord, upTo } from './lists.ts';

@@ -1,4 +1,7 @@
-/** Plays tapes on one document under one draft. fast-check plays thousands of them, so the simulation of each scenario is built once. */
+/**
+ * Runs the simulator on one document under one draft, for the arbitrary of schedules. A *tape* holds the choices of one run, as a list for each *site* (choice
+ * point). fast-check asks for thousands of runs, so the simulation of each scenario is built once and reused.
+ */
 
 import { type ChoiceSequence, ReplayedChoices, SeededChoices } from '../../sims/run/choices.ts';
 import { recordedRun, type SimulatedRunRecord } from '../../sims/run/run.ts';

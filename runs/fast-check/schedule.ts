@@ -1,4 +1,7 @@
-/** A schedule as a value for fast-check, and the run that it gives. */
+/**
+ * Defines the value that the arbitraries of schedules give to a user's property, and the run that `play` returns. Both are public. A *tape* holds the choices
+ * of one simulated run, as a list for each *site* (choice point).
+ */
 import type { Observation } from '../../model/observation.ts';
 import type { ChoiceSequence } from '../../sims/run/choices.ts';
 import type { SimulatedRunRecord } from '../../sims/run/run.ts';
@@ -7,7 +10,7 @@ import type { Input } from '../library/given.ts';
 import { firstViolation, stepsOf } from '../library/single-run.ts';
 import type { Player } from './player.ts';
 
-/** The player of a document under a draft; without one, under the draft that the schedules are drawn for. */
+/** Returns the simulator for a draft. The default is the draft for which the schedules are drawn. */
 export type Players = (draft?: Input) => Player;
 
 /** The run of one schedule under one draft. `Id`: the properties of its kind of document. */
@@ -23,37 +26,37 @@ export interface PlayedRun<Id extends string> {
 }
 
 export class Schedule<Id extends string = string, Scenario extends AnyScenario = AnyScenario> {
-  /** Which faults may strike, and how often. */
+  /** Which faults may be injected, and how often. */
   readonly scenario: Scenario;
   /** One array of choices per site. 0 is the benign choice, and so is every choice past the end of an array. */
   readonly tape: ChoiceSequence;
-  readonly #players: Players;
+  readonly #simulatorOf: Players;
 
-  constructor(players: Players, scenario: Scenario, tape: ChoiceSequence) {
-    this.#players = players;
+  constructor(simulatorOf: Players, scenario: Scenario, tape: ChoiceSequence) {
+    this.#simulatorOf = simulatorOf;
     this.scenario = scenario;
     this.tape = tape;
   }
 
   /** Runs the schedule, under another draft or system if one is given. The same schedule and draft always give the same run. */
   play(draft?: Input): PlayedRun<Id> {
-    const player = this.#players(draft);
-    const run = player.run(this.scenario, this.tape);
+    const simulator = this.#simulatorOf(draft);
+    const run = simulator.run(this.scenario, this.tape);
     return {
       trace: run.trace,
       violations: run.violations.map(({ property, at }) => ({ property: property as Id, at })),
       quiet: run.quiet,
-      assertHolds: (...properties) => assertHolds(player, run, properties, player !== this.#players()),
+      assertHolds: (...properties) => assertHolds(simulator, run, properties, simulator !== this.#simulatorOf()),
     };
   }
 
   /** What fast-check prints as the counterexample: the tape, and the run up to its last violation. */
   toString(): string {
-    const player = this.#players();
-    const run = player.run(this.scenario, this.tape);
+    const simulator = this.#simulatorOf();
+    const run = simulator.run(this.scenario, this.tape);
     const end = run.violations.length === 0 ? undefined : Math.max(...run.violations.map(({ at }) => at));
-    const head = `scenario ${this.scenario.name} under ${player.system.name}, tape ${JSON.stringify(this.tape)}`;
-    return `${[head, ...stepsOf(player.system, run, end)].join('\n')}\n`;
+    const head = `scenario ${this.scenario.name} under ${simulator.system.name}, tape ${JSON.stringify(this.tape)}`;
+    return `${[head, ...stepsOf(simulator.system, run, end)].join('\n')}\n`;
   }
 }
 

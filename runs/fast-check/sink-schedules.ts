@@ -26,14 +26,14 @@ export interface SinkSchedule {
 }
 
 type Method = (typeof METHODS)[number];
-type Step = fc.Arbitrary<ScenarioStep>;
+type StepArbitrary = fc.Arbitrary<ScenarioStep>;
 
 const DAY_MS = 24 * 3_600_000;
 /** The children of each composite. The first two composites may get names that are easy to confuse. */
 const LAYOUT = [[0], [1], [2, 3]] as const;
 
-const just = (step: ScenarioStep): Step => fc.constant(step);
-const maybe = (percent: number, step: Step): Lists<ScenarioStep> => inPercent(percent, fc.tuple(step));
+const just = (step: ScenarioStep): StepArbitrary => fc.constant(step);
+const maybe = (percent: number, step: StepArbitrary): Lists<ScenarioStep> => inPercent(percent, fc.tuple(step));
 const decision = fc.constantFrom('COMMIT', 'ABORT');
 
 const messageTo = (child: fc.Arbitrary<number>): fc.Arbitrary<CoordinatorRequest> =>
@@ -42,13 +42,13 @@ const messageTo = (child: fc.Arbitrary<number>): fc.Arbitrary<CoordinatorRequest
     plainRecord({ do: fc.constant('tell'), child, value: decision }),
   );
 
-const stop: Step = plainRecord({
+const stop: StepArbitrary = plainRecord({
   do: fc.constant('stop'),
   how: fc.constantFrom('kill', 'kill', 'kill', 'shutdown'),
   forMs: fc.constantFrom(0, 0, 5_000, 2 * DAY_MS, 90 * DAY_MS),
 });
 
-const outage: Step = plainRecord({
+const outage: StepArbitrary = plainRecord({
   do: fc.constant('outage'),
   of: fc.constantFrom<Method[]>(
     ['log.read', 'log.cas'],
@@ -62,8 +62,8 @@ const outage: Step = plainRecord({
   how: fc.constantFrom('unreachable', 'request lost', 'reply lost'),
 });
 
-/** What may happen at any time. */
-const aside = (child: fc.Arbitrary<number>): Step =>
+/** Draws a step that may happen at any time. */
+const stepAtAnyTime = (child: fc.Arbitrary<number>): StepArbitrary =>
   fc.oneof(
     { weight: 5, arbitrary: messageTo(child) },
     {
@@ -85,7 +85,7 @@ const aside = (child: fc.Arbitrary<number>): Step =>
     just({ do: 'ask for its effects' }),
   );
 
-const beforePrepare = (child: fc.Arbitrary<number>): Step =>
+const beforePrepare = (child: fc.Arbitrary<number>): StepArbitrary =>
   fc.oneof(
     {
       weight: 6,
@@ -106,8 +106,8 @@ const beforePrepare = (child: fc.Arbitrary<number>): Step =>
     plainRecord({ do: fc.constantFrom('tell', 'decide'), child, value: fc.constant('ABORT') }),
   );
 
-/** The message alone, or now and then with other messages while one of its calls is held. */
-function sent(first: fc.Arbitrary<CoordinatorRequest>, calls: readonly Method[], child: fc.Arbitrary<number>): Step {
+/** Draws the message alone, or sometimes with other messages that arrive while one of the sink's `calls` is paused. */
+function sent(first: fc.Arbitrary<CoordinatorRequest>, calls: readonly Method[], child: fc.Arbitrary<number>): StepArbitrary {
   const other = fc.oneof(messageTo(child), plainRecord({ do: fc.constant('decide'), child, value: decision }));
   const overlap = plainRecord({ first, at: fc.constantFrom(...calls), others: inPercent(20, upTo(3, other)) });
   return overlap.map((step) =>
@@ -119,11 +119,11 @@ function sent(first: fc.Arbitrary<CoordinatorRequest>, calls: readonly Method[],
 function phasesOf(children: readonly number[]): Lists<readonly ScenarioStep[]> {
   const anyChild = fc.constantFrom(...children);
   const value = fc.constantFrom('COMMIT', 'COMMIT', 'ABORT');
-  const toEach = (percent: number, step: (child: fc.Arbitrary<number>) => Step): Lists<ScenarioStep> =>
+  const toEach = (percent: number, step: (child: fc.Arbitrary<number>) => StepArbitrary): Lists<ScenarioStep> =>
     concatenated(...children.map((child) => maybe(percent, step(fc.constant(child)))));
-  const prepare = (child: fc.Arbitrary<number>): Step =>
+  const prepare = (child: fc.Arbitrary<number>): StepArbitrary =>
     sent(plainRecord({ do: fc.constant('prepare'), child }), ['world.reserve', 'log.read'], anyChild);
-  const tell = (child: fc.Arbitrary<number>): Step =>
+  const tell = (child: fc.Arbitrary<number>): StepArbitrary =>
     sent(plainRecord({ do: fc.constant('tell'), child, value }), ['log.read', 'world.post', 'world.release'], anyChild);
   const lastingFault = fc.oneof(
     just({ do: 'post without the log' }),
@@ -132,13 +132,13 @@ function phasesOf(children: readonly number[]): Lists<readonly ScenarioStep[]> {
   return fc.tuple(
     inPercent(60, upTo(2, beforePrepare(anyChild))),
     toEach(95, prepare),
-    inPercent(50, upTo(2, aside(anyChild))),
+    inPercent(50, upTo(2, stepAtAnyTime(anyChild))),
     maybe(65, plainRecord({ do: fc.constant('decide'), child: anyChild, value })),
     maybe(30, outage),
     toEach(70, tell),
-    upTo(4, aside(anyChild)),
+    upTo(4, stepAtAnyTime(anyChild)),
     maybe(15, lastingFault),
-    concatenated(maybe(40, just({ do: 'outage ends' })), upTo(2, aside(anyChild))),
+    concatenated(maybe(40, just({ do: 'outage ends' })), upTo(2, stepAtAnyTime(anyChild))),
     concatenated(maybe(50, just({ do: 'settle' })), maybe(40, stop), upTo(2, messageTo(anyChild))),
   );
 }
@@ -208,9 +208,9 @@ function traits(): fc.Arbitrary<readonly Traits[]> {
  * await fc.assert(fc.asyncProperty(sinkSchedules(), (schedule) => runSchedule('sink', 'module:./sink.ts', schedule)));
  */
 export function sinkSchedules(): fc.Arbitrary<SinkSchedule> {
-  const lives = fc.tuple(phasesOf(LAYOUT[0]), inPercent(60, phasesOf(LAYOUT[1])), inPercent(35, phasesOf(LAYOUT[2])));
+  const phasesOfComposites = fc.tuple(phasesOf(LAYOUT[0]), inPercent(60, phasesOf(LAYOUT[1])), inPercent(35, phasesOf(LAYOUT[2])));
   const faults = concatenated(...LAYOUT.flat().map(faultsOf));
-  return fc.tuple(lives, faults, traits()).map(([phases, injections, traitsOf]) => {
+  return fc.tuple(phasesOfComposites, faults, traits()).map(([phases, injections, traitsOf]) => {
     /** The composites go through each phase in turn, so that they are open at the same time. */
     const steps = phases[0].flatMap((_, phase) => phases.flatMap((ofOne) => ofOne[phase] ?? []));
     const named = new Set(steps.flatMap(childrenIn));

@@ -1,4 +1,7 @@
-/** Draws runs of any kind of model as tapes. */
+/**
+ * Builds the arbitrary of schedules for any kind of model; `compositeSchedules` and its like call this. A schedule can be run under several drafts, so one
+ * simulator is kept for each. For a user's system, another system takes the place of another draft.
+ */
 
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { AnyScenario } from '../../sims/system.ts';
@@ -31,11 +34,11 @@ export function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(
   };
   const first: Input = kind.name === 'system' ? document : draft;
   const subject = subjectUnder(first);
-  const players = new Map([[first, new Player(subject)]]);
-  const playerOf = (under = first): Player => {
-    const player = players.get(under) ?? new Player(subjectUnder(under));
-    players.set(under, player);
-    return player;
+  const simulators = new Map([[first, new Player(subject)]]);
+  const simulatorOf = (under = first): Player => {
+    const simulator = simulators.get(under) ?? new Player(subjectUnder(under));
+    simulators.set(under, simulator);
+    return simulator;
   };
-  return new Schedules(playerOf, subject.scenarios as readonly Kind[], kind.scenario);
+  return new Schedules(simulatorOf, subject.scenarios as readonly Kind[], kind.scenario);
 }

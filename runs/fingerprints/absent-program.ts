@@ -1,12 +1,12 @@
 /**
- * A `stdio:` target whose program (`python3`) is not on the machine: nothing of the target ran, so the record of that run is no verdict on it
- * and ends with the next run that begins. A target that started and gave up is another matter: its build was seen to fail.
+ * Recognises a run whose `stdio:` target names a program, such as `python3`, that is not installed. Nothing of the target has run, so that record is no
+ * verdict, and the next run replaces it. This does not apply to a target that starts and then exits, which is a real failure.
  */
 import { spawnSync } from 'node:child_process';
 import type { RunRecord } from '../../reports/index.ts';
 import { wordsOf } from './target-files.ts';
 
-/** Among what a run has not seen. */
+/** The line that such a run has under `Not seen`. Records store this text, and `neverBegan` compares it. */
 export const NO_PROGRAM = 'the target itself: its program is not on this machine';
 
 export function hasNoProgram(target: string): boolean {

@@ -1,4 +1,7 @@
-/** The files that a command was asked about: what a record holds of them, and whether they are still the same. */
+/**
+ * Digests the files and folders that a command was given, for its record. The CI gate later digests them again, to see whether the record is out of date.
+ * Records store these digests, so the way in which they are computed must not change.
+ */
 
 import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
@@ -21,16 +24,16 @@ interface OptionsWithFiles {
   readonly schedule?: object | string;
 }
 
-/** Those of a draft, of scenarios and of schedules, where they are named by a file or a folder. */
+/** Returns the files and folders that these options name. A draft file comes with the files that it imports. */
 export function filesOfOptions({ draft = '', faults = '', corpus, schedule }: OptionsWithFiles): readonly string[] {
   const played = [corpus, schedule].filter((path) => typeof path === 'string');
   return [...withImported(fileOfDraft(draft)), ...(isDocumentName(faults) ? [faults] : []), ...played];
 }
 
-/** Where there are more files, only their folder is in the record, and a change in it cannot be told by a name. */
+/** If a folder would take the record beyond this many files, only the folder's digest is stored, and a changed file in it cannot be named. */
 const MOST_LISTED = 1_000;
 
-/** Of each file what it is now, and of a folder also what is in it; of one that cannot be read nothing can be said later either. */
+/** Returns the digest of each path, and of each file in a folder. A path that cannot be read is left out. */
 export function asked(paths: readonly string[]): readonly AskedFile[] {
   const all = new Map<string, string>();
   for (const path of new Set(paths.map(nameOfFile))) {
@@ -45,12 +48,12 @@ export function asked(paths: readonly string[]): readonly AskedFile[] {
 
 export const isAsItWas = ({ path, digest }: AskedFile): boolean => digestOf(path) === digest;
 
-/** One for all of them, wherever they lie; null where there is none. */
+/** Returns one digest for all files, which does not depend on their paths, or null if there are none. */
 export function digestOfAll(files: readonly AskedFile[]): string | null {
   return files.length === 0 ? null : actDigest(files.map(({ digest }) => digest));
 }
 
-/** A run's files lie where it ran: around the `.finality` that holds its record, in its folder of the repository, or else here. */
+/** Returns the folders in which a run's files may lie: the parent of the record's `.finality`, the run's folder in the repository, and the working folder. */
 function placesOf(record: string, header: RunRecord['header']): readonly string[] {
   const folder = dirname(resolve(record));
   return [
@@ -64,7 +67,7 @@ function placesOf(record: string, header: RunRecord['header']): readonly string[
 export const inputsOf = (record: string, { header }: RunRecord): readonly string[] =>
   placesOf(record, header).flatMap((place) => header.files.map(({ path }) => resolve(place, path)));
 
-/** The paths for which `since` answers: where it finds each file, and where that file would lie if its folder had not moved. */
+/** Returns the paths that `fileChangesSince` covers: where it finds each file, and where that file would lie if its folder had not moved. */
 export function comparedPaths(record: string, { header }: RunRecord): ReadonlySet<string> {
   const places = placesOf(record, header);
   const origin = resolve(checkoutRoot(), header.folder ?? '');
@@ -78,7 +81,7 @@ export function comparedPaths(record: string, { header }: RunRecord): ReadonlySe
   );
 }
 
-/** What became of a run's files, and of the release that judged them. */
+/** Says which files of a run have changed or are missing, and whether another release has made the record. `record` is the record's path. */
 export function since(record: string, { header }: RunRecord): Since {
   const places = placesOf(record, header);
   const now = header.files.map(({ path, digest }) => {
@@ -117,10 +120,10 @@ export function otherFilesOf({ header }: RunRecord, policyFolder: string): Other
 
 const removed = (path: string): string => `${path} (removed)`;
 
-/** Which files a folder has got or lost; one that is still there speaks for itself. */
+/** Names the files that a folder has gained or lost. A changed file is reported by its own entry. */
 function changesIn({ path: folder, digest }: AskedFile, found: string, files: readonly AskedFile[]): readonly string[] {
   const listed = files.filter(({ path }) => isBelow(relative(folder, path)));
-  /** Not all of its files are in the record, or more than its own. */
+  /** The record does not list exactly the files of this folder, so only the folder can be named. */
   if (digestOfContents(listed.map((each) => [relative(folder, each.path), each.digest])) !== digest) return [folder];
   const before = new Set(listed.map(({ path }) => path));
   const now = new Set(contentsOf(found).map(([name]) => join(folder, name)));
@@ -130,10 +133,10 @@ function changesIn({ path: folder, digest }: AskedFile, found: string, files: re
   ];
 }
 
-/** What a build or a run writes into a folder by itself. */
+/** Matches what a build or a run writes into a folder. Such files are not digested. */
 const WRITTEN = /^(\..*|node_modules|__pycache__)$/;
 
-/** Of a folder: the names and digests of all that is in it. */
+/** Returns the digest of a file, or that of the names and digests of all files in a folder. */
 function digestOf(path: string): string | undefined {
   if (!existsSync(path)) return undefined;
   return isFolder(path) ? digestOfContents(contentsOf(path)) : digestOfFile(path);
@@ -145,8 +148,8 @@ const digestOfContents = (contents: Contents): string =>
   actDigest(contents.toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
 
 /**
- * All files below a folder by their names in it, each with its digest. `seen` has the digest of each folder that was
- * walked, and null for those on the way: a link back ends there, and a second way to a folder is one entry.
+ * Lists all files below a folder, each with its relative name and its digest. `seen` has the digest of each visited folder, and null for those still being
+ * visited. So a cycle of links ends, and a folder that is reached again becomes one entry.
  */
 function contentsOf(folder: string, seen = new Map<string, string | null>()): Contents {
   const real = realpathSync(folder);
@@ -164,7 +167,7 @@ function contentsOf(folder: string, seen = new Map<string, string | null>()): Co
   return contents;
 }
 
-/** A text is the same with the line ends of another system; what holds a zero byte near its beginning is no text, as Git sees it. */
+/** A text file has the same digest with CRLF as with LF. As in git, a file with a zero byte near its beginning is binary. */
 function digestOfFile(path: string): string | undefined {
   const hash = createHash('sha256');
   let isText: boolean | undefined;

@@ -1,4 +1,4 @@
-/** The normal form of the test in a campaign. */
+/** Makes the normal form of a campaign's test (`finality sim`), which a policy stores so that the gate notices a changed test. */
 
 import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
@@ -10,7 +10,7 @@ import { kindRecordedAs } from '../kinds/index.ts';
 import { formOfDraft } from './system-form.ts';
 import { formOf } from './test-form.ts';
 
-/** Of a scenario file, all but the faults and limits that the effort of a campaign bounds. */
+/** If `faults` is a scenario file, the scenario is a part of the form. Its faults and limits are left out, since the policy bounds those separately. */
 export function formOfCampaign({ system, plan }: ReadPlan, faults = ''): TestForm | undefined {
   const ofDraft = 'draft' in system ? formOfDraft(system.draft as Draft | FamilyDraft, plan.act) : undefined;
   const form = kindRecordedAs(plan.kind).formOf?.(system) ?? ofDraft;

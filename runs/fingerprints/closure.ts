@@ -1,6 +1,6 @@
 /**
- * What a condition means, as data: its code, and the values that it takes from around it. `n <= MAX` is another condition
- * once `MAX` is another number, wherever that is written or computed.
+ * Turns a function of a user's model, such as a property's condition, into data that can be digested: its code, and the values that its closure captures. So
+ * `n <= MAX` gets another digest when `MAX` changes, wherever `MAX` is defined. Policies store these digests, so the output of `meaningOf` must not change.
  */
 import assert from 'node:assert';
 import util from 'node:util';
@@ -11,22 +11,22 @@ import { internalsOf } from './internals.ts';
 type Scope = Readonly<Record<string, unknown>>;
 
 const TOKEN = /\/\/.*|\/\*[\s\S]*?\*\/|(["'`])(?:\\[\s\S]|(?!\1)[^\\])*\1|\\.|[\w$]+|\S/g;
-/** A name that is no member, with the members that are read of it. */
+/** Matches a variable with the fields that are read from it, such as `limits.max`. */
 const USE = /(?<![\p{ID_Continue}$]|[^.]\.)[\p{ID_Start}$_][\p{ID_Continue}$]*(?:\.[\p{ID_Continue}$]+)*/gu;
 const COMMENT = /^\/[/*]/;
-/** Their code differs between versions of Node.js and of this package, and their meaning does not. */
-const GIVEN = new Set<unknown>([assert, util.isDeepStrictEqual, ...Object.values(assert), ...Object.values(xstate)]);
-/** Of calls. A condition that calls a large library would otherwise lead through all of it. */
+/** These library functions are not read. Their code differs between versions of Node.js and of this package, and their meaning does not. */
+const LIBRARY_FUNCTIONS = new Set<unknown>([assert, util.isDeepStrictEqual, ...Object.values(assert), ...Object.values(xstate)]);
+/** The limit of nested calls. A condition that calls a large library would otherwise lead through all of it. */
 export const MAX_DEPTH = 8;
 
-export const isGiven = (value: unknown): boolean => GIVEN.has(value);
+export const isGiven = (value: unknown): boolean => LIBRARY_FUNCTIONS.has(value);
 export const isMachine = (object: object): boolean => 'root' in object && 'implementations' in object;
 
-/** Without comments, layout, and the kind of quotes. */
+/** Splits code into tokens, so that comments, layout and the kind of quotes make no difference. */
 export const tokensOf = (code: string): readonly string[] =>
   (code.match(TOKEN) ?? []).flatMap((token) => (COMMENT.test(token) ? [] : token.replace(/^'(.*)'$/s, '"$1"')));
 
-/** Innermost first, without the global one. */
+/** Returns the scopes that a function closes over, innermost first and without the global one. */
 function scopesOf(code: unknown): readonly Scope[] {
   const scopes = (internalsOf(code)?.get('[[Scopes]]') ?? []) as ArrayLike<{ readonly object: Scope }>;
   return Array.from(scopes, ({ object }) => object).slice(0, -1);
@@ -37,7 +37,7 @@ export function namesUsedBy(code: unknown): readonly string[] {
   return [...new Set(text.match(USE))];
 }
 
-/** Of `limits.max` only that member counts, and of a module only what is used. */
+/** Returns the captured values that a function uses. For `limits.max`, only that field counts, unless it is a method that uses `this`. */
 export function usedBy(code: unknown): readonly unknown[] {
   const scopes = scopesOf(code);
   return namesUsedBy(code).flatMap((use) => {
@@ -56,7 +56,7 @@ export function usedBy(code: unknown): readonly unknown[] {
 /** JSON that is equal for equal values. A machine is what is tested, and no part of the test. */
 export function meaningOf(value: unknown, seen = new Map<unknown, number>(), depth = 0): unknown {
   if (Object(value) !== value || value instanceof RegExp) return `${typeof value} ${String(value)}`;
-  if (GIVEN.has(value) || depth > MAX_DEPTH) return 'a library';
+  if (LIBRARY_FUNCTIONS.has(value) || depth > MAX_DEPTH) return 'a library';
   if (value instanceof Date) return value.getTime();
   if (seen.has(value)) return seen.get(value);
   seen.set(value, seen.size);

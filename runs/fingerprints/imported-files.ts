@@ -1,4 +1,7 @@
-/** The files that a system or draft imports, found as its loader finds them. */
+/**
+ * Finds the files that a user's system or draft imports or reads, so that a record has their digests too. It scans the text, and resolves names with jiti, the
+ * loader that runs such files.
+ */
 
 import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -9,14 +12,17 @@ import { isOurs } from './own-files.ts';
 import { INSTALLED, isFile, textOf } from './target-files.ts';
 
 const CODE = /\.[cm]?[jt]sx?$/;
-/** A name after `from`, `import` or `require`, or in a call that reads a file. The last group: it is only a beginning. */
+/**
+ * Matches a quoted name after `from`, `import` or `require`, or in a call that reads a file. The last group matches if the name is only the start of a
+ * computed path.
+ */
 const NAMED = /\b(?:from|import|require|readFileSync|readFile|URL)\s*\(?\s*(["'`])((?:(?!\1|\$\{).)+)(\$\{|\1\s*\+)?/g;
-/** A file gets these from this package, whatever is installed beside it. */
-const GIVEN = /^(composite-finality|xstate|node:.*)$/;
+/** The loader supplies these modules itself, whatever is installed beside the file. */
+const SUPPLIED_MODULES = /^(composite-finality|xstate|node:.*)$/;
 
 function importedBy(file: string): readonly string[] {
   return [...textOf(file).matchAll(NAMED)].flatMap(([, , name = '', isComputed]) => {
-    if (GIVEN.test(name)) return [];
+    if (SUPPLIED_MODULES.test(name)) return [];
     const beside = join(dirname(file), name);
     if (isComputed !== undefined) {
       const folder = dirname(`${beside}*`);
@@ -31,7 +37,7 @@ function importedBy(file: string): readonly string[] {
   });
 }
 
-/** With what these import, and so on. Of an installed package only the file that is named counts. */
+/** Returns the files with all that they import, directly or not. The imports of an installed package are not followed. */
 export function withImported(files: readonly string[]): readonly string[] {
   const all = new Set(files.map((file) => resolve(file)));
   const { size } = all;

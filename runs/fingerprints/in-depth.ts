@@ -1,8 +1,7 @@
 /**
- * What `closure.ts` does not read of a condition: methods, getters, private and hidden members, what a function was bound to, and
- * calls at any depth. Policies hold digests of that reading, so it must stay as it is, and this one stands beside it.
- *
- * Only values of the kinds that are named here can be read. Any other makes the condition opaque.
+ * Reads the parts of a condition that `closure.ts` misses: methods, getters, private and non-enumerable fields, bound arguments, and calls at any depth.
+ * Policies store digests of what `closure.ts` reads, so that file cannot be extended, and this one gives a second digest.
+ * A value of a kind that is not handled here makes the condition *opaque*. `system-form.ts` then digests the source files in its place.
  */
 import { types } from 'node:util';
 import { isGiven, isMachine, MAX_DEPTH, namesUsedBy, tokensOf, usedBy } from './closure.ts';
@@ -12,7 +11,7 @@ export type InDepth =
   /** `closure.ts` reads all of it. */
   | { readonly kind: 'plain' }
   | { readonly kind: 'read'; readonly meaning: unknown }
-  /** `functions`: those that were found before the reading stopped. */
+  /** The value cannot be read. `functions` are those that were found before the reading stopped. */
   | { readonly kind: 'opaque'; readonly functions: readonly unknown[] };
 
 const PLAIN_PROTOTYPES = new Set<unknown>([
@@ -74,6 +73,7 @@ class Reading {
     return [contents.map(inner), this.membersOf(object).map(inner), this.inheritedBy(object).map(inner)];
   }
 
+  /** Notes that these parts go beyond what `closure.ts` reads. */
   private beyond(parts: readonly unknown[]): readonly unknown[] {
     if (parts.length > 0) this.isPlain = false;
     return parts;
@@ -91,7 +91,7 @@ class Reading {
     return [tokensOf(text).join(' '), ...usedBy(code), ...this.beyond(privateFieldsIn(internals))];
   }
 
-  /** By their names, without those that every value of its kind has. */
+  /** Returns the names and values of an object's own properties, sorted, without those that every function or array has. */
   private membersOf(object: object): readonly unknown[] {
     const isFunction = typeof object === 'function';
     const isCollection = itemsOf(object).length > 0 || Array.isArray(object);

@@ -1,4 +1,7 @@
-/** What only the inspector shows of a value. Within one thread it answers at once. */
+/**
+ * Uses the V8 inspector to read what JavaScript hides, such as the variables that a closure captures. `closure.ts` and `in-depth.ts` digest those values.
+ * Within one thread, the inspector calls its callbacks synchronously, which these functions rely on.
+ */
 import type * as Inspector from 'node:inspector';
 import { createRequire } from 'node:module';
 import { realProcess } from '../../conformance/io/real-process.ts';
@@ -11,7 +14,7 @@ interface Property {
   readonly value?: Inspector.Runtime.RemoteObject | undefined;
 }
 
-/** Its private fields, and slots such as `[[Scopes]]` and `[[BoundThis]]`, by their names. Undefined without an inspector. */
+/** Returns a value's private fields, and its slots such as `[[Scopes]]` and `[[BoundThis]]`, by name. It returns undefined if Node.js has no inspector. */
 export function internalsOf(value: unknown): ReadonlyMap<string, unknown> | undefined {
   if (!process.features.inspector) return undefined;
   const internals = new Map<string, unknown>();
@@ -52,7 +55,7 @@ function argumentOf(remote: Property['value']): Inspector.Runtime.CallArgument {
   return unserializableValue === undefined ? { value } : { unserializableValue };
 }
 
-/** What the session evaluates finds `handover` at `THERE`. */
+/** Opens an inspector session. `handover` is put on `process` meanwhile, so that evaluated code finds it by the expression `THERE`. */
 function withSession(handover: object, work: (session: Inspector.Session) => void): void {
   const session = new (createRequire(import.meta.url)('node:inspector') as typeof Inspector).Session();
   Reflect.set(realProcess, HANDOVER, handover);

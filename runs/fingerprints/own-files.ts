@@ -1,4 +1,7 @@
-/** Policies, baselines, records and reports are no part of the code that a run has tested, wherever they lie. */
+/**
+ * Recognises the files that this tool writes or reads: policies, baselines, records and reports. They are no part of the tested code, so they are left out of
+ * digests, wherever they lie. A file is recognised by its extension together with its content.
+ */
 import { fstatSync, type Stats } from 'node:fs';
 import { attempt } from '../../conformance/io/launch/tree.ts';
 import { utf8Of } from '../../model/files/encoding.ts';

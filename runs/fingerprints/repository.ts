@@ -1,4 +1,7 @@
-/** Where this process works in its repository: the same text in every clone, so it tells the services of a monorepo apart on any machine. */
+/**
+ * Finds the root of the git repository and the working folder's place in it, and runs git. That place is the same in every clone, so a record uses it to tell
+ * the services of a monorepo apart.
+ */
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
@@ -17,20 +20,20 @@ export function workspaceOfJob(): string | undefined {
   return existsSync(named) ? realpathSync(named) : undefined;
 }
 
-/** Where the folder of a record is counted from. A job may have the files of a repository without its `.git`. */
+/** Returns the folder to which a record's `folder` is relative. A CI job may have the files of a repository without its `.git`. */
 export function checkoutRoot(here = process.cwd()): string {
   const workspace = workspaceOfJob();
   const isInWorkspace = workspace !== undefined && here.startsWith(join(workspace, sep));
   return repositoryRoot(here) ?? (isInWorkspace ? workspace : here);
 }
 
-/** Undefined at the root: a record says where it ran only if that is a folder of its own. */
+/** Returns the working folder's path from the root, or undefined at the root itself. */
 export function folderInRepository(here = process.cwd()): string | undefined {
   const inside = relative(checkoutRoot(here), here);
   return inside === '' ? undefined : inside.split(sep).join('/');
 }
 
-/** It neither refreshes the index nor fetches. */
+/** Runs git so that it neither refreshes the index nor fetches. */
 export function runGit(root: string, args: readonly string[], input = ''): SpawnSyncReturns<string> {
   /** A hook of git gets these, and they would also apply to a submodule. */
   const { GIT_DIR: _folder, GIT_WORK_TREE: _tree, GIT_INDEX_FILE: _index, ...inherited } = process.env;
@@ -44,6 +47,6 @@ export function git(root: string, args: readonly string[], input = ''): string |
   return status === 0 ? stdout : undefined;
 }
 
-/** For a folder: whether a file in it is. */
+/** Whether git tracks the file, or any file in the folder. */
 export const isTracked = (root: string, path: string): boolean =>
   Boolean(git(root, ['--literal-pathspecs', 'ls-files', '--recurse-submodules', '--', path]));

@@ -1,24 +1,29 @@
-/** The scripts that drive a program or read its books are a part of the test, unless the program is started from the same file. */
+/**
+ * Digests the scripts of a test, such as a client or a probe, for its normal form. So the gate notices when such a script is edited. A script is left out if
+ * the program is started from the same file, since it is then code under test.
+ */
 import { dirname, resolve } from 'node:path';
 import { leavesOf } from '../../conformance/io/values.ts';
 import { ITS_SCRIPT, type TestForm } from '../../properties/results/test-form.ts';
 import { INSTALLED, isFile, textOf, wordsOf } from './target-files.ts';
 import { shortDigest } from './test-form.ts';
 
+/** Matches the dotted path of a field that holds a command, such as `services.shop.run`. */
 const COMMAND = /(^|\.)(run|client|probe|sandbox|setup|recover)$/;
+/** Matches those commands that belong to the test. The others start or set up the program. */
 const OF_TEST = /^(client|(effects|given|books|always|ledger)\..+)$|(probe|sandbox)$/;
 /** A command also names data, which a run changes. */
 const SCRIPT = /\.([cm]?[jt]s|py|rb|php|pl|(ba|z)?sh|go|java|kts?|exs|lua|sql|jq|awk|hurl|http)$/;
 
-/** `members`: of the file at `path`, or of the options. */
-export function formOfScripts(members: object, path = '.'): TestForm {
+/** `fields` is the content of the file at `path`, or the options of a test. The result maps each command to the digest of its scripts. */
+export function formOfScripts(fields: object, path = '.'): TestForm {
   const here = resolve(dirname(path));
   const from = (folder: string, word: string) =>
     resolve(
       folder,
       word.replace('{here}', () => here),
     );
-  const values = new Map(leavesOf(members));
+  const values = new Map(leavesOf(fields));
   /** A service may have a `cwd` beside its `run`. */
   const cwdOf = (command: string): string =>
     from(here, String(values.get(command.replace(/\w+$/, 'cwd')) ?? values.get('cwd') ?? '.'));

@@ -1,4 +1,7 @@
-/** The normal form of the test in a system, a protocol or a draft: all but the design, which is what is tested. */
+/**
+ * Makes the normal form of the test in a user's system, protocol or draft: its faults, bounds and properties, but not its machines, which are what is tested.
+ * Policies store these names and digests, so a change here makes the gate refuse users' runs.
+ */
 
 import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
@@ -14,14 +17,14 @@ import { inDepth } from './in-depth.ts';
 import { scriptsOf } from './internals.ts';
 import { formOf, shortDigest } from './test-form.ts';
 
-/** The design with what follows from it, names, and a symmetry that the engine tests. */
+/** These paths are left out: the machines and what follows from them, names, and a symmetry that the engine tests. */
 export const LEFT_OUT = pathsLike('(name|names|charts|pieces|unchecked|spare)', 'roles.*.(machine|durable|symmetric)');
 
 type Invariant = Readonly<Record<'stands' | 'without', readonly string[]>>;
 
 type Entry = readonly [name: string, digest: string];
 
-/** The value's digest and, unless that covers all of it, a second one. `file`: the name of the system or draft. */
+/** Returns the value's digest, and a second one if the first does not cover all of it. `file` is the name of the system or draft. */
 function entriesOf(name: string, value: unknown, file: string): readonly Entry[] {
   const plain: Entry = [name, shortDigest(meaningOf(value))];
   const deep = inDepth(value);
@@ -46,11 +49,11 @@ export function digestsByName<Item>(
   return all.size === 0 ? undefined : Object.fromEntries(all);
 }
 
-/** `readsOthers` only turns a warning off. */
-export const withoutMark = (happening: object): object =>
-  'when' in happening
-    ? Object.fromEntries(Object.entries(happening).filter(([field]) => field !== 'readsOthers'))
-    : happening;
+/** Drops the field `readsOthers` from an event or a fault, since it only turns a warning off. */
+export const withoutMark = (event: object): object =>
+  'when' in event
+    ? Object.fromEntries(Object.entries(event).filter(([field]) => field !== 'readsOthers'))
+    : event;
 
 /** The role of a draft learns the number of children, which is no part of the draft. So its input is digested for this one. */
 const COMPOSITE = { children: 2 };
@@ -76,10 +79,10 @@ function ofRole(
 /** XState's own actions and guards stand for what they were given, since their code differs between its versions. */
 function asWritten(part: unknown): unknown {
   if (Array.isArray(part)) return part.map(asWritten);
-  const members = Object.entries(Object(part));
-  const isBuiltIn = members.some(([name]) => isOfXState(part, name));
+  const fields = Object.entries(Object(part));
+  const isBuiltIn = fields.some(([name]) => isOfXState(part, name));
   if (!isBuiltIn && (Object(part) !== part || !isObjectPrototype(Object.getPrototypeOf(part)))) return part;
-  const own = members.filter(([name]) => !isOfXState(part, name)).map(([name, value]) => [name, asWritten(value)]);
+  const own = fields.filter(([name]) => !isOfXState(part, name)).map(([name, value]) => [name, asWritten(value)]);
   /** Only their names tell `and` from `or`, and a bundler may add digits to those. */
   return [isBuiltIn ? Object(part).name.replace(/\d+$/, '') : '', Object.fromEntries(own)];
 }
@@ -95,7 +98,7 @@ export function formOfDefinition(definition: SystemDefinition, file = '', isLoss
   const { roles, network: { order = 'none', capacity, ...network } = {}, faults = {}, within, properties } = definition;
   const { loses = isLossy, repeats = isLossy, timely = false } = network;
   const extraCapacity = capacity === undefined ? 0 : capacity - usualCapacity(order);
-  const members = {
+  const fields = {
     ...definition,
     parameters: parametersOf(definition),
     roles: Object.fromEntries(Object.entries(roles).map(([name, role]) => [name, ofRole(name, role, file)])),
@@ -109,12 +112,12 @@ export function formOfDefinition(definition: SystemDefinition, file = '', isLoss
       file,
     ),
   };
-  return formOf(members, LEFT_OUT);
+  return formOf(fields, LEFT_OUT);
 }
 
 /**
- * The document is the test of a draft of one's own, whose switches the judges read. Under a draft whose name says all, the document is
- * what is tested, and only its invariants count.
+ * Makes the form for a draft and the document that it runs. With a draft file, the draft is what is tested, so the document and the switches are the test.
+ * With a built-in draft, the document is what is tested, and only its invariants count.
  */
 export function formOfDraft(draft: Draft | FamilyDraft, document?: unknown): TestForm | undefined {
   const { invariants: all, ...rest }: { readonly invariants?: readonly Invariant[] } = Object(document);

@@ -6,7 +6,7 @@ import { isTracked } from './repository.ts';
 
 export interface TargetFiles {
   readonly files: readonly string[];
-  /** Those that are no data. A URL, an image and an installed command have none. */
+  /** The files that are code, and not data. A URL, an image and an installed command have none. */
   readonly program: readonly string[];
 }
 
@@ -104,20 +104,20 @@ export function wordsOf(command: string): readonly string[] {
   );
 }
 
-/** An absolute path without an extension is a program of the machine, unless it lies below the working directory. */
+/** Whether a path is a file of the user's project. An absolute path without an extension is an installed program, unless it lies below the working folder. */
 const isOwn = (word: string): boolean =>
   !INTERPRETER.test(word) && isFile(word) && (/\.\w+$/.test(word) || !isAbsolute(word) || isBelow(relative('', word)));
 
 export const isBelow = (path: string): boolean =>
   path !== '' && !isAbsolute(path) && path !== '..' && !path.startsWith(`..${sep}`);
 
-/** Below the working directory they are named from there, as code scanning wants them. */
+/** Returns the path from the working folder if the file lies below it, as code scanning needs. Any other path stays as it is. */
 export function nameOfFile(path: string): string {
   const inside = relative('', path);
   return isBelow(inside) ? inside : path;
 }
 
-/** Nothing of a binary file, nor of a very large one. */
+/** Returns a file's text, or an empty string if the file is binary or very large. */
 export function textOf(file: string): string {
   const bytes = readBytes(file, MOST_BYTES);
   return bytes.ok && !bytes.value.subarray(0, 8_000).includes(0) ? Buffer.from(bytes.value).toString('utf8') : '';

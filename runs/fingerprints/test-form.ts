@@ -1,9 +1,13 @@
-/** The normal forms of files that describe a test. A member is in the form unless it is named here, so a new one is too. */
+/**
+ * Makes the *normal form* of a file that describes a test: a flat map from dotted paths to numbers, booleans and short digests. For example, `{ serve: { port:
+ * 80 } }` gives `{ 'serve.port': 80 }`. Every field is in the form unless it is left out here. Policies store these forms, so their computation must not
+ * change.
+ */
 import { hash } from 'node:crypto';
 import { isObject } from '../../model/input.ts';
 import { pathsLike, type TestForm } from '../../properties/results/test-form.ts';
 
-/** What a user sends or expects: its names may be secret too, and the order of its lists counts. */
+/** Matches the data that a user sends or expects. It is digested as one value, since even its names may be secret and the order of its lists counts. */
 const DATA = /^.+\..+\.(body|form|with|json|answer|when|where|routes|act|altered)$/;
 const PLAIN_NAME = /^\$?[\w -]{1,128}$/;
 /** A text in these places is short for `{ call: text }`. */
@@ -18,38 +22,38 @@ export function shortDigest(value: unknown): string {
   return hash('sha256', String(text)).slice(0, 12);
 }
 
-/** Layout, the order of members and of a set of words, and a list of one in place of its item make no difference. */
-export function formOf(members: object, leftOut?: RegExp): TestForm {
+/** The form does not depend on layout, on the order of fields or of a list of words, or on whether a single item is in a list. */
+export function formOf(fields: object, leftOut?: RegExp): TestForm {
   function entriesOf(path: string, value: unknown): readonly (readonly [string, TestForm[string]])[] {
     if (value === undefined || leftOut?.test(path)) return [];
-    const whole = (all: unknown) => [[path, shortDigest([path, all])] as const];
-    if (DATA.test(path)) return whole(value);
+    const asOneDigest = (all: unknown) => [[path, shortDigest([path, all])] as const];
+    if (DATA.test(path)) return asOneDigest(value);
     if (typeof value === 'number' || typeof value === 'boolean') return [[path, value]];
     if (typeof value !== 'object' || value === null)
-      return ROUTE.test(path) ? entriesOf(`${path}.call`, value) : whole(value);
+      return ROUTE.test(path) ? entriesOf(`${path}.call`, value) : asOneDigest(value);
     if (Array.isArray(value)) {
       if (/^services\.[^.]+\.has$/.test(path)) return value.map((name) => [`${path}.${name}`, true]);
       if (value.length === 1 && path !== 'given') return entriesOf(path, value[0]);
-      if (!value.some(isObject) && path !== 'given') return whole(path.endsWith('.after') ? value : value.toSorted());
+      if (!value.some(isObject) && path !== 'given') return asOneDigest(path.endsWith('.after') ? value : value.toSorted());
     }
     const inner = Object.entries(value);
     /** An empty section says nothing, but an empty `reply` or `sign` does. */
-    const isWhole = inner.length === 0 ? path.includes('.') : !inner.every(([name]) => PLAIN_NAME.test(name));
-    return isWhole ? whole(value) : inner.flatMap(([name, each]) => entriesOf(`${path}.${name}`, each));
+    const isOneDigest = inner.length === 0 ? path.includes('.') : !inner.every(([name]) => PLAIN_NAME.test(name));
+    return isOneDigest ? asOneDigest(value) : inner.flatMap(([name, each]) => entriesOf(`${path}.${name}`, each));
   }
   return Object.fromEntries(
-    Object.entries(members)
+    Object.entries(fields)
       .flatMap(([name, value]) => entriesOf(name, value))
       .sort(byName),
   );
 }
 
-const REMARKS = ['\\$schema', 'format', 'guessed'];
+const ANNOTATIONS = ['\\$schema', 'format', 'guessed'];
 
-/** By role: remarks, and what the effort of a plan bounds in words of its own. */
+/** The paths that are left out, by role: annotations, and the limits that a policy bounds separately. */
 const LEFT_OUT: Readonly<Record<string, RegExp>> = {
   effects: pathsLike(
-    ...REMARKS,
+    ...ANNOTATIONS,
     '(limits|without|allOrNone|clock)',
     '(effects|actions).*.without',
     '(effects|books).*.atLeastOnce',
@@ -57,8 +61,8 @@ const LEFT_OUT: Readonly<Record<string, RegExp>> = {
     'serve.fresh',
     'services.*.(fresh|ignore)',
   ),
-  hooks: pathsLike(...REMARKS, 'without'),
-  system: pathsLike(...REMARKS, 'parallel', 'limits', 'stores.*.calls'),
+  hooks: pathsLike(...ANNOTATIONS, 'without'),
+  system: pathsLike(...ANNOTATIONS, 'parallel', 'limits', 'stores.*.calls'),
 };
 
 export const formOfFile = (role: string, file: object): TestForm => formOf(file, LEFT_OUT[role]);

@@ -1,10 +1,13 @@
-/** `finality compare --accept`: the departures that an author means. */
+/**
+ * Parses `finality compare --accept LIST`, which names the properties that the author means to break. A claim of the specification cannot be accepted in this
+ * way.
+ */
 import { nearestText } from '../../model/nearest-name.ts';
 import { FURTHER_CLAIMS, type Theorem } from '../../properties/theorems.ts';
 import { DISHONEST_COORDINATOR } from '../../reports/text/claims.ts';
 import { usageError } from '../input-error.ts';
 
-/** `properties`: the ids of all that are compared. */
+/** `properties` has the ids of all compared properties, and `theorems` has the claims. */
 export function acceptedFrom(
   list: string,
   properties: readonly string[],

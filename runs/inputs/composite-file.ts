@@ -1,4 +1,7 @@
-/** How every command reads a composite document: parsed, held to the lint, its act, and the draft under the profile that it claims. */
+/**
+ * Reads a composite's document for any command. It parses and lints the document, makes the `Act` that the engines run, and adapts the draft to the document's
+ * profile (strict or mitigation).
+ */
 
 import type { CompositeDocument } from '../../model/composite/composite-document.ts';
 import { type Draft, REFERENCE } from '../../model/composite/draft.ts';
@@ -15,7 +18,7 @@ import { STRICT_EXAMPLE } from './examples.ts';
 /** Values that the caller of the library gave in place of files. */
 export interface Inline {
   readonly document?: object | undefined;
-  /** Of the draft. */
+  /** The definition of the draft. */
   readonly definition?: object | undefined;
 }
 
@@ -56,12 +59,13 @@ export function compositeFrom(file: string, asked: Draft, options: ReadingOption
   throw new InputError(file, act.problems);
 }
 
-/** The example that every mutation is tried on. What the lint says of it is judged by `finality main`. */
+/** Reads the example on which every mutation is tried. Its lint findings are left to `finality main`. */
 export const strictExample = (): CompositeFile => compositeFrom(STRICT_EXAMPLE, REFERENCE, { despiteLint: true });
 
 /** Rules that find a name which the model does not have. A run leaves out that name, or the invariant that uses it. */
 const ABOUT_NAMES = ['known-generations', 'dependency-graph', 'invariants-stated', 'invariants-of-effects'];
 
+/** Throws a `LintError` for a finding of the level MUST, unless `despiteLint` is set, and prints the warnings about unknown names. */
 export function holdToLint(result: LintResult, draft: Pick<Draft, 'name'>, options: ReadingOptions): void {
   if (options.despiteLint !== true && result.findings.some(({ level }) => level === 'MUST'))
     throw new LintError(result, draft.name);

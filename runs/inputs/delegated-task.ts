@@ -1,4 +1,7 @@
-/** Reads a delegated task, and the draft of the gate that runs it. */
+/**
+ * Reads the document of a delegated task, and builds the system that runs it under a draft of the delegation gate. `value` and `definition` are a document and
+ * a draft that the caller has given in place of files.
+ */
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { readTaskDocument } from '../../model/delegation/task-document.ts';
 import { type Delegation, delegationOf } from '../../sims/systems/delegation/delegation.ts';

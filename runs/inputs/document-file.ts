@@ -1,4 +1,4 @@
-/** A document from a file or standard input, and its kind. `model/files` decodes it. */
+/** Reads a JSON or YAML document from a file or standard input, and finds out which kind of document it is. `model/files` does the decoding and the checks. */
 import { type DocumentKind, formatOf, readDocument } from '../../model/files/document.ts';
 import { LIMITS, type Parsed } from '../../model/input.ts';
 import { readBytes, shownName } from '../files.ts';

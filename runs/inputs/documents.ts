@@ -1,4 +1,7 @@
-/** Reads the inputs that commands share; what cannot be used is an `InputError` with its path. */
+/**
+ * Reads the inputs that several commands share: documents, drafts, scenarios, corpora, and options with numbers. Input that cannot be used causes an
+ * `InputError` that names its path or option. A draft's `written` has the edits of its file, and `open` its added roles and properties.
+ */
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,7 +31,7 @@ import { draftFromFile, draftFromValue, isDraftFile } from './drafts/draft-file.
 import { readCheckingMutation } from './drafts/idle-mutation.ts';
 import { refuseUnfitXState } from './xstate-version.ts';
 
-/** What a reader makes of the bytes of a file, or of `value`, which the caller gave in its place. */
+/** Parses the bytes of a file with `read`. If the caller has given `value` in place of a file, its JSON is parsed. */
 export function readFrom<T>(path: string, read: (bytes: Uint8Array) => Parsed<T>, value?: object): T {
   const bytes = value === undefined ? readBytes(path) : parsed(Buffer.from(JSON.stringify(value)));
   const document = bytes.ok ? read(bytes.value) : bytes;
@@ -41,7 +44,7 @@ export const documentFrom = (path: string, value?: object): CompositeDocument =>
 export const workflowDocumentFrom = (file: string, value?: object): WorkflowDocument =>
   readFrom(file, readWorkflowDocument, value);
 
-/** A file of ours as its schema says it; `absent` where one that is not there is as good as that. */
+/** Reads a policy or a baseline. If `absent` is given, it is returned for a missing file. */
 export function jsonFrom<T>(path: string, schema: z.ZodType<T>, absent?: T): T {
   if (absent !== undefined && !existsSync(path)) return absent;
   return fileFrom(path, {
@@ -60,7 +63,7 @@ export function scheduleFrom(path: string, role: Searchable): SavedSchedule {
 /** The definitions of drafts that were given as values, which are needed again for another profile. */
 const DEFINITIONS = new WeakMap<Draft, object>();
 
-/** By its name, by a file that says it, or by its definition. `keepsCharts`: it is to run on the open engine in any case. */
+/** Reads a draft from its name, its file or its definition. Pass `keepsCharts` if the draft will run on the generic engine in any case. */
 export function draftFrom(name: string, definition?: object, keepsCharts = false): Draft {
   refuseUnfitXState();
   const isFile = isDraftFile(name);
@@ -81,7 +84,7 @@ export function draftFrom(name: string, definition?: object, keepsCharts = false
   return draft.value;
 }
 
-/** For a command that has only the tuned engines. */
+/** Reads a draft for a command that has only the specialised engines, and refuses one that needs the generic engine. */
 export function tunedDraftFrom(name: string): Draft {
   const draft = draftFrom(name);
   if (draft.written?.isOpen === true) {
@@ -93,7 +96,7 @@ export function tunedDraftFrom(name: string): Draft {
   return draft;
 }
 
-/** The draft for an act under a profile; says so where the command line did not name one. */
+/** Returns the draft with the profile of a document, and prints a note if that changes its name. */
 export function draftUnder(draft: Draft, profile: Draft['switches']['profile']): Draft {
   /** The machines of a file are made anew for the profile. */
   if (draft.written !== undefined && draft.switches.profile !== profile && draft.switches.profile === 'strict')
@@ -153,10 +156,10 @@ export function shardFrom(text: string): ShardPosition {
   return orThrow('--shard', part, EXIT.usage);
 }
 
-/** Every failure file of a folder, in the order of their names. A file of another kind of system cannot be played. */
+/** Reads every failure file of a folder, in the order of their names. A failure of another kind of model is refused. */
 export function corpusFrom(folder: string, system: System): readonly CorpusSchedule[] {
   const { failureFile } = system;
-  /** A file that a failure names is never run: its schedule is read for what is simulated. */
+  /** A draft file that a failure names is never run. The schedule is read for the system that is being simulated. */
   const read = (value: unknown): Parsed<ReadFailure | undefined> =>
     Object(value).format === SAVED_PATH_FORMAT.format
       ? parsed(undefined)
@@ -178,7 +181,7 @@ export function corpusFrom(folder: string, system: System): readonly CorpusSched
   });
 }
 
-/** A corpus begins empty; one that is not there is a mistake somewhere. */
+/** Lists the documents of a corpus. An empty folder gets only a note, and a missing one is an error. */
 export function filesOf(folder: string): readonly string[] {
   try {
     const names = readdirSync(folder).filter(isDocumentName);

@@ -1,4 +1,7 @@
-/** The act and the bounds of an exploration, from its options. */
+/**
+ * Turns the options of `finality verify` and `explore` into the model checker's input: the composite that is run (`Act`), and the bounds, which say how often
+ * each fault may happen.
+ */
 import type { Draft } from '../../model/composite/draft.ts';
 import { type Act, resized } from '../../sims/composite/act.ts';
 import { allowedFrom } from '../../sims/systems/composite/model-checked/allow-option.ts';
@@ -28,6 +31,7 @@ export function exploredAct(
 
 export function boundsFrom(options: ExplorationOptions, draft: Draft): CompositeBounds {
   const composites = integerFrom('--composites', options.composites, 1, 2) === 2 ? 2 : 1;
+  // A dishonest (`rogue`) coordinator may lie twice by default.
   const rogueActs = draft.rules.coordinator === 'rogue' ? 2 : 0;
   const logAccess = choiceFrom('--log-access', options.logAccess, ['atomic', 'split']);
   const bounds = { ...FAULT_FREE, logAccess, composites, rogueActs, ...boundsNamed(options.allow) } as const;

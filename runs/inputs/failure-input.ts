@@ -1,4 +1,4 @@
-/** A failure by its id, looked up where failures are kept, or by the path of its file. */
+/** Reads a saved failure that the user names by the path of its file, or by its id. An id is looked up in `.finality/failures`. */
 import { existsSync } from 'node:fs';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { isJsonObject, type JsonValue } from '../../model/json/canonical-json.ts';
@@ -7,7 +7,7 @@ import { FAILURE_FILE, kindOf, readDocumentFile } from './document-file.ts';
 
 export const isFailureId = (name: string): boolean => !/[/\\]|\.json$/.test(name) && existsSync(failurePath(name));
 
-/** Whether a file that may also be a document is a failure. */
+/** Whether an argument that may also be a document names a saved failure. */
 export const isFailure = (name: string): boolean =>
   isFailureId(name) || FAILURE_FILE.kind.test(kindOf(name, FAILURE_FILE.maxBytes) ?? '');
 

@@ -1,4 +1,7 @@
-/** Reads the failure file of a search or of `finality explore`, with the draft that it is to be judged under. */
+/**
+ * Reads a *walk*: a path of steps that the model checker or `finality explore` has saved as a failure. It also builds the system on which the path is replayed
+ * (`Walkable`). The file does not state its kind of model, so that is told from the fields of its `setting`.
+ */
 
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';

@@ -1,7 +1,7 @@
-/** A trace, a journal or a party's log may come from production, and have secrets in any field. */
+/** Hides secrets in what is read from a trace, a journal or a party's log. Such a file may come from production, and have secrets in any field. */
 import { InputError } from '../input-error.ts';
 
-/** Hides them in what `read` makes of such a file, and in the error that refuses it. */
+/** Applies `conceal` to the result of `read`, and to the `InputError` that it may throw. */
 export async function withoutSecrets<Result>(
   conceal: <Value>(value: Value) => Value,
   read: () => Promise<Result>,

@@ -1,6 +1,6 @@
 /**
- * `--set nodes=4`. A setting becomes part of the system's name, as in `ring.ts+nodes=4`, and that is how records, saved failures and
- * queued campaigns keep it.
+ * Handles `--set nodes=4`, which sets a parameter of a user's system. A setting becomes part of the system's name, as in `ring.ts+nodes=4`, and that is how
+ * records, saved failures and queued campaigns store it.
  */
 import { type Parsed, parsed } from '../../model/input.ts';
 import { installStandIns } from '../../model/machine/ambient.ts';
@@ -21,6 +21,7 @@ export interface SettingOptions {
   readonly set?: ParameterValues | readonly string[];
 }
 
+/** Whether a suffix of a name sets a parameter. The only other kind is `omit=PIECE`, which makes a mutant. */
 export const isSetting = (suffix: string): boolean => !suffix.startsWith(OMIT);
 
 const isList = (set: NonNullable<SettingOptions['set']>): set is readonly string[] => Array.isArray(set);

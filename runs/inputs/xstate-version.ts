@@ -1,4 +1,7 @@
-/** The package takes any XState 5 from 5.33.3 on, so that a project has one copy of it. */
+/**
+ * Refuses an installed XState that lacks the internals which our engines read. The package accepts any XState 5 from 5.33.3 on, so that a project has only one
+ * copy, and a later version may have removed them.
+ */
 import { createRequire } from 'node:module';
 import { lackingInternals } from '../../model/machine/xstate-internals.ts';
 import { badInput } from '../input-error.ts';

@@ -1,4 +1,8 @@
-/** The searches of a composite. */
+/**
+ * Plans `verify`, `prove` and `replay` for a composite: it reads the draft and the options, and chooses the engine. A draft with added roles (`isOpen`) runs
+ * only on the generic engine. A draft with added properties (`open`) runs on both. `test` is the normal form that a policy stores, and `focus` names the
+ * unusual faults that a change handles.
+ */
 
 import { baselineDraftOf } from '../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../model/composite/draft.ts';
@@ -84,7 +88,7 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
 });
 
 /** The draft that this one changes, and the unusual faults that the change handles. Undefined if no transition differs. */
-function changeOfStart(draft: Draft): { readonly baseline: Draft; readonly focus: readonly string[] } | undefined {
+function changeFromBaseline(draft: Draft): { readonly baseline: Draft; readonly focus: readonly string[] } | undefined {
   const baseline = baselineDraftOf(draft);
   if (baseline === undefined) return undefined;
   const change = compositeChange([baseline, draft]);
@@ -106,9 +110,9 @@ async function compositeSearch(
   /** Roles multiply the states, and the example has three children. */
   const sized = isOpen && options.file === STRICT_EXAMPLE ? { children: 2, ...options } : options;
   const { act, draft } = exploredAct(options.file, asked, sized);
-  const ofStart = hasChosenFaults ? undefined : changeOfStart(asked);
+  const ofBaseline = hasChosenFaults ? undefined : changeFromBaseline(asked);
   // A draft with roles gets no proofs here, so the search itself gets the faults of the change.
-  const bounds = withFaults(boundsFrom(options, draft), isOpen ? (ofStart?.focus ?? []) : []);
+  const bounds = withFaults(boundsFrom(options, draft), isOpen ? (ofBaseline?.focus ?? []) : []);
   const settings = {
     order: ORDERS[choiceFrom('--order', options.order, ['steps', 'registry', 'depth'])],
     symmetry: options.symmetry,
@@ -126,13 +130,13 @@ async function compositeSearch(
   const unchecked = draft.written?.unchecked;
   const model = modelWords(options.file, act);
   const file = FILE_DETAILS.get(draft) ?? FILE_DETAILS.get(asked);
-  const baselineOf = ({ baseline }: NonNullable<typeof ofStart>) =>
+  const baselineOf = ({ baseline }: NonNullable<typeof ofBaseline>) =>
     withoutNotices(() => draftUnder(baseline, draft.switches.profile));
   const isSearchedAlone = options.proofs === false;
   const change: CompositeChange = {
     ...changeOf(draft, options, hasChosenFaults || isSearchedAlone),
     missingFaultsOf: missingFaultsIn(draft, [bounds]),
-    beyondBounds: ofStart === undefined || isSearchedAlone ? undefined : { ...ofStart, baseline: baselineOf(ofStart) },
+    beyondBounds: ofBaseline === undefined || isSearchedAlone ? undefined : { ...ofBaseline, baseline: baselineOf(ofBaseline) },
   };
   const specialised = (control: Control) =>
     verificationOfComposite(draft, { act, bounds, options: settings }, control, change);
@@ -194,7 +198,7 @@ async function compositeProof(
   };
   const faults = allow === undefined ? defaultFaults(draft, logAccess) : allowed(allow);
   const generic = draft.written?.isOpen === true ? await loadGeneric() : undefined;
-  const focus = allow === undefined ? changeOfStart(read)?.focus : [];
+  const focus = allow === undefined ? changeFromBaseline(read)?.focus : [];
   function tables(): TablesFile {
     const tabled = generic?.draftForProof(draft) ?? draft;
     if (tabled instanceof MachineRefused) throw usageError(`--tables: ${tabled.message}`, 'Leave the option out.');

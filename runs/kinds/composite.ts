@@ -1,4 +1,7 @@
-/** A composite act under a draft of the Internet-Draft. */
+/**
+ * Tells the commands how to read, lint and simulate a composite. This kind accepts every input, so it comes last in `index.ts`. A draft that adds roles or
+ * properties (`open`) runs on the generic engine, and records call it an `open composite`.
+ */
 
 import { LINT_RULES, lint } from '../../properties/lint/index.ts';
 import type { System } from '../../sims/system.ts';

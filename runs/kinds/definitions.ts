@@ -1,4 +1,4 @@
-/** What reads the definitions of each kind of model. The process that runs a draft file loads only this list. */
+/** Lists what compiles the definitions of each kind of model. The process that runs a draft file loads only this list, so keep its imports small. */
 
 import { compositeModel } from '../../extras/own-models/drafts-with-roles/model.ts';
 import { protocolAnswer } from '../../extras/own-models/protocol/model/closing.ts';
@@ -11,7 +11,7 @@ import type { ModelNote } from '../../model/model-note.ts';
 import { FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 
-/** The drafts whose machines are built for a document. */
+/** A *family* is a built-in model whose machines are built for each document: the delegation gate, and sagas. */
 export const FAMILIES = Object.values({
   gate: GATE_FAMILY,
   saga: SAGA_FAMILY,
@@ -22,7 +22,7 @@ export const familyOf = (name: unknown): Family | undefined =>
   FAMILIES.find(({ prefix }) => typeof name === 'string' && name.startsWith(prefix));
 
 interface Readers {
-  /** Closes what `defineProtocol` returns. `more`: what follows the name of the file. */
+  /** Compiles what `defineProtocol` returns to tables. `more` has the suffixes after the file's name. */
   protocol?(
     definition: unknown,
     more: readonly string[],

@@ -1,4 +1,7 @@
-/** A task that one organization delegates to another, under a draft of the delegation gate. */
+/**
+ * Tells the commands how to read and simulate a delegated task, which one organization hands to another under a draft of the delegation gate. `drafts` has the
+ * example tasks on which mutations run. `kind.ts` explains each field.
+ */
 
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { ANY_TASK } from '../../model/delegation/machines.ts';

@@ -22,7 +22,7 @@ import { familyOf } from './definitions.ts';
 
 /** How the model checker searches a kind of act in a comparison. */
 export interface KindSearch {
-  /** The member of a setting that has the act. */
+  /** The name of the field in which a setting has the transaction. */
   readonly member: string;
   readonly safety: readonly Property[];
   readonly liveness: readonly Property[];
@@ -47,7 +47,7 @@ export const ENGINES: Readonly<Partial<Record<SystemKind['name'], Engine>>> = {
 
 const KINDS = Object.values(ENGINES).map(({ kind }) => kind as SystemKind);
 
-/** The system of a draft as a thread was sent it. */
+/** Returns the system of a draft that was sent to a worker thread, as a name or as tables. */
 export function systemOf(draft: SentDraft): System {
   const kept = systemInThread(draft);
   if (kept !== undefined) return kept;
@@ -73,7 +73,7 @@ export function readAnyFailure(value: unknown, named: Named = systemNamed): Pars
   return kind.ok ? readFailure(value, kind.value, (draft) => named(draft, kind.value.name)) : kind;
 }
 
-/** The same of the plan of a campaign. */
+/** Reads the stored plan of a campaign, whatever its kind of model. */
 export function readAnyPlan(value: unknown, named: Named = systemNamed): Parsed<ReadPlan> {
   const name = typeof value === 'object' && value !== null && 'kind' in value ? value.kind : undefined;
   const kind = KINDS.find((each) => each.name === name);

@@ -1,4 +1,4 @@
-/** What the commands know of a kind of model. */
+/** Defines `ModelKind`, the record through which every command handles a kind of model, such as a composite or a saga. `index.ts` lists the records. */
 
 import type { Draft } from '../../model/composite/draft.ts';
 import type { LintFinding } from '../../properties/lint/finding.ts';
@@ -63,13 +63,13 @@ export interface Lint {
 }
 
 export interface ModelKind {
-  /** As in "--draft would do nothing for …". */
+  /** The kind's name in messages, as in "--draft would do nothing for …". */
   readonly called: string;
   /** The names by which plans and records know its systems. */
   readonly recordedAs: readonly SystemKind['name'][];
   /** Whether a command's FILE and `--draft` ask for this kind. */
   accepts(file: string, draft: string): boolean;
-  /** The options of `sim` that it refuses. */
+  /** The options of `sim` that would do nothing for this kind, and are refused. */
   readonly idleInSimulation: readonly string[];
   simulation(file: string, options: SimulationOptions): SimulationInput;
   /** Says what the runs of a campaign could not have found. */
@@ -77,7 +77,7 @@ export interface ModelKind {
   /** What reading the file of the system's draft has found. The default is what `FILE_DETAILS` has of that draft. */
   fileOf?(system: System): FileWarnings | undefined;
   recordedSystem(recorded: Recorded): System;
-  /** What a policy holds later runs to. The default is the form of the system's draft. */
+  /** Returns the normal form of the test, which a policy stores. The default is the form of the system's draft. */
   formOf?(system: System): TestForm | undefined;
   readonly lint?: Lint;
   /** For a kind whose drafts are a family. */

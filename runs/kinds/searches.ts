@@ -1,4 +1,7 @@
-/** What the commands that search know of a kind of model. The engines behind this are loaded only by those commands. */
+/**
+ * Defines what `verify`, `prove`, `compare`, `replay` and `explore` need of a kind of model. Only those commands load the engines behind these interfaces. A
+ * *walk* is a path that the model checker has saved, and `Slices` is a generator that yields its progress.
+ */
 
 import type * as z from 'zod';
 import type { Draft } from '../../model/composite/draft.ts';
@@ -36,6 +39,7 @@ import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts
 export interface Search {
   /** What the record says was asked. */
   readonly plan: PlanOf<'verification'>;
+  /** The normal form of the test, which a policy stores. */
   readonly test?: TestForm | undefined;
   /** What is explored, in words. */
   readonly model?: string;
@@ -43,7 +47,7 @@ export interface Search {
   /** What the reader of the file has found: the mistakes that keep a handler from being checked. */
   readonly unchecked?: readonly string[] | undefined;
   readonly file?: FileWarnings | undefined;
-  /** Makes of what the search has found what is reported and saved. */
+  /** Adjusts the result of the search before it is reported and saved. */
   readonly reported?: (verified: Verified) => Verified;
 }
 
@@ -63,7 +67,7 @@ export interface AskedProof {
   readonly around?: (prove: (provable: Provable) => Promise<Proved>) => Promise<Proved>;
 }
 
-/** What a saved schedule of a search is played on: the specialised model checker, or a system of another engine. */
+/** What a saved path is replayed on: the specialised model checker (`explorable`), or a system of the generic engine (`open`). */
 export type Walkable =
   | { readonly explorable: Explorable }
   | { readonly open: System; replayed(): { readonly result: ReplayResult; readonly trace: readonly Observation[] } };

@@ -1,4 +1,7 @@
-/** The searches of a delegated task. */
+/**
+ * Plans `verify`, `prove`, `compare` and `replay` for a delegated task (see `searches.ts` for the fields). Without a document, a proof and a comparison use
+ * one example task of each kind.
+ */
 
 import { type DelegationDraft, GATE_FAMILY } from '../../model/delegation/draft.ts';
 import { DELEGATION_PROPERTIES } from '../../properties/registry.ts';

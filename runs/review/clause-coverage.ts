@@ -1,4 +1,4 @@
-/** What checks a clause: properties, lint rules and vectors that name it, and properties that assume it. */
+/** Finds what checks a clause of the specification: the properties, lint rules and test vectors that cite it, and the properties that assume it. */
 
 import type { ClauseId } from '../../model/registry/clauses.ts';
 import {

@@ -1,4 +1,7 @@
-/** Evidence that a breach of a clause is noticed: known breaches, and what noticed each of them. */
+/**
+ * Collects the evidence that a violation of a clause would be noticed, for `finality explain` and the generated docs. A `Witness` is one known way to violate
+ * the clause (`breach`), such as a mutation or a faulty sink, with the checks that catch it.
+ */
 import { DELEGATION_MUTATIONS } from '../../model/delegation/mutations.ts';
 import type { ClauseId } from '../../model/registry/clauses.ts';
 import { ACCEPTED_DIFFERENCES, clause, EXPECTED_VERDICTS, mutationRow } from '../../model/registry/index.ts';
@@ -8,25 +11,25 @@ import { documentOf } from './clause-coverage.ts';
 
 export interface Witness {
   readonly breach: KnownViolation;
-  /** Properties, vector checks, lint rules or cases. Each of them notices the breach. */
+  /** The properties, vector checks, lint rules or cases that catch the violation. */
   readonly by: readonly [string, ...string[]];
 }
 
 /**
- * Whether the clause obliges a party, in one of the two drafts. Something must then notice if it is not kept, or there
- * must be a reason. The source of sagas is an article, without levels of its own.
+ * Whether the clause is a MUST in one of the two Internet-Drafts. Some check must then catch its violation, or there must be a recorded reason why none does.
+ * The source of sagas is an article, which has no such levels.
  */
 export const needsWitness = (id: ClauseId): boolean =>
   documentOf(id) !== 'SAGA' && /^MUST/.test(clause(id)?.level ?? '');
 
-/** The clearest breach comes first. */
+/** Returns the known violations of a clause, the clearest first. */
 export function witnessesOf(id: ClauseId): readonly Witness[] {
   const known = (KNOWN_VIOLATIONS[id] ?? []).map((breach): Witness => ({ breach, by: [breach.by] }));
   const ids = known.flatMap(({ breach }) => (breach.kind === 'mutation' ? [breach.id] : []));
   return [...known, ...mutationsOf(id).filter(({ breach }) => !ids.includes(breach.id))];
 }
 
-/** Why nothing notices that the clause is not kept; undefined if something does. */
+/** Returns why no check catches a violation of the clause, or undefined if one does. */
 export function whyUnnoticed(id: ClauseId): string | undefined {
   return witnessesOf(id).length > 0 ? undefined : CLAUSES_WITHOUT_CHECK[id]?.why;
 }
@@ -52,7 +55,7 @@ const isAccepted = (mutation: string, by: string): boolean =>
 
 const isRegistryRow = (id: string): id is `M-${string}` => id.startsWith('M-');
 
-/** The breach in a few words, in the notation of the commands. */
+/** Names the violation in a few words, in the notation of the commands. */
 export function breachName(breach: KnownViolation): string {
   switch (breach.kind) {
     case 'mutation':
@@ -70,7 +73,7 @@ export function breachName(breach: KnownViolation): string {
   }
 }
 
-/** The command that shows that the breach is noticed. */
+/** Returns the command or test that shows the violation being caught. */
 export function runBreach(breach: KnownViolation): string {
   switch (breach.kind) {
     case 'mutation':

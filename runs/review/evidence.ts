@@ -1,4 +1,7 @@
-/** Runs the commands of the review. A command and its run are made from the same options, so they cannot drift apart. */
+/**
+ * Runs the searches that back each issue of our review of the Internet-Draft (`issues.ts`): one that shows the violation, and one of the repaired draft. The
+ * printed command and the search are made from the same options, so they cannot drift apart.
+ */
 import type { ReviewEvidence } from '../../properties/results/findings.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import { packaged, STRICT_EXAMPLE } from '../inputs/examples.ts';

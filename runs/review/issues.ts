@@ -1,15 +1,19 @@
-/** The issues of the review that a run shows: our judgement of the text, and the search that is its evidence. */
+/**
+ * The text of our review of the Internet-Draft, which `finality findings` prints. Each issue has the search that shows it, and a repair that is searched too.
+ * docs/generated/findings.md is made from this list, and its issues are numbered in this order.
+ */
 import type { ReviewIssue } from '../../properties/results/findings.ts';
 import type { Search } from './evidence.ts';
 
 export interface Issue extends Omit<ReviewIssue, 'evidence' | 'bound'> {
   readonly search: Search;
+  /** A second search, on a timed model, that checks a bound which the proposal states. */
   readonly timed?: Search;
 }
 
 const paragraphs = (...texts: readonly string[]): string => texts.join('\n\n');
 
-/** The main job shows this one too. */
+/** The search for the first issue. `finality main` shows it too. */
 export const LOST_ABORT: Search = {
   property: 'T1',
   options: { draft: 'reference+M-20', allow: 'none' },

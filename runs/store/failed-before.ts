@@ -1,4 +1,4 @@
-/** What `--only-failed` repeats: the cases that did not hold in the last run against the same target that has ended. */
+/** Finds the cases that `--only-failed` repeats: the required ones that did not pass in the last finished run against the same target. */
 
 import type { Role } from '../../conformance/harness/role.ts';
 import { isObject } from '../../conformance/io/values.ts';

@@ -1,4 +1,7 @@
-/** A service of a monorepo may keep a baseline in its folder, for a gate of its own that is still to come. */
+/**
+ * Returns the baselines that lie in a folder. A service of a monorepo may keep its own baseline there, and `gating.ts` asks whether that would accept a
+ * failure. Files are recognised by their content, and any that is no valid baseline is skipped.
+ */
 import { join } from 'node:path';
 import { attempt } from '../../conformance/io/launch/tree.ts';
 import { type Baseline, baselineSchema } from '../../reports/index.ts';

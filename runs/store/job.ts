@@ -1,6 +1,6 @@
 /**
- * The job of a CI system that this process belongs to. `FINALITY_JOB` says it where the system does not, and where several jobs belong
- * together: one that tests, and one that gates.
+ * Identifies the CI job of this process from the environment, and says whether a gate follows. `FINALITY_JOB` overrides the detection. Users set it for an
+ * unknown CI system, or to join a job that tests with a job that gates.
  */
 import { existsSync } from 'node:fs';
 import type { Job } from '../../reports/index.ts';

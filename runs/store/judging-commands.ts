@@ -1,6 +1,7 @@
-/** The commands that judge something, each with the kind of run that it makes; null: that of the parts that it adds up. */
+/** Says which command lines judge something. `bin/program.ts` writes a placeholder record for those as soon as they start. */
 import type { RunHeader } from '../../reports/index.ts';
 
+/** The kind of record that each such command makes. It is null for a merge, whose kind is that of its shards. */
 export const JUDGING_COMMANDS: Readonly<Record<string, RunHeader['kind'] | null>> = {
   sim: 'campaign',
   verify: 'verification',
@@ -18,7 +19,7 @@ export const JUDGING_COMMANDS: Readonly<Record<string, RunHeader['kind'] | null>
   main: 'main',
 };
 
-/** Of a command line: `sim`, `campaign collect`, `mutate --simulate`. */
+/** Returns the command's name from the words of a command line, such as `sim`, `campaign collect` or `mutate --simulate`. */
 export function commandOf(words: readonly string[]): string {
   const [first = '', second = ''] = words;
   if (first === 'campaign' || first === 'runs') return `${first} ${second}`;

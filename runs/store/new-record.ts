@@ -1,8 +1,8 @@
-/** A new file for the record of a run. Two runs never share one, also if the same command starts twice at once. */
+/** Creates a new file for the record of a run. Two runs never share a file, even if the same command starts twice at once. */
 import { join } from 'node:path';
 import { actDigest } from '../../model/composite/digest.ts';
 import type { RunHeader } from '../../reports/index.ts';
-/** Not by way of its index, which loads every report. */
+/** The format is imported directly, since the index of `reports/run` would load every report. */
 import { planKeyOf } from '../../reports/run/lines.ts';
 import { beginFile, makeFolder } from '../files.ts';
 import { EVENTS, RUNS, RUNS_ELSEWHERE, RUNS_OF_THIS_USER } from './run-folders.ts';
@@ -12,22 +12,22 @@ export interface NewRecord {
   readonly descriptor: number;
 }
 
-/** Named after what was asked. The parts of a whole are called like it, with a number. */
+/** Returns a record's name, which is its kind and a digest of its plan. A shard's name also has its position, as in `.1-of-4`. */
 export function nameOf(header: RunHeader): string {
   const { kind, shard } = header;
   const digest = actDigest(JSON.parse(planKeyOf(header))).slice('sha256:'.length, 'sha256:'.length + 10);
   return `${kind}-${digest}${shard === null ? '' : `.${shard.index}-of-${shard.of}`}`;
 }
 
-/** A job in a container often runs as another user than the one before it. The gate looks into all of these. */
-const OTHERS = [RUNS_OF_THIS_USER, RUNS_ELSEWHERE];
+/** The fallback folders. A job in a container often runs as another user than the job before it. The gate looks into all of them. */
+const FALLBACK_FOLDERS = [RUNS_OF_THIS_USER, RUNS_ELSEWHERE];
 
-/** `name.events.ndjson`, then `name.2.events.ndjson` and so on, which begins with `text`. Throws if none of the folders can be written. */
+/** Creates `name.events.ndjson`, or else `name.2.events.ndjson` and so on, and writes `text` into it. It throws if no folder can be written. */
 export function newRecord(
   name: string,
   text: string | Uint8Array,
   folder = RUNS,
-  [next, ...others]: readonly string[] = OTHERS,
+  [next, ...others]: readonly string[] = FALLBACK_FOLDERS,
 ): NewRecord {
   try {
     return newRecordIn(folder, name, text);

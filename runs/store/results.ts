@@ -1,4 +1,7 @@
-/** What commands do with their results at the edge: save failures, write reports, draw a seed. */
+/**
+ * Writes the files that commands leave behind, such as failures, traces, reports and starters, and refuses paths that would overwrite something else. It also
+ * draws the seed for `--seed random`.
+ */
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
@@ -8,10 +11,10 @@ import { badInput, orThrow, problemsText, usageError } from '../input-error.ts';
 import { notice } from '../notices.ts';
 import { foreignOutput, type Outputs } from './outputs.ts';
 
-/** Distinct schedules are counted exactly, in a table of 16 bytes a run or more; this many keep it below 1 GiB. */
+/** The limit of `--runs`. Counting distinct schedules takes at least 16 bytes for each run, and this many stay below 1 GiB. */
 export const MOST_RUNS = 20_000_000;
 
-/** `--seed random` draws one; it is printed with every result, so nothing is lost. */
+/** Draws a seed if the text is `random`. Every result prints its seed, so the run can be repeated. */
 export function freshSeed(text: string): string {
   return text === 'random' ? randomBytes(6).toString('hex') : text;
 }
@@ -19,7 +22,7 @@ export function freshSeed(text: string): string {
 /** The paths whose latest write has failed. */
 const unwritten = new Set<string>();
 
-/** Says why not, and leaves the verdict alone: what was found does not depend on where it can be kept. */
+/** Writes a file, and returns whether that has worked. A failure only prints a notice, since it must not change the verdict. */
 export function written(path: string, text: string): boolean {
   const result = writeWhole(path, text);
   if (result.ok) unwritten.delete(path);
@@ -45,12 +48,12 @@ export function saveFailures(found: readonly { readonly failure: { readonly id: 
   for (const { failure } of found) written(failurePath(failure.id), `${JSON.stringify(failure, null, 1)}\n`);
 }
 
-/** Schedules that an exploration found, as traces beside the failure files. */
+/** Saves the counterexamples of a search as traces, beside the failure files. */
 export function saveTraces(traces: readonly FoundTrace[]): void {
   for (const { id, lines } of traces) written(tracePath(id), `${lines.join('\n')}\n`);
 }
 
-/** A generated schedule that a target failed in, as `finality test --schedule` runs it. */
+/** Saves a generated schedule in which a target has failed, for `finality test --schedule`. */
 export function saveSchedule(id: string, schedule: object): void {
   written(failurePath(id), `${JSON.stringify(schedule, null, 1)}\n`);
 }

@@ -1,6 +1,6 @@
 /**
- * Where the records of runs lie, and which are there. Nothing here reads one: a command needs this before anything else is loaded, so that
- * it leaves a trace even if it is killed at once.
+ * Says where the records of runs lie, and lists them. Keep the imports small: a command loads this file before anything else, so that it leaves a placeholder
+ * even if it is killed at once. A record's *envelope* is a file beside it, with the times and the host of the run.
  */
 import { hash } from 'node:crypto';
 import { rmSync, statSync } from 'node:fs';
@@ -24,7 +24,7 @@ const storesIn = (folder: string): readonly string[] =>
     .filter((name) => FOLDER.test(name))
     .map((name) => join(folder, name));
 
-/** The latest last. */
+/** Returns the paths of all records in the store and its fallback folders, the latest last. */
 export function runsKept(): readonly string[] {
   const here = storesIn('.');
   const elsewhere = namesIn(tmpdir()).filter((name) => name.startsWith(ELSEWHERE));
@@ -50,7 +50,7 @@ export function remove(path: string): void {
   rmSync(envelopePath(path), { force: true });
 }
 
-/** As a person names it. */
+/** Returns the name by which a user refers to a record. */
 export function runName(path: string): string {
   return basename(path, EVENTS);
 }

@@ -8,7 +8,10 @@ import { isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-f
 import { VERSION } from '../version.ts';
 import { currentJob } from './job.ts';
 
-/** `files`: all that the command names and that can change, also folders; findings point to the first file. */
+/**
+ * `files` are all files and folders that the command names and that can change. Reports point to the first file (`artifact`). `build` says whether those files
+ * identify what was tested.
+ */
 export function headerOf<Kind extends PlanKind, Plan extends object | null>(
   kind: Kind,
   files: readonly string[],
@@ -32,7 +35,7 @@ export function headerOf<Kind extends PlanKind, Plan extends object | null>(
   return { kind, release: VERSION, job: currentJob(), folder, artifact, files: digests, build, plan, shard };
 }
 
-/** `program`: those of the `files` that stand for the tested program. `otherwise`: its build if there is none. */
+/** Makes the header for a test of a real program. `program` has those files that are the program. If there is none, the build is `otherwise`. */
 export function headerOfTest<Plan extends object>(
   { files, program }: TargetFiles,
   plan: Classified<'conformance', Plan>,

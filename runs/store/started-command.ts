@@ -10,7 +10,7 @@
  */
 import { closeSync } from 'node:fs';
 import type { Named, RunHeader, RunRecord } from '../../reports/index.ts';
-/** Not by way of its index, which loads every report. */
+/** The format is imported directly, since the index of `reports/run` would load every report. */
 import { runLines } from '../../reports/run/lines.ts';
 import { EXIT } from '../exit.ts';
 import { writeWhole } from '../files.ts';

@@ -1,4 +1,7 @@
-/** Deals jobs out to threads so that few of them have to fill the tables of each draft. */
+/**
+ * Distributes jobs among worker threads. A thread computes the transition tables of each draft that it is given, which is slow. So the jobs of one draft go to
+ * the same threads where possible.
+ */
 import type { Job, JobResults, JobRunner } from './jobs.ts';
 
 interface Thread {
@@ -22,8 +25,8 @@ const draftOf = (job: Job): string | undefined => {
 };
 
 /**
- * A free thread takes the oldest job of a draft that it knows, else of one that no thread knows, else any. So no thread is
- * idle while a job waits. Each runner is given one job at a time.
+ * A free thread takes the oldest job of a draft that it knows, or else of a draft that no thread knows, or else any job. So no thread is idle while a job
+ * waits. Each runner gets one job at a time.
  */
 export class Dispatcher implements JobRunner {
   private readonly threads: readonly Thread[];
@@ -62,9 +65,9 @@ export class Dispatcher implements JobRunner {
 
   private takeFor({ drafts }: Thread): Waiting | undefined {
     const { waiting, given } = this;
-    const own = waiting.findIndex(({ draft }) => draft === undefined || drafts.has(draft));
-    const place = own >= 0 ? own : waiting.findIndex(({ draft }) => draft !== undefined && !given.has(draft));
-    const [next] = waiting.splice(Math.max(0, place), 1);
+    const ofKnownDraft = waiting.findIndex(({ draft }) => draft === undefined || drafts.has(draft));
+    const index = ofKnownDraft >= 0 ? ofKnownDraft : waiting.findIndex(({ draft }) => draft !== undefined && !given.has(draft));
+    const [next] = waiting.splice(Math.max(0, index), 1);
     if (next?.draft !== undefined) for (const known of [drafts, given]) known.add(next.draft);
     return next;
   }

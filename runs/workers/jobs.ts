@@ -1,5 +1,7 @@
 /**
- * The jobs that campaigns and comparisons consist of, as data, and the one function that does them, in this thread or in a worker.
+ * Defines the jobs of campaigns and comparisons as plain data, so that they can be sent to a worker thread, and the class that does them. The kinds are
+ * `block` (some seeded runs), `shrink` (shorten a failing run), `scene` (one search of the model checker), `control`, and `shown` (selected runs, for
+ * omissions).
  */
 
 import { type Draft, parseDraft } from '../../model/composite/draft.ts';
@@ -21,7 +23,7 @@ export interface SearchJob extends DraftSearchOptions {
   readonly setting: Setting;
 }
 
-/** A correct schedule that no property may flag, under the draft that the control names. */
+/** Checks that no property flags a control, which is a correct but unusual schedule. */
 export interface ControlJob {
   readonly kind: 'control';
   readonly draft: SentDraft;
@@ -38,8 +40,8 @@ export interface JobResults {
 
 export type Job = BlockJob | SelectedRunsJob | ShrinkJob | SearchJob | ControlJob;
 
-/** Campaigns that a worker keeps compiled: the main job hunts eight mutants at once. */
-const CAMPAIGNS = 12;
+/** How many campaigns a worker keeps compiled. `finality main` runs eight mutants at once. */
+const MAX_CACHED_CAMPAIGNS = 12;
 
 /** Does jobs one after the other, keeping the last campaigns compiled. */
 export class JobDoer {
@@ -55,7 +57,7 @@ export class JobDoer {
   private systemOf(draft: SentDraft): System {
     const key = JSON.stringify(draft);
     const system = this.systems.get(key) ?? systemOf(draft);
-    if (this.systems.size >= CAMPAIGNS) this.systems.clear();
+    if (this.systems.size >= MAX_CACHED_CAMPAIGNS) this.systems.clear();
     this.systems.set(key, system);
     return system;
   }
@@ -65,7 +67,7 @@ export class JobDoer {
     if (job.kind === 'block') {
       const key = JSON.stringify([job.draft, job.plan]);
       const campaign = this.campaigns.get(key) ?? new Campaign(this.systemOf(job.draft), job.plan);
-      if (this.campaigns.size >= CAMPAIGNS) this.campaigns.clear();
+      if (this.campaigns.size >= MAX_CACHED_CAMPAIGNS) this.campaigns.clear();
       this.campaigns.set(key, campaign);
       return campaign.block(job.from, job.runs, job.wantHashes);
     }
@@ -83,7 +85,7 @@ export interface JobRunner {
   close(): Promise<void>;
 }
 
-/** Everything in this thread, yielding between jobs so that progress and Ctrl-C get their turn. */
+/** Does all jobs in this thread. It yields between them, so that the progress line and Ctrl-C are handled. */
 export function inThisThread(): JobRunner {
   const doer = new JobDoer();
   return {

@@ -1,6 +1,6 @@
 /**
- * Jobs on worker threads, by piscina. From sources the workers load TypeScript through tsx, from the built package plain JavaScript.
- * A worker that dies fails the job that it had: a campaign is never reported as done with a part missing.
+ * Runs jobs in worker threads, with piscina. In a clone the workers load TypeScript through tsx, and in the built package plain JavaScript. If a worker dies,
+ * its job fails, so a campaign is never reported as done with a part missing.
  */
 import { fileURLToPath } from 'node:url';
 import { MachineRefused } from '../../model/machine/table.ts';
@@ -22,7 +22,7 @@ export function threadPool(workers: number): JobRunner {
 }
 
 function inAnotherThread(): JobRunner {
-  /** Built, this module is part of a chunk in `bin/`, `library/` or `cjs/library/`. */
+  /** In the built package, this module is part of a chunk in `bin/`, `library/` or `cjs/library/`. */
   const { url } = import.meta;
   const built = url.replace(/(bin|(cjs\/)?library)\/[^/]+$/, 'bin/worker.js');
   const filename = fileURLToPath(url.endsWith('.ts') ? new URL('./worker-from-sources.mjs', url) : built);
@@ -44,8 +44,8 @@ function inAnotherThread(): JobRunner {
 const MIN_FOR_THREADS = { events: 6_000_000, processorSeconds: 8 };
 
 /**
- * For a campaign of so many runs: works in this thread, with the tables that `system` has already, and starts threads only
- * if its blocks show that it is large, or if it is slow all the same.
+ * Makes a runner for a campaign of `runs` runs. It works in this thread, with the tables that `system` already has. It starts threads only once the first
+ * blocks show that the campaign is large or slow.
  */
 export function onDemandPool(workers: number, system: System, runs: number, min = MIN_FOR_THREADS): JobRunner {
   const doer = new JobDoer(system);

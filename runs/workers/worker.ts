@@ -1,7 +1,7 @@
-/** A worker thread: one job after the other, its campaigns kept compiled. Its pool is `worker-pool.ts`. */
+/** The entry of a worker thread, which `worker-pool.ts` starts. It does one job at a time, and keeps its campaigns compiled between jobs. */
 import { type Job, JobDoer, type JobResults } from './jobs.ts';
 
-/** Errors as data: on the way between threads an error loses its own name. */
+/** The result of a job. An error is sent as data, since an `Error` would lose its name between threads. */
 export type Done =
   | { readonly result: JobResults[Job['kind']] }
   | { readonly error: { readonly name: string; readonly message: string } };

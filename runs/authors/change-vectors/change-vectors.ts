@@ -1,4 +1,7 @@
-/** The vectors of a change: the shortest scripts after which the children of two drafts differ from outside. */
+/**
+ * Finds the test vectors of `finality compare A B --vectors`: the shortest scripts after which the children of the two drafts differ from outside. Each `Pair`
+ * has the value for A first. A position is searched only if the two children differ there.
+ */
 
 import type { Draft } from '../../../model/composite/draft.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
@@ -29,7 +32,7 @@ export function changeVectors(drafts: Pair<Draft>, change: DraftChange): ChangeV
 
 type FindingsWithTimers = Findings & Pick<ChangeVectors, 'addedTimersMs'>;
 
-/** The child of a draft with roles may have no finite table. */
+/** The child of a draft with added roles may have no finite table. The result then has no vectors, and `obstacle` says why. */
 function findingsOrObstacle(drafts: Pair<Draft>): FindingsWithTimers {
   try {
     return findingsOf(drafts);
@@ -49,7 +52,7 @@ function findingsOf([a, b]: Pair<Draft>): FindingsWithTimers {
   );
   const searches = all
     .filter(({ machines }) => !machines[0].isLike(machines[1]))
-    .map((children) => searched(children, addedTimersMs));
+    .map((children) => searchVectors(children, addedTimersMs));
   return {
     list: searches.flatMap(({ vectors }) => vectors),
     addedTimersMs,
@@ -62,7 +65,7 @@ function findingsOf([a, b]: Pair<Draft>): FindingsWithTimers {
 const addedTimersOf = ({ timerLengths }: ChildMachine): readonly number[] =>
   [...timerLengths].flatMap(([name, ms]) => (name === 'reservation' ? [] : [ms]));
 
-function searched(
+function searchVectors(
   { position, machines }: Children,
   addedTimersMs: readonly number[],
 ): { readonly vectors: readonly ChangeVector[]; readonly searchedSteps: number } {

@@ -1,4 +1,7 @@
-/** The child of a draft as one table, whether the draft is a name, a file, or a file with roles of its own. */
+/**
+ * Reads the child of a draft as one transition table, so that the search for vectors can run it and compare it with the other draft's child. The draft may be
+ * built in, a file that edits the charts, or a file that adds roles.
+ */
 
 import { CHILD_ALPHABET } from '../../../model/composite/child-events.ts';
 import { LEG_ALPHABET } from '../../../model/composite/coordinator-leg.ts';
@@ -46,7 +49,10 @@ export function missingMessageOf(output: Output): string | undefined {
   return RESPONSES_ON_THE_WIRE.has(name) ? undefined : name;
 }
 
-/** A draft with roles has charts and no tables. The events that only its roles send are left out, since no step can send them. */
+/**
+ * Builds the table for a draft with added roles, which has only charts. `heard` lists the events that the file adds to the child. They are left out of the
+ * table, since no step of a script can send them.
+ */
 function tableOfChart(draft: Draft, position: Position): { table: MachineTable; heard: readonly EventObject[] } {
   const chart = chartOf(draft, CHART_AT[position]);
   const isBuiltIn = (type: string): boolean => CHILD_ALPHABET.some((event) => event.type === type);
@@ -57,7 +63,7 @@ function tableOfChart(draft: Draft, position: Position): { table: MachineTable; 
   return { table: new MachineTable({ ...chart, alphabet: [...CHILD_ALPHABET, ...timers] }), heard: added };
 }
 
-/** Throws `MachineRefused` if the child has endlessly many states. */
+/** The constructor visits every reachable state of the child. It throws `MachineRefused` if there are endlessly many. */
 export class ChildMachine {
   readonly initial: number;
   /** The length in ms of each timer that follows the clock: the reservation timer, and those that the draft adds to the child. */
@@ -156,6 +162,7 @@ export class ChildMachine {
     return JSON.stringify([value, withContext && context, shown, length]);
   }
 
+  /** Records the missing message or the timer that an output reveals. */
   private note(output: Output, draft: Draft): void {
     const missing = missingMessageOf(output);
     if (missing !== undefined) this.missingMessages.add(missing);

@@ -1,4 +1,4 @@
-/** What a child does if it follows its table to the letter. `permitted-child.ts` adds what the contract permits besides. */
+/** Applies one step of a script to a situation, exactly as the child's table says. `permitted-child.ts` adds what the contract permits besides. */
 
 import type { ChildEvent } from '../../../model/composite/child-events.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
@@ -24,7 +24,7 @@ const MOST_ROUNDS = 24;
 /** A script's message only tells the decision. It does not carry the log's signed answer as `evidence`. */
 export const decisionEvent = (value: Decision): ChildEvent => ({ type: 'DECISION', value, evidence: false });
 
-/** Told of every event that the child gets, and of the state in which it gets the event. */
+/** Is called with every event that the child gets, and with the state in which the child gets it. */
 export type OnEvent = (state: number, event: EventObject) => void;
 
 export class ExactChild {
@@ -153,16 +153,16 @@ function accessLog(before: Situation, access: LogAccess): { readonly reply: LogR
   if (access.operation === 'read')
     return { reply: before.isLogAway ? 'READ.unknown' : `READ.${before.log}`, after: before };
   if (before.isLogAway) return { reply: 'CAS.unknown', after: before };
-  const struck = { ...before, fault: null };
+  const withoutFault = { ...before, fault: null };
   switch (before.fault) {
     case 'COMMIT before the write':
-      return accessLog(withDecision(struck, 'COMMIT'), access);
+      return accessLog(withDecision(withoutFault, 'COMMIT'), access);
     case 'ABORT before the write':
-      return accessLog(withDecision(struck, 'ABORT'), access);
+      return accessLog(withDecision(withoutFault, 'ABORT'), access);
     case 'write lost':
-      return { reply: 'CAS.unknown', after: struck };
+      return { reply: 'CAS.unknown', after: withoutFault };
     case 'reply to the write lost':
-      return { reply: 'CAS.unknown', after: withDecision(struck, access.value) };
+      return { reply: 'CAS.unknown', after: withDecision(withoutFault, access.value) };
     default:
       if (before.log === 'EMPTY') return { reply: 'CAS.won', after: withDecision(before, access.value) };
       return { reply: `CAS.refused.${before.log}`, after: before };

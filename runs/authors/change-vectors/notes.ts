@@ -1,4 +1,4 @@
-/** What a report says beside the vectors: what they mean, why there is none, and what was not searched. */
+/** Writes the summary and the notes that a report prints beside the vectors: what they mean, why there is none, and what was not searched. */
 
 import { CHILD_RULES } from '../../../model/composite/child-rules.ts';
 import { COORDINATOR_RULES } from '../../../model/composite/coordinator-rules.ts';

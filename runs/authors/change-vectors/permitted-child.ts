@@ -1,8 +1,7 @@
 /**
- * What the adapter contract (docs/adapter.md) permits a sink besides the letter of a draft's table. A table is one implementation, and
- * the contract allows many. Each permission is stated here once, and holds for any draft.
- *
- * A sink may also defer its posts and releases. That needs no code here, because outcomes are taken only after the contract's hour.
+ * Lists what the adapter contract (docs/adapter.md) permits a sink besides what a draft's table says. A table is one implementation, and the contract allows
+ * many. `possibilities.ts` follows every situation that these functions return. Each permission holds for any draft.
+ * A sink may also defer its posts and releases. That needs no code here, because outcomes are taken only after the hour that the contract allows for it.
  */
 
 import type { EventObject } from '../../../model/machine/setup.ts';

@@ -1,4 +1,7 @@
-/** All situations in which a sink that follows one draft may be after a script, and all outcomes to which they may lead. */
+/**
+ * Computes all situations in which a sink that follows one draft may be after a script, and all outcomes to which they may lead. The caches are keyed by the
+ * identity of a step object. An *own move* is one that a sink may make at any time, and a *tick* is the firing of a timer.
+ */
 
 import type { ChildOutcome, VectorStep } from '../../../properties/results/result.ts';
 import type { ExactChild } from './exact-child.ts';
@@ -32,6 +35,7 @@ export interface Ending {
   readonly missingMessage: string | undefined;
 }
 
+/** The situation in which a child comes to rest if no further step is taken, and how long that takes. */
 interface Rest {
   readonly situation: Situation;
   readonly afterMs: number;
@@ -107,7 +111,7 @@ export class Possibilities {
   /** The sink may use its permissions at the start, after each timer, and at the end. */
   private afterTime(start: number, totalMs: number): Numbers {
     const atTheEnd: number[] = [];
-    /** By a key that tells equal ones: a situation, and the time that is left. */
+    /** Holds the pairs of a situation and the time that is left. The loop also visits the entries that it adds. */
     const underWay = new Map([[`${start} ${totalMs}`, { number: start, leftMs: totalMs }]]);
     for (const { number, leftMs } of underWay.values())
       for (const each of this.withOwnMoves([number])) {

@@ -45,7 +45,7 @@ const hasIdleStep = (script: EndedScript, possibilities: Pair<Possibilities>): b
  * If B takes a permission away, a sink that still uses it may do so a little later, such as on its next tick. The last step of the script
  * would forestall that. So the script gets a twin with a wait before its last step, if the drafts allow the same outcomes then.
  */
-function patientTwinOf(script: EndedScript, possibilities: Pair<Possibilities>): EndedScript | undefined {
+function twinWithWait(script: EndedScript, possibilities: Pair<Possibilities>): EndedScript | undefined {
   const { steps, endings } = script;
   const takesPermissionAway =
     !isDecisive(script) && endings[0].outcomes.some((each) => !isAmong(each, endings[1].outcomes));
@@ -136,7 +136,7 @@ export function selectVectors(
     vectors.push(script);
     for (const name of transitions) taken.add(name);
   }
-  const twins = vectors.flatMap((script) => patientTwinOf(script, possibilities) ?? []);
+  const twins = vectors.flatMap((script) => twinWithWait(script, possibilities) ?? []);
   const sequels = vectors.flatMap((script) => sequelsOf(script, possibilities, longWait));
   const all = new Map([...vectors, ...twins, ...sequels].map((script) => [JSON.stringify(script.steps), script]));
   return [...all.values()].toSorted((one, other) => one.steps.length - other.steps.length);

@@ -1,4 +1,4 @@
-/** Steps and outcomes in the words of a report. */
+/** Turns the steps and outcomes of a vector into the sentences that the report of `finality compare --vectors` prints. */
 
 import type { ChildOutcome, VectorStep } from '../../../properties/results/result.ts';
 import type { Position } from './child-machine.ts';

@@ -1,10 +1,13 @@
-/** Which draft a sink follows, given what was seen of it after each vector. */
+/** Decides for `compare --vectors --sink` which draft a real sink follows, by looking up its outcome after each vector in the sets that A and B allow. */
 
 import type { ChangeVector, ChangeVectors, ChildOutcome, SinkOnVectors } from '../../../properties/results/result.ts';
 import { outcomeText } from './sentences.ts';
 import { isAmong } from './situation.ts';
 
-/** What was seen after one vector, or why nothing was. `seesWithdrawals`: a reservation that never became a promise would have been seen. */
+/**
+ * The sink's outcome after one vector, or why there is none. `seesWithdrawals` is true if the harness would have seen a reservation that was released without
+ * a promise.
+ */
 export type Seen =
   { readonly outcome: ChildOutcome; readonly seesWithdrawals: boolean } | { readonly whyNotJudged: string };
 

@@ -1,4 +1,7 @@
-/** A child together with its log, its provider and its timers, at one moment of a script. */
+/**
+ * A situation is the state of a child together with its log, its provider and its timers, at one moment of a script. Situations are immutable, and the search
+ * recognises equal ones by `keyOf`.
+ */
 
 import type { LogAccess } from '../../../model/outputs.ts';
 import type { ChildOutcome, VectorStep } from '../../../properties/results/result.ts';
@@ -12,7 +15,7 @@ export interface Timer {
 }
 
 export interface Situation {
-  /** In the child's table. */
+  /** The number of the state in the child's table. */
   readonly state: number;
   readonly timers: Readonly<Record<string, Timer>>;
   /** The access to the log that the child has begun, and that has no reply yet. */
@@ -30,7 +33,7 @@ export interface Situation {
   readonly hasEverReserved: boolean;
   readonly isReserved: boolean;
   readonly hasPromised: boolean;
-  /** 2 stands for any greater number too. */
+  /** How often the child has posted. 2 stands for any greater number too. */
   readonly posts: number;
   readonly hasPostedAnotherAct: boolean;
   /** The child has found that it cannot post. */
@@ -58,7 +61,7 @@ export const situationAtStart = (state: number): Situation => ({
   missingMessage: null,
 });
 
-/** Equal for equal situations. Every situation is a changed copy of the first, so all have their fields in one order. */
+/** Returns a key that is equal for equal situations. It relies on the order of the fields, so make each situation as a changed copy of an earlier one. */
 export function keyOf(situation: Situation): string {
   const { timers, logAccess } = situation;
   let key = logAccess === null ? '' : JSON.stringify(logAccess);

@@ -1,4 +1,7 @@
-/** The steps of which scripts are made, and the orders in which they may come. */
+/**
+ * Lists the steps of which the search builds scripts, and says which step may follow which script. The order of `stepsFor` decides which of two equivalent
+ * scripts is found.
+ */
 
 import type { VectorStep } from '../../../properties/results/result.ts';
 import { TTL_MS } from './child-machine.ts';

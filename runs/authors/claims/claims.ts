@@ -1,6 +1,6 @@
 /**
- * The claims of `finality compare` as a view of the judge. The judge answers them for the changed draft. Where that draft breaks a
- * claim, the judge is asked the same of the baseline. A claim that is neither proved nor broken has lost its proof.
+ * Answers the claims of `finality compare`. The judge checks each claim on the changed draft. If that draft breaks a claim, the same search is made on the
+ * baseline. A claim that is neither proved nor broken has lost its proof.
  */
 
 import type { PropertyId } from '../../../properties/property.ts';
@@ -60,17 +60,17 @@ export class ClaimChecks {
     }));
   }
 
-  /** `standings` is `proved` for a proof under more faults than an earlier one. */
+  /** Makes the check for a proof. It takes the claims whose status is among `statuses`. Pass `['proved']` to prove them again under more faults. */
   proof(
     provableOf: (side: ComparedSide) => Provable,
     scope: string,
-    standings: readonly Standing[] = ['open', 'cut off'],
+    statuses: readonly Standing[] = ['open', 'cut off'],
   ): ComparisonCheck {
     const { role, run } = proofCheck<ComparedSide, ComparedViolation>(provableOf);
     return {
       role,
       scope: () => scope,
-      takes: this.taking(standings),
+      takes: this.taking(statuses),
       run: (...given) => {
         this.show?.('Proving the claims');
         return run(...given);
@@ -87,15 +87,18 @@ export class ClaimChecks {
     };
   }
 
-  private taking(standings: readonly Standing[], searches?: readonly ClaimSearch[]): ComparisonCheck['takes'] {
-    return ({ property, coordinator }, standing) =>
+  private taking(statuses: readonly Standing[], searches?: readonly ClaimSearch[]): ComparisonCheck['takes'] {
+    return ({ property, coordinator }, status) =>
       coordinator === this.coordinator &&
-      standings.includes(standing) &&
+      statuses.includes(status) &&
       (searches?.some((search) => search.checks(property as PropertyId)) ?? true);
   }
 }
 
-/** Every claim of the plan gets one answer, also after an interruption. They come in the order in which they were known. */
+/**
+ * Gives every claim of the plan one answer, even after an interruption. `written` tracks which transitions of the draft's file were taken. `known` collects
+ * the evidence on both drafts for later plans.
+ */
 export async function answerClaims(
   plan: ClaimPlan,
   options: ComparisonOptions,
@@ -103,11 +106,11 @@ export async function answerClaims(
   known?: Pair<ComparedEvidence>,
 ): Promise<readonly ClaimAnswer[]> {
   const claims: ClaimAnswer[] = [];
-  const tell = (claim: ClaimAnswer): void => {
+  const reportAnswer = (claim: ClaimAnswer): void => {
     if (claims.some((each) => each.claim === claim.claim)) return;
     claims.push(claim);
     options.onAnswer?.(claim);
-    impliedBy(claim, plan.theorems).forEach(tell);
+    impliedBy(claim, plan.theorems).forEach(reportAnswer);
   };
   async function onAnswers(answers: readonly ClaimJudged[]): Promise<void> {
     const brokenToo = await brokenInBaseline(answers, plan, options, known?.[BASELINE]);
@@ -115,7 +118,7 @@ export async function answerClaims(
       const { name: claim, statement, property, coordinator } = answer.question as Theorem;
       const excuse = plan.excuse?.(answer.question);
       const lostProof = lostProofOf(answer, plan);
-      tell({
+      reportAnswer({
         claim,
         statement,
         property,
@@ -146,7 +149,10 @@ export async function answerClaims(
   return claims;
 }
 
-/** Searches have only a few children, so a claim that never comes up in them needs its proof too. */
+/**
+ * Returns why a claim has no proof, if the claim rests on searches alone. Searches have few children, so a claim that never comes up in them needs a proof
+ * too.
+ */
 function lostProofOf(answer: ClaimJudged, plan: ClaimPlan): string | undefined {
   const restsOnSearches =
     answer.verdict === 'passed' || (answer.verdict === 'undecided' && answer.why === 'never comes up');

@@ -129,7 +129,7 @@ export function searchesWithoutProof(
   };
 }
 
-/** This property has its first occasion to fail when a child posts. */
+/** This property is first exercised when a child posts, so it shows whether any child can post. */
 const EXERCISED_BY_A_POST = 'I3';
 
 /** Whether a child of the baseline can post in a run without faults, and no child of the changed draft can. */
@@ -234,7 +234,7 @@ function doubtAbout(drafts: Pair<Draft>, id: PropertyId): string | undefined {
   return whyHandlerIsUnchecked ?? (needsGenericEngine(drafts) ? whyNotJudged('generic', changed, id) : undefined);
 }
 
-/** The prover takes every claim of a draft but this one. */
+/** Explains the one claim that the prover does not take: closure under the mitigation profile. */
 function whyNoProof(draft: Draft, id: PropertyId): string | undefined {
   const countsPosts = id === closure.property && isRequired(property(id), draft) && draft.switches.profile !== 'strict';
   return countsPosts
@@ -266,25 +266,25 @@ function firstSearches(drafts: Pair<Draft>, runs: ComparedRuns, options: Composi
   };
 }
 
-function searchesOfLies(lying: Pair<Draft>, options: CompositeOptions) {
+function searchesOfLies(dishonestDrafts: Pair<Draft>, options: CompositeOptions) {
   const { children, allowed } = options;
   const lies = allowed === undefined ? LIES : [['the allowed faults', allowed] as const];
   const settings = lies.map(
     ([name, bounds]): CompositeSetting => ({ name, judgedBy: 'steps', act: plainAct(children), bounds }),
   );
-  return { searches: searchesIn(lying, settings, options), scope: (): string => `with ${scopeOf(settings)}` };
+  return { searches: searchesIn(dishonestDrafts, settings, options), scope: (): string => `with ${scopeOf(settings)}` };
 }
 
 export function compositeClaimPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: CompositeOptions): ClaimPlan {
   const [, changed] = drafts;
-  const lying = [withDishonestCoordinator(drafts[BASELINE]), withDishonestCoordinator(changed)] as const;
+  const dishonestDrafts = [withDishonestCoordinator(drafts[BASELINE]), withDishonestCoordinator(changed)] as const;
   const whyNoLies = options.allowed?.rogueActs === 0 ? '--allow does not name the fault "rogue"' : undefined;
   const [honest, dishonest] = [new ClaimChecks(options), new ClaimChecks(options, 'dishonest')];
   const first = firstSearches(drafts, runs, options);
-  const lies = searchesOfLies(lying, options);
+  const lies = searchesOfLies(dishonestDrafts, options);
   const ofLies =
     whyNoLies === undefined
-      ? [...dishonest.first(lies.searches, lies.scope), ...beyondTheBounds(lying, options, dishonest)]
+      ? [...dishonest.first(lies.searches, lies.scope), ...beyondTheBounds(dishonestDrafts, options, dishonest)]
       : [];
   const isAboutLies = ({ coordinator }: Question): boolean => coordinator === 'dishonest';
   function excuseForLies(): string | undefined {

@@ -61,7 +61,10 @@ function settingOf(judgedBy: 'steps' | 'closure', children: number, bounds: Comp
 
 const alone = (setting: CompositeSetting): SettingGroup => ({ covers: scopeOf([setting]), settings: [setting] });
 
-/** Looks where the change is. `focus` has the unusual faults that a changed transition handles. Liveness has room only for the fewest children. */
+/**
+ * Returns the searches with the faults that the change concerns. `focus` has the unusual faults that a changed transition handles. A liveness search fits in
+ * memory only with the fewest children.
+ */
 export function groupsAround(
   draft: Draft,
   focus: readonly string[],

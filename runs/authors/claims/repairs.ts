@@ -46,7 +46,7 @@ export interface Rereading {
   withSuffix(suffix: string): Parsed<Draft>;
 }
 
-type Finding = Pick<RepairsAnswer, 'verdict' | 'detail' | 'needs' | 'run'>;
+type RepairFinding = Pick<RepairsAnswer, 'verdict' | 'detail' | 'needs' | 'run'>;
 type Options = Pick<CompositeOptions, 'mostStates' | 'stop' | 'pause' | 'generic'>;
 
 interface Faults {
@@ -87,7 +87,7 @@ class RepairCheck {
     this.options = options;
   }
 
-  async finding(): Promise<Finding> {
+  async finding(): Promise<RepairFinding> {
     const reading = this.withoutFirst(this.takenBack.length);
     const bothAccesses = withBothAccesses(ALL_TOGETHER, reading);
     const isProved = await this.isProved(reading, bothAccesses);
@@ -162,7 +162,7 @@ class RepairCheck {
   }
 
   /** Bisects the list of repairs, down to one repair with which the claim holds, and without which it breaks. */
-  private async neededRepair(reading: Draft, faults: Faults, violation: SeparatingSchedule): Promise<Finding> {
+  private async neededRepair(reading: Draft, faults: Faults, violation: SeparatingSchedule): Promise<RepairFinding> {
     const claims = [violation.property];
     if ((await this.violationIn([reading, this.changed], faults, claims)) !== undefined)
       throw new Undecided(

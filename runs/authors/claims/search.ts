@@ -1,4 +1,7 @@
-/** One search for violations of a few claims, whichever engine does it. */
+/**
+ * Defines `ClaimSearch`, one search for violations of a few claims by any engine, and turns a list of such searches into a check for the judge. A `side` is
+ * the index of a draft in its pair: the baseline or the changed draft. An *exercised* property is one whose situation has come up.
+ */
 
 import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import type { PropertyId } from '../../../properties/property.ts';
@@ -21,6 +24,7 @@ export interface SearchFindings {
   readonly exercised: readonly string[];
   /** Why the search cannot pass the properties that it has not found violated. */
   readonly unfinished?: string | undefined;
+  /** The transition tables of the machines, which record the transitions that the search has taken. */
   readonly tables?: readonly TablesAfterRun[];
 }
 
@@ -34,7 +38,7 @@ export interface ClaimSearch {
 
 export const TOO_MANY_STATES = 'it needs a higher --max-states';
 
-/** A search of the specialised checker. Monitors multiply its states, so it has only those that are asked for. */
+/** Makes a search by the specialised model checker. Each monitor multiplies the states, so only the requested properties get one. */
 export const specialisedSearch = (
   sides: Pair<ComparedDraft>,
   setting: NamedSetting,
@@ -79,7 +83,10 @@ export interface ComparedViolation extends Pick<Violation, 'failsInBoth'> {
 /** In a comparison, the judge knows each of the two drafts by its side. */
 export type ComparisonCheck = Check<ComparedSide, ComparedViolation>;
 
-/** Makes one check of some searches. A property that one of them breaks is left out of the later ones. */
+/**
+ * Combines some searches into one check for the judge. A property that one search breaks is left out of the later ones. `gaps` says why a property is not
+ * settled.
+ */
 export function checkOfSearches(
   role: ComparisonCheck['role'],
   searches: readonly ClaimSearch[],

@@ -5,9 +5,8 @@ import { type AffectedClause, CHANGED, type ComparisonResult } from '../../../pr
 import { isTouched } from './touched-events.ts';
 
 /**
- * A clause is affected by a rule that the draft changes, or by a property that the change violates. Each of those cites
- * several clauses. A rule stands for its first clause, and a property for the first one that its run touches once the
- * drafts have parted. The others are only related, and need not be untrue.
+ * A clause is affected by a rule that the draft changes, or by a property that the change violates. Rules and properties cite several clauses. A rule affects
+ * its first clause. A property affects the first clause that its run touches after the drafts diverge. The other clauses are only related.
  */
 export function affectedClauses({
   changedRules = [],

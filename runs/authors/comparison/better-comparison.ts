@@ -1,4 +1,7 @@
-/** A published text breaks claims by itself, so a comparison with it cannot show that a change breaks them too. This finds one that can. */
+/**
+ * Suggests a better command when the baseline is a `published` draft. Such a draft already breaks some claims, so the comparison cannot show whether the
+ * change breaks them too. The suggestion compares with `reference`, or adds the basic repairs to both drafts.
+ */
 import { BASIC_REPAIRS, suffixFor } from '../../../model/composite/repairs.ts';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import { draftWord } from '../../../model/shell-word.ts';
@@ -8,10 +11,11 @@ import type { Pair } from './options.ts';
 interface NamedDraft {
   readonly name: string;
   readonly base: string;
+  /** Present if the draft is a user's file, and not only a name with switches. */
   readonly written?: object;
 }
 
-/** Undefined unless the baseline is a published text as it is printed. */
+/** Returns undefined unless the baseline is a published draft without any switch. */
 export function betterComparison([baseline, changed]: Pair<NamedDraft>): ComparisonResult['betterComparison'] {
   if (baseline.name !== baseline.base || !baseline.base.endsWith('published')) return undefined;
   const reference = baseline.base.replace('published', 'reference');

@@ -1,6 +1,7 @@
 /**
- * In a draft whose log is made of roles, each access is several messages between a client and those roles. The caller's own step says
- * what the access has returned, so a printed run keeps only the messages that change a role.
+ * Shortens the printed run of a draft that implements its log with added roles, such as replicas. Each access to the log is then several messages between a
+ * client and those roles. The caller's own step shows the result, so only the messages that change a role are kept.
+ * `stepped` is the observation of one step of an added role, and `seq` is an observation's index in the trace.
  */
 
 import { LOG_CLIENT } from '../../../model/composite/generic-part.ts';

@@ -1,6 +1,6 @@
 /**
- * A comparison is two judgments and their difference. The changed draft is asked its claims first, because they matter
- * most and can be printed while the other properties are checked.
+ * Runs `finality compare`: it judges both drafts, and returns the difference. The claims of the changed draft are checked first, because they matter most and
+ * can be printed while the other properties are checked. `remarks` is the result's field for warnings and notes.
  */
 
 import { type OutlineChange, withoutRows } from '../../../model/machine/outline-changes.ts';
@@ -22,7 +22,7 @@ import { comparisonRemarks, PROOFS_NOT_COMPARED } from './remarks.ts';
 /** `composite-plan.ts` and `family-plan.ts` make the plan for each kind of model. */
 export interface ComparisonPlan {
   readonly about: Pick<ComparisonResult, 'drafts' | 'children'>;
-  /** A change under which nothing commits keeps the claims in vain, so this is asked first. Only composites have it. */
+  /** A change under which nothing commits keeps the claims vacuously, so this is asked first. Only composites have it. */
   preventsEveryCommit?(): Promise<boolean>;
   /** Present if the engine has no tables, in which the transitions of the change could be tracked. */
   readonly written?: WrittenTransitions | undefined;
@@ -54,9 +54,9 @@ export async function compareDrafts(
   options.onClaims?.(answered);
 
   const judgments = await judgeBoth(plan.properties, answered.claims, known, options);
-  const isWhole = !options.stop();
+  const isComplete = !options.stop();
   const broken = answered.claims.filter((claim) => isUnderHonestCoordinator(claim) && claim.verdict === 'broken');
-  const difference = isWhole
+  const difference = isComplete
     ? differenceOf(judgments, plan.properties.properties)
     : { ...differenceOf(judgments, idsOf(broken)), settings: [] };
 
@@ -69,7 +69,7 @@ export async function compareDrafts(
     claims: [...answered.claims, ...(hasRun ? further : withShownRun(further, FURTHER_CLAIMS))],
     transitions: forResult(change.transitions),
     changedRules: change.rules,
-    ...(isWhole && hasProofs && options.comparesProofs && { lostProofs: lostProofsOf(judgments, answered.claims) }),
+    ...(isComplete && hasProofs && options.comparesProofs && { lostProofs: lostProofsOf(judgments, answered.claims) }),
   };
   const skipsProofs = hasProofs && !options.comparesProofs;
   const remarks = [...comparisonRemarks(result, options), ...(skipsProofs ? [PROOFS_NOT_COMPARED] : [])];

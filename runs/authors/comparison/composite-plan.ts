@@ -1,6 +1,6 @@
 /**
- * Plans a comparison of two drafts of the commit protocol. The specialised engines do the work, unless a draft needs the
- * generic engine. The generic engine also checks any properties that a draft file defines itself.
+ * Plans a comparison of two drafts of the commit protocol. The fast, specialised engines run machines as transition tables. A draft that adds roles needs the
+ * slower generic engine, which also checks the properties that a draft file defines itself (`own`).
  */
 
 import { changedTransitions, unexercisedChangeText } from '../../../model/composite/changed-transitions.ts';

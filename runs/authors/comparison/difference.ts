@@ -1,4 +1,7 @@
-/** The difference of two judgments: what the change breaks or repairs, and which proofs it loses. Nothing is searched here. */
+/**
+ * Computes the difference of two judged drafts: which properties the change breaks or repairs, and which proofs it loses. Nothing is searched here. In each
+ * `Pair`, the baseline comes first.
+ */
 
 import {
   BASELINE,
@@ -65,7 +68,7 @@ const asViolated = ({ claimed, steps }: ComparedVerdict): ComparedVerdict => ({
   runs: null,
 });
 
-/** An author has written a property of their own to see it judged, so it must not hold in vain. */
+/** Flags a user-defined property that the change makes vacuous: the baseline exercises it, and the changed draft does not. */
 function withVacuity({ verdict, isOwn }: JudgedProperty, before: JudgedProperty): ComparedVerdict {
   const isLost = isOwn && verdict.verdict === 'not exercised' && before.verdict.verdict !== 'not exercised';
   return isLost ? { ...verdict, why: 'it cannot come up' } : verdict;
@@ -89,7 +92,7 @@ export function lostProofsOf(
   return [...ofClaims, ...ofOthers];
 }
 
-/** The further claims have no searches of their own, and get an answer only if the change breaks them. */
+/** `FURTHER_CLAIMS` are guarantees besides the theorems. They have no searches of their own, and get an answer only if the change breaks them. */
 export function brokenFurtherClaims({ properties, schedules }: Difference): readonly ClaimAnswer[] {
   return FURTHER_CLAIMS.flatMap(({ name: claim, statement, property }): readonly ClaimAnswer[] => {
     const row = properties.find((each) => each.property === property);

@@ -1,4 +1,7 @@
-/** A run of a comparison carries its failure file until that is saved. The file is no part of the result. */
+/**
+ * Attaches a failure file to the run that a comparison shows, so that the command can save the file later. The key is a symbol, so the file survives a spread
+ * but stays out of the result's JSON. `replay` is the command that replays the file.
+ */
 
 import type { ComparisonResult, SeparatingSchedule } from '../../../properties/results/result.ts';
 import type { FailureFile } from '../../../sims/model-checker/counterexamples/failure.ts';

@@ -1,4 +1,6 @@
-/** A party that never gets an answer retries until its run ends. A report shows such a loop once. */
+/**
+ * Shortens a printed run in which a party retries endlessly. For example, the steps `a b a b a b a b` become `a b (the previous 2 steps happen 3 more times)`.
+ */
 
 const LONGEST_LOOP = 8;
 const LEAST_REPEATS = 3;
@@ -10,10 +12,10 @@ function repeatsAt(texts: readonly string[], start: number, length: number): num
   return Math.floor((end - start) / length) - 1;
 }
 
-/** `remark` makes the step that stands for the repeats. */
+/** `noteStep` makes the step that stands for the repeats. */
 export function withFoldedRepeats<Step extends { readonly text: string }>(
   steps: readonly Step[],
-  remark: (text: string) => Step,
+  noteStep: (text: string) => Step,
 ): readonly Step[] {
   const texts = steps.map(({ text }) => text);
   const lengths = Array.from({ length: LONGEST_LOOP }, (_, index) => index + 1);
@@ -26,7 +28,7 @@ export function withFoldedRepeats<Step extends { readonly text: string }>(
     }
     const repeats = repeatsAt(texts, start, length);
     const subject = length === 1 ? 'step happens' : `${length} steps happen`;
-    folded.push(...steps.slice(start, start + length), remark(`(the previous ${subject} ${repeats} more times)`));
+    folded.push(...steps.slice(start, start + length), noteStep(`(the previous ${subject} ${repeats} more times)`));
     start += length * (repeats + 1);
   }
   return folded;

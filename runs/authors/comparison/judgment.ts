@@ -1,4 +1,7 @@
-/** The judgment of one draft of a comparison: what the judge answers on each property, whichever engines the draft needs. */
+/**
+ * Plans the checks for all properties of one draft of a comparison, gives them to the judge, and returns a verdict for each property. `comparison.ts` calls
+ * `judgeDraft` for both drafts. A check's `takes` selects properties by their status so far: open, proved, unproved, cut off or broken.
+ */
 
 import type { ComparedSide, ComparedVerdict } from '../../../properties/results/result.ts';
 import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
@@ -14,7 +17,7 @@ import type { Survey, SurveyedSetting, SurveyFindings } from './surveys.ts';
 export interface PropertyPlan {
   /** The properties of both drafts. */
   readonly properties: readonly string[];
-  /** Those that a draft's file defines. */
+  /** The properties that a draft's file defines. */
   readonly own?: readonly string[];
   isClaimed(side: ComparedSide, property: string): boolean;
   /** Why a property cannot pass, whatever the checks find. */
@@ -46,7 +49,7 @@ export interface DraftJudgment {
   readonly settings: readonly SurveyedSetting[];
 }
 
-/** The costly checks, and the properties for which each is worth its time. */
+/** Says which properties get the costly checks. `proves` selects those to prove, and `refutes` those to search for a counterexample after a failed proof. */
 export interface Effort {
   proves(property: string): boolean;
   refutes(property: string): boolean;
@@ -106,7 +109,7 @@ export async function judgeDraft(
   return { properties: byProperty, settings: surveys.flatMap((check) => judged.findingsOf(check)?.settings ?? []) };
 }
 
-/** It also takes what is broken already, since its counterexample is a shortest one. */
+/** A survey also takes the properties that are already broken, since it finds shortest counterexamples. */
 const surveyCheck = (survey: Survey): SurveyCheck => ({
   role: 'search',
   takes: ({ property }) => survey.checks(property),
@@ -119,7 +122,7 @@ function repeatCheck(survey: Survey, first: SurveyCheck | undefined): SurveyChec
     role: 'search',
     repeats: first,
     isSkipped: (soFar) => settingsOf(soFar).every(({ upTo }) => upTo === null),
-    takes: ({ property }, standing) => standing === 'cut off' && survey.checks(property),
+    takes: ({ property }, status) => status === 'cut off' && survey.checks(property),
     run: (side, properties, _control, soFar) =>
       survey.run(
         side,
@@ -135,7 +138,7 @@ const seededRunChecks = ({ seededRuns }: PropertyPlan): readonly ComparisonCheck
     : [
         {
           ...checkOfSearches('search', [seededRuns]),
-          takes: (_question, standing) => standing !== 'broken',
+          takes: (_question, status) => status !== 'broken',
         },
       ];
 
@@ -143,7 +146,7 @@ function proofOfProperties(provable: Provable, { proves }: Effort, { show }: Com
   const { role, run } = proofCheck<ComparedSide, ComparedViolation>(() => provable);
   return {
     role,
-    takes: ({ property }, standing) => (standing === 'open' || standing === 'cut off') && proves(property),
+    takes: ({ property }, status) => (status === 'open' || status === 'cut off') && proves(property),
     run: (...given) => {
       show?.('Comparing the proofs');
       return run(...given);
@@ -167,7 +170,7 @@ function checksWithoutProof(
     const isWanted = taken === 'open' ? searchesOpen : refutes;
     return {
       role,
-      takes: ({ property }, standing) => standing === taken && !own.includes(property) && isWanted(property),
+      takes: ({ property }, status) => status === taken && !own.includes(property) && isWanted(property),
       run: async (...given) => ({ ...(await run(...given)), exercised: [] }),
     };
   }

@@ -1,4 +1,7 @@
-/** The remarks of a comparison: what it has seen of the changed draft, and what does not set its exit code. */
+/**
+ * Makes the warnings and notes (`Remark`s) of a comparison: lost proofs, broken properties that the draft does not claim, and changed transitions that never
+ * ran. The first argument of `remark` is the id by which a user accepts the warning, so it must not change.
+ */
 
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { lostProofRemark } from '../../../properties/results/remarks/of-models.ts';

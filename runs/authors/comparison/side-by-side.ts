@@ -1,4 +1,7 @@
-/** The run that shows a difference of two drafts, whichever engine has found it. Its steps are those that `sim` prints. */
+/**
+ * Builds the printed counterexample of a comparison, for any engine. It shows the steps that both drafts share, the steps of the violating draft after they
+ * diverge, and what the other draft does instead. `seq` is an observation's index in its trace.
+ */
 
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { Observation } from '../../../model/observation.ts';
@@ -32,7 +35,10 @@ export interface Replayed {
   readonly ending?: string;
 }
 
-/** Without its place in the trace. A step of the generic engine counts by its words, since its other fields may differ where both drafts do the same. */
+/**
+ * Returns a text that is equal for observations with the same content, wherever they are in a trace. A step of the generic engine is compared by its text,
+ * since its other fields may differ where both drafts do the same.
+ */
 function contentOf(observation: Observation | undefined): string {
   if (observation?.type === 'stepped') return JSON.stringify([observation.party, observation.text]);
   return JSON.stringify({ ...observation, seq: undefined, at: undefined, cause: undefined });
@@ -45,6 +51,7 @@ const WITHOUT_VERDICTS = {
   clock: 'steps',
 } as const;
 
+/** Returns the printed steps of a trace, from the observation with the index `first` on. */
 function stepsFrom(first: number, trace: readonly Observation[]): readonly string[] {
   const renumbered = trace.map(({ cause, ...observation }, seq) => {
     const causeAt = trace.findIndex((each) => each.seq === cause);
@@ -56,23 +63,26 @@ function stepsFrom(first: number, trace: readonly Observation[]): readonly strin
 
 const CLOSURE = COMPOSITE_THEOREMS.closure.property;
 
-/** The last shared event has led to the difference, so it counts too. If the drafts never part, the whole run does. */
+/**
+ * Returns the registry events and error codes that occur once the drafts diverge. The last shared event counts too. If the drafts never diverge, the whole run
+ * counts.
+ */
 function touchedAfter(
   sharedEvents: number,
-  here: readonly Observation[],
-  there: readonly Observation[],
+  violatingTrace: readonly Observation[],
+  otherTrace: readonly Observation[],
 ): readonly string[] {
-  const from = sharedEvents === here.length && sharedEvents >= there.length ? 0 : Math.max(0, sharedEvents - 1);
-  return touchedBy([...here.slice(from), ...there.slice(from)]);
+  const from = sharedEvents === violatingTrace.length && sharedEvents >= otherTrace.length ? 0 : Math.max(0, sharedEvents - 1);
+  return touchedBy([...violatingTrace.slice(from), ...otherTrace.slice(from)]);
 }
 
 type Line = Pick<PrintedStep, 'text' | 'from' | 'to' | 'isMarked'> & Partial<Pick<PrintedStep, 'number'>>;
 
-const remark = (text: string): Line => ({ text, from: 'engine', to: null, isMarked: false });
-const folded = (lines: readonly Line[]): readonly Line[] => withFoldedRepeats(lines, remark);
+const noteLine = (text: string): Line => ({ text, from: 'engine', to: null, isMarked: false });
+const folded = (lines: readonly Line[]): readonly Line[] => withFoldedRepeats(lines, noteLine);
 
-/** These events are steps, even if a run would leave them out otherwise, as it does an alert. */
-function showing(seqs: readonly number[], timeline: Timeline): Timeline {
+/** Makes the events with these indexes appear as steps, even those that a schedule usually leaves out, such as alerts. */
+function withEventsShown(seqs: readonly number[], timeline: Timeline): Timeline {
   const events = timeline.events.map((event) => {
     // A schedule leaves out the events that have the flag `isDetail`.
     const { isDetail: _, ...step } = event;
@@ -95,16 +105,16 @@ export function sideBySide(
   other: Replayed,
 ): Pick<SeparatingSchedule, 'schedule' | 'marked' | 'parting' | 'timeline' | 'composite' | 'touched'> {
   const composite = trace.at(-1)?.composite ?? '';
-  const [here, there] = [comparable(trace, composite), comparable(other.trace, composite)];
-  const firstDifference = here.findIndex((each, index) => contentOf(each) !== contentOf(there[index]));
-  const sharedEvents = firstDifference < 0 ? here.length : firstDifference;
-  const firstOwnSeq = here[sharedEvents]?.seq ?? Number.POSITIVE_INFINITY;
-  const holds = here.filter(({ type }) => type === 'held').map(({ seq }) => seq);
-  const shown = showing([firstOwnSeq, ...holds], withFoldedTraffic(timeline, trace));
+  const [violatingTrace, otherTrace] = [comparable(trace, composite), comparable(other.trace, composite)];
+  const firstDifference = violatingTrace.findIndex((each, index) => contentOf(each) !== contentOf(otherTrace[index]));
+  const sharedEvents = firstDifference < 0 ? violatingTrace.length : firstDifference;
+  const firstOwnSeq = violatingTrace[sharedEvents]?.seq ?? Number.POSITIVE_INFINITY;
+  const holds = violatingTrace.filter(({ type }) => type === 'held').map(({ seq }) => seq);
+  const shown = withEventsShown([firstOwnSeq, ...holds], withFoldedTraffic(timeline, trace));
   const steps = timelineSteps(shown);
   const sharedSteps = steps.filter(({ events }) => events.every((seq) => seq < firstOwnSeq)).length;
-  const leading = [...steps, ...endless.map(remark)];
-  const stuck = property === CLOSURE ? stuckText(here, end ?? endOfRun(timeline, trace)) : undefined;
+  const leading = [...steps, ...endless.map(noteLine)];
+  const stuck = property === CLOSURE ? stuckText(violatingTrace, end ?? endOfRun(timeline, trace)) : undefined;
   const violation = leading
     .splice(-1)
     .map((line) => (stuck === undefined ? line : { ...line, text: `${line.text}. In the end, ${stuck}` }));
@@ -112,7 +122,7 @@ export function sideBySide(
   const lines = [...shared, ...folded(leading.slice(sharedSteps)), ...violation];
   const isFolded = lines.length <= leading.length;
   const showsViolation = (line: Line): boolean => violation.includes(line) || (line.isMarked && endless.length === 0);
-  const instead = [...stepsFrom(sharedEvents, there), ...(other.ending === undefined ? [] : [other.ending])];
+  const instead = [...stepsFrom(sharedEvents, otherTrace), ...(other.ending === undefined ? [] : [other.ending])];
   return {
     schedule: lines.map(({ text, from, to, number }) => ({
       text,
@@ -121,7 +131,7 @@ export function sideBySide(
       ...(isFolded && number !== undefined && { number }),
     })),
     marked: lines.flatMap((line, index) => (showsViolation(line) ? [index] : [])),
-    touched: touchedAfter(sharedEvents, here, there),
+    touched: touchedAfter(sharedEvents, violatingTrace, otherTrace),
     parting: sharedSteps > leading.length ? null : { common: shared.length, instead },
     timeline: endless.length === 0 ? shown : { ...shown, goesOn: true },
     ...(trace.some((each) => each.composite !== composite) && { composite }),

@@ -1,4 +1,7 @@
-/** A run that breaks closure ends when nothing more happens. This says which children have not ended by then. */
+/**
+ * Explains a run that violates closure: it names the children that have not ended when nothing more happens. `side-by-side.ts` appends the sentence to the
+ * last step, as in "child 1 is stuck in the state HOLD with its reservation, and no timer is left".
+ */
 
 import type { Observation } from '../../../model/observation.ts';
 import { type ChildFacts, childAfter, isPromised, NEW_CHILD } from '../../../properties/composite/promise.ts';
@@ -11,14 +14,14 @@ export interface RunEnd {
   readonly hasNoTimers: boolean;
 }
 
-/** A run is quiet once every timer has fired. */
+/** Reads the final states from a timeline. The observation `run.ended` is `quiet` if every timer has fired. */
 export function endOfRun({ events, parties }: Timeline, trace: readonly Observation[]): RunEnd {
   const changes = events.flatMap(({ states = [] }) => states.map(([party, state]) => [parties[party]?.name, state]));
   const last = trace.at(-1);
   return { states: Object.fromEntries(changes), hasNoTimers: last?.type === 'run.ended' && last.quiet };
 }
 
-/** The children that keep closure from holding by an open promise. A reservation without a promise ends with no observation. */
+/** Returns the children whose promise is still open. A reservation without a promise is left out, since no observation shows its end. */
 function childrenWithOpenPromises(trace: readonly Observation[]): readonly string[] {
   const facts = new Map<string, ChildFacts>();
   for (const observation of trace) {

@@ -1,4 +1,7 @@
-/** A *survey* searches one draft for all its properties at once, in each setting of a comparison. */
+/**
+ * A *survey* searches one draft for all its properties at once, in each setting of a comparison. Each search runs in a worker thread, as a job of the kind
+ * `scene`.
+ */
 
 import type { ChangedTransition } from '../../../model/composite/changed-transitions.ts';
 import type { PropertyId } from '../../../properties/property.ts';

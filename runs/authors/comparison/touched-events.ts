@@ -1,4 +1,7 @@
-/** The registry lists the events that each clause is about. This says which clauses a part of a run touches. */
+/**
+ * Decides which clauses of the specification a part of a run touches, so that `affected-clauses.ts` blames only those. The registry (`model/registry/`) lists
+ * for each clause the events that it is about, under short names such as `prepReq`. This file maps our observations to those names.
+ */
 
 import type { Observation } from '../../../model/observation.ts';
 import { clause } from '../../../model/registry/index.ts';

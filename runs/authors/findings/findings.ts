@@ -1,6 +1,6 @@
 /**
- * The unsafe readings of the composite draft: each is explored again and gets the shortest schedule of
- * every violation, the reading that repairs it, and a search of the repaired draft within the same bounds.
+ * The engine of `finality findings`. For each unsafe reading of the Internet-Draft, it finds the shortest counterexample of each violated property. It then
+ * searches the repaired draft within the same bounds, where those properties must hold.
  */
 
 import { type Draft, parseDraft } from '../../../model/composite/draft.ts';
@@ -22,14 +22,15 @@ import { PAIR_JOBS, violationsOfPairs } from './reading-pairs.ts';
 import { UNSAFE_READINGS } from './unsafe-readings.ts';
 
 /** A defect as two searches: one that must show it, and one of the repaired draft, which must not. */
-interface Trial {
+interface Defect {
   readonly ambiguity: string;
   readonly draft: string;
   readonly repaired: string;
   readonly children: number;
   readonly bounds: CompositeBounds;
-  /** For the defect, and for the repair. */
+  /** Whether safety (`steps`) or liveness (`closure`) is checked: first for the defect, then for the repair. A7 assumes that some party decides. */
   readonly judgedBy: readonly [Setting['judgedBy'], Setting['judgedBy']];
+  /** The properties that the defect must violate. */
   readonly falls: readonly PropertyId[];
 }
 
@@ -37,7 +38,7 @@ interface Trial {
  * Theorem 2 as printed does not assume that a party ever decides. Here the draft stays the same, and the added
  * assumption is the repair.
  */
-const UNDECIDED: Trial = {
+const UNDECIDED: Defect = {
   ambiguity: 'AMB-07',
   draft: 'reference',
   repaired: 'reference',
@@ -47,8 +48,8 @@ const UNDECIDED: Trial = {
   falls: ['T2'],
 };
 
-const TRIALS: readonly Trial[] = [
-  ...UNSAFE_READINGS.map(({ ambiguity: id, draft, repaired, children = 2, bounds, falls }): Trial => {
+const DEFECTS: readonly Defect[] = [
+  ...UNSAFE_READINGS.map(({ ambiguity: id, draft, repaired, children = 2, bounds, falls }): Defect => {
     return {
       ambiguity: id,
       draft,
@@ -62,7 +63,7 @@ const TRIALS: readonly Trial[] = [
   UNDECIDED,
 ].toSorted((a, b) => (a.ambiguity < b.ambiguity ? -1 : a.ambiguity > b.ambiguity ? 1 : 0));
 
-/** The text prints these readings, although no switch of their trials says so. */
+/** The Internet-Draft literally has these readings, although no switch of their drafts shows that. */
 const PRINTED_WITHOUT_SWITCH: readonly string[] = ['AMB-03', UNDECIDED.ambiguity];
 
 /** More than any of these searches needs. A search that reaches the limit proves nothing, and the result says so. */
@@ -70,17 +71,17 @@ const MOST_STATES = 2_000_000;
 
 /** Undefined if the search was stopped. */
 export async function findings(runner: JobRunner, options: Concurrency): Promise<FindingsResult | undefined> {
-  const jobs = [...TRIALS.flatMap(jobsOf), ...PAIR_JOBS];
+  const jobs = [...DEFECTS.flatMap(jobsOf), ...PAIR_JOBS];
   const results = await mapConcurrently(jobs, options, (job) => runner.do(job));
   if (results.length < jobs.length) return undefined;
-  const tried = TRIALS.flatMap((trial, index) => {
+  const tried = DEFECTS.flatMap((defect, index) => {
     const [wrong, right] = results.slice(2 * index);
-    return wrong === undefined || right === undefined ? [] : [concluded(trial, wrong, right)];
+    return wrong === undefined || right === undefined ? [] : [findingOf(defect, wrong, right)];
   });
-  return { findings: tried, neighbours: violationsOfPairs(results.slice(2 * TRIALS.length)) };
+  return { findings: tried, neighbours: violationsOfPairs(results.slice(2 * DEFECTS.length)) };
 }
 
-function jobsOf({ draft, repaired, children, bounds, judgedBy: [wrong, right], falls }: Trial): readonly SearchJob[] {
+function jobsOf({ draft, repaired, children, bounds, judgedBy: [wrong, right], falls }: Defect): readonly SearchJob[] {
   const job = { kind: 'scene', mostStates: MOST_STATES } as const;
   const setting = { act: plainAct(children), bounds };
   return [
@@ -90,8 +91,8 @@ function jobsOf({ draft, repaired, children, bounds, judgedBy: [wrong, right], f
   ];
 }
 
-function concluded(trial: Trial, wrong: SearchResult, right: SearchResult): FindingResult {
-  const { falls, repaired } = trial;
+function findingOf(defect: Defect, wrong: SearchResult, right: SearchResult): FindingResult {
+  const { falls, repaired } = defect;
   const schedules = falls.flatMap((id) =>
     wrong.violations
       .filter((each) => each.property === id)
@@ -100,20 +101,20 @@ function concluded(trial: Trial, wrong: SearchResult, right: SearchResult): Find
   const missing = falls.filter((id) => schedules.every((each) => each.property !== id));
   const stillFalls = right.violations.some((each) => falls.includes(each.property));
   return {
-    ...about(trial),
+    ...about(defect),
     confirmed: missing.length === 0,
     missing,
     schedules,
     repair: {
       draft: repaired,
-      change: repairOf(trial),
+      change: repairOf(defect),
       states: right.states,
       verdict: stillFalls ? 'violated' : right.upTo === null ? 'held' : 'not judged',
     },
   };
 }
 
-function about({ ambiguity: id, draft, children, bounds, judgedBy: [wrong] }: Trial) {
+function about({ ambiguity: id, draft, children, bounds, judgedBy: [wrong] }: Defect) {
   const row = ambiguity(id);
   const { switches, mutation } = draftNamed(draft);
   const reference = draftNamed('reference').switches;
@@ -136,7 +137,7 @@ function about({ ambiguity: id, draft, children, bounds, judgedBy: [wrong] }: Tr
 }
 
 /** The readings that the repair changes, as in a draft name. */
-function repairOf({ draft, repaired, judgedBy: [judgedBy] }: Trial): readonly string[] {
+function repairOf({ draft, repaired, judgedBy: [judgedBy] }: Defect): readonly string[] {
   if (judgedBy === 'closure without A7') return ['A7=on'];
   const [wrong, right] = [draftNamed(draft), draftNamed(repaired)];
   return [

@@ -1,8 +1,11 @@
-/** What the checks have shown about one question, and the answer that follows from that. */
+/**
+ * Collects what the checks have shown about one question, and derives the answer by the table in the README. `judge.ts` calls `add` after each check. `Shown`
+ * is the type of the command's counterexamples. A *gap* is the reason why a check has not settled a property.
+ */
 
 import type { Answer, Check, Counterexample, FailedProof, Findings, Question, Standing, WhyUndecided } from './plan.ts';
 
-/** What keeps a property from being proved or passed, although no check has found a gap in that property. */
+/** The reasons from outside the checks that keep a property from passing: the plan's doubt, an untaken transition, or an interruption. */
 export interface Reservations {
   readonly doubt: string | undefined;
   readonly untaken: string | undefined;

@@ -1,4 +1,7 @@
-/** The faults under which the judge proves the claims of a changed composite, for `compare` and `verify` alike. */
+/**
+ * Chooses the faults under which `compare` and `verify` prove the claims of a changed composite. Both commands use this file, so that they agree. `focus`
+ * names the unusual faults, such as `revocation`, that a changed transition handles.
+ */
 
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
@@ -6,11 +9,14 @@ import { eachUpTo, USUAL, withBothAccesses, withFaults } from '../../../sims/sys
 
 const isRogue = ({ rules }: Draft): boolean => rules.coordinator === 'rogue';
 
-/** The usual faults, together with those that a changed transition handles. A dishonest coordinator lies without being asked to. */
+/** Returns the usual faults together with those of `focus`. A dishonest (`rogue`) coordinator also gets a budget for lies. */
 export const faultsAround = (draft: Draft, focus: readonly string[]): CompositeBounds =>
   withFaults({ ...USUAL, rogueActs: Number(isRogue(draft)) }, focus);
 
-/** The prover reads a budget of 1 as any number. Split accesses to the log would take ten times as long with a dishonest coordinator. */
+/**
+ * Returns the sets of faults to prove under. The prover reads a budget of 1 as any number. Accesses to the log are tried both as one step and as three, except
+ * with a dishonest coordinator, where three would take ten times as long.
+ */
 export function setsToProve(draft: Draft, faults: CompositeBounds): readonly CompositeBounds[] {
   const anyNumber = eachUpTo(faults, 1);
   return isRogue(draft) ? [anyNumber] : withBothAccesses(anyNumber, draft);

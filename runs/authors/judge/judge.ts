@@ -1,4 +1,7 @@
-/** The one place where the prover, the model checker and seeded runs are combined into an answer on each property of a draft. */
+/**
+ * Runs the checks of a plan in order, and combines what the prover, the model checker and seeded runs find into an answer for each property. `Shown` is the
+ * type of the command's counterexamples. `plan.written` tracks which transitions of the draft's file the checks have taken.
+ */
 
 import { type Evidence, KnownEvidence } from './evidence.ts';
 import type { Answer, Check, Control, Counterexample, Findings, Judgment, Plan, Question, Standing } from './plan.ts';
@@ -10,16 +13,16 @@ export async function judge<Draft, Shown extends Counterexample>(
   control: Control,
   known = new KnownEvidence<Draft, Shown>(),
 ): Promise<Judgment<Draft, Shown>> {
-  const trial = new Trial(plan, control, known);
+  const judgment = new JudgmentInProgress(plan, control, known);
   for (const [index, check] of plan.checks.entries()) {
-    await trial.run(draft, check);
-    await trial.answerWhatIsFinal(plan.checks.slice(index + 1));
+    await judgment.run(draft, check);
+    await judgment.answerWhatIsFinal(plan.checks.slice(index + 1));
   }
-  await trial.answerWhatIsFinal([]);
-  return trial;
+  await judgment.answerWhatIsFinal([]);
+  return judgment;
 }
 
-class Trial<Draft, Shown extends Counterexample> implements Judgment<Draft, Shown> {
+class JudgmentInProgress<Draft, Shown extends Counterexample> implements Judgment<Draft, Shown> {
   readonly answers: Answer<Draft, Shown>[] = [];
   private readonly plan: Plan<Draft, Shown>;
   private readonly control: Control;
@@ -59,9 +62,9 @@ class Trial<Draft, Shown extends Counterexample> implements Judgment<Draft, Show
     const { plan, control } = this;
     const untaken = this.untakenText();
     const possible = later.filter(({ isForUntaken }) => isForUntaken !== true || untaken !== undefined);
-    const isFinal = (question: Question, standing: Standing): boolean => {
-      const waitsForTransitions = untaken !== undefined && standing !== 'broken' && later.length > 0;
-      return !waitsForTransitions && !possible.some((check) => check.takes(question, standing));
+    const isFinal = (question: Question, status: Standing): boolean => {
+      const waitsForTransitions = untaken !== undefined && status !== 'broken' && later.length > 0;
+      return !waitsForTransitions && !possible.some((check) => check.takes(question, status));
     };
     const answers = this.unanswered()
       .filter(([question, { standing }]) => isFinal(question, standing))

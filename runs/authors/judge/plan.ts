@@ -1,4 +1,7 @@
-/** What the judge is given, and what it answers. The README of this folder has the rules that lead from one to the other. */
+/**
+ * Defines the plan that a command gives to the judge, and the answers that it gets back. The README has the rules that lead from one to the other. `Shown` is
+ * the type of the command's counterexamples.
+ */
 
 import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
 import type { Progress, Slices } from '../../../sims/model-checker/slices.ts';
@@ -10,7 +13,7 @@ export interface Question {
   readonly coordinator?: 'dishonest' | undefined;
 }
 
-/** Each view adds what it shows of a counterexample, and the failure file. */
+/** Each command extends this with what it prints of a counterexample, and with the failure file. */
 export interface Counterexample {
   readonly property: string;
 }
@@ -21,7 +24,7 @@ export type Standing = 'open' | 'proved' | 'unproved' | 'cut off' | 'broken';
 /** What one check has found about the properties that it was given. */
 export interface Findings<Shown extends Counterexample> {
   readonly counterexamples?: readonly Shown[];
-  /** These could have failed in the check. Only they can be proved or passed by it. */
+  /** The properties that could have failed in the check. Only these can be proved or passed by it. */
   readonly exercised?: readonly string[];
   /** Why the check does not settle a property: the limit that a search has met, or what blocks a proof. */
   readonly gaps?: ReadonlyMap<string, string>;
@@ -35,7 +38,8 @@ export interface Check<Draft, Shown extends Counterexample, Found extends Findin
   readonly role: 'proof' | 'search' | 'extra search';
   /** The sizes and faults that the check covers of a property, in words. */
   readonly scope?: ((property: string) => string) | undefined;
-  takes(question: Question, standing: Standing): boolean;
+  /** Whether the check is about this question, given the question's status so far. */
+  takes(question: Question, status: Standing): boolean;
   /** The check covers all that this earlier one does. It is tried only if that one has ended. */
   readonly widens?: object | undefined;
   /** The check finishes this earlier search, so the limit that the earlier one has met no longer counts. */
@@ -43,7 +47,7 @@ export interface Check<Draft, Shown extends Counterexample, Found extends Findin
   /** The check has further faults, and is tried only if a written transition is still untaken. */
   readonly isForUntaken?: boolean;
   isSkipped?(soFar: Progression<Shown>): boolean;
-  /** The view needs the check's figures, so the check begins even after an interruption. */
+  /** The command needs the check's figures, so the check begins even after an interruption. */
   readonly isIndispensable?: boolean;
   run(draft: Draft, properties: readonly string[], control: Control, soFar: Progression<Shown>): Promise<Found>;
 }
@@ -54,6 +58,7 @@ export interface Plan<Draft, Shown extends Counterexample> {
   readonly checks: readonly Check<Draft, Shown>[];
   /** Why a property cannot pass, whatever the checks find. */
   doubtAbout?(question: Question): string | undefined;
+  /** Tracks which transitions of the draft's file the checks have taken. */
   readonly written?: WrittenTransitions | undefined;
   /** By default, nothing is proved or passed while a written transition is untaken. */
   mayLeaveUntaken?(soFar: Progression<Shown>): boolean;
@@ -109,7 +114,7 @@ export interface Judgment<Draft, Shown extends Counterexample> extends Progressi
   answerOn(property: string): Answer<Draft, Shown> | undefined;
 }
 
-/** Does the work of an engine in this thread. */
+/** Runs an engine in this thread. `slices` is a generator that yields its progress between slices of work, and is told there whether to stop. */
 export async function interruptibly<Result>(
   slices: Slices<Result>,
   { stop, pause, onSlice }: Control,

@@ -1,4 +1,7 @@
-/** The checks that a `Provable` offers: its proof, its searches for a counterexample, and its seeded runs. */
+/**
+ * Makes three checks for the judge from a `Provable`, which is the prover's description of a draft: the proof, the searches for a counterexample after a
+ * failed proof, and seeded runs that cross-check the proof. A plan adds `takes` to each.
+ */
 
 import type { ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
 import { type Attempt, attempting, type Unproved } from '../../../sims/prover/attempt.ts';
@@ -18,7 +21,7 @@ export interface ProofFindings extends Findings<never> {
   readonly attempt: Attempt;
 }
 
-/** What a plan adds to say when a check is tried. */
+/** A check without the conditions under which it is tried. */
 type Unconditional<Draft, Shown extends Counterexample, Found extends Findings<Shown>> = Pick<
   Check<Draft, Shown, Found>,
   'role' | 'run'
@@ -39,6 +42,7 @@ export function proofCheck<Draft, Shown extends Counterexample>(
       const provable = provableOf(draft);
       const { settings, beyond, summarize } = provable;
       const attempted = properties.filter((id) => isAttempted(provable, id));
+      // The prover's views cannot express these properties, so `beyond` is given as the obstacle.
       const refused = attempted.filter((id) => isBeyondViews(provable, id));
       const taken = attempted.filter((id) => !refused.includes(id));
       const attempt = await interruptibly(attempting(settings, taken, maxViews, summarize), control);

@@ -17,7 +17,10 @@ import { neverRanText } from '../../../reports/proof-checks.ts';
 /** Each of these charts begins as a copy of the child's. */
 const COPIES_OF_CHILD = ['firstChild', 'lastChild'];
 
-/** The built-in child has this handler for completeness, and an author copies it with the others. Only a head's write is refused so. */
+/**
+ * The built-in child has this handler only for completeness, and an author copies it with the others. The log refuses only a coordinator's write in this way,
+ * so the handler need not be taken.
+ */
 const isSpare = ({ machine, trigger }: OutlineChange): boolean =>
   trigger === 'CAS.refused_handle' && ['child', ...COPIES_OF_CHILD].includes(machine);
 
@@ -75,7 +78,7 @@ export class WrittenTransitions {
     return caveat && `no violation was found, ${caveat}`;
   }
 
-  /** The same for seeded runs, which may miss a transition that a search takes. */
+  /** Returns a warning for each transition that seeded runs have not taken. They may miss a transition that a search takes. */
   remarksAfterRuns(id: 'never-ran' | 'needs-more-faults', runs: number): readonly Remark[] {
     const advice = 'finality verify tries every schedule, and more faults';
     return this.untakenNames.map((name) =>

@@ -31,7 +31,7 @@ export interface JudgedControl {
   readonly flagged: readonly PropertyId[];
 }
 
-/** A control, and the system in which it is played. */
+/** A control, with the transaction and the scenarios in which it is looked for. */
 export interface ControlPlan<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
   readonly id: string;
   readonly act: Act;

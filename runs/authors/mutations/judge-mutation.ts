@@ -23,17 +23,17 @@ export async function judgeMutation(
   const expected = expectedVerdict(id);
   if (expected?.judgedBy === 'vectors') return { row: byVectors(expected), found: [] };
   if (expected?.judgedBy === 'lint') return { row: byLint(expected, examples.document), found: [] };
-  const hunt = expected === undefined ? familyHunt(id, examples) : compositeHunt(expected, examples, options.draftWith);
-  return bySimulator(runner, hunt, options);
+  const mutantTest = expected === undefined ? familyMutantTest(id, examples) : compositeMutantTest(expected, examples, options.draftWith);
+  return bySimulator(runner, mutantTest, options);
 }
 
-function compositeHunt({ id, caughtBy }: ExpectedVerdict, { plan }: Examples, draftWith?: DraftWith): Hunt {
+function compositeMutantTest({ id, caughtBy }: ExpectedVerdict, { plan }: Examples, draftWith?: DraftWith): Hunt {
   const { mutation, mutant, original } = mutantOf(id, draftWith);
   return { mutation, mutant: new CompositeSystem(mutant), original: new CompositeSystem(original), plan, caughtBy };
 }
 
 /** For a mutation of delegated tasks or sagas, the registry has a length only for the first expected property. */
-function familyHunt(id: string, { families, plan: { seed } }: Examples): Hunt {
+function familyMutantTest(id: string, { families, plan: { seed } }: Examples): Hunt {
   for (const { family, scenarios, actFor, hasComparableLengths } of families) {
     const mutation = family.mutations.find((each) => each.id === id);
     if (mutation === undefined) continue;

@@ -1,4 +1,7 @@
-/** The rows of a matrix, whatever was mutated and whoever has judged it. */
+/**
+ * Builds the rows and the result of a mutation matrix, which has a row for each mutation and a column for each property. Listed mutations (`matrix.ts`) and
+ * omissions share these functions, so that one report prints both.
+ */
 
 import type { PropertyId } from '../../../properties/property.ts';
 import type { MatrixRow, MutationMatrixResult } from '../../../properties/results/matrix-result.ts';

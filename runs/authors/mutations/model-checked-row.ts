@@ -65,8 +65,8 @@ export async function byModelChecker(
     judgedBy: 'explorer',
   } as const;
   if (rules.every((rule) => mutant.rules[rule] === original.rules[rule])) {
-    const said = rules.map((rule) => `${rule} is ${original.rules[rule]}`).join(', ');
-    return rowOf({ ...about, outcome: 'equivalent', why: `the draft is no other with it: ${said}` });
+    const ruleValues = rules.map((rule) => `${rule} is ${original.rules[rule]}`).join(', ');
+    return rowOf({ ...about, outcome: 'equivalent', why: `the draft is no other with it: ${ruleValues}` });
   }
   const checksLiveness = allowsLiveness(boundsOf(row)) && isRequired(property('T2'), mutant);
   const kinds = checksLiveness ? (['steps', 'closure'] as const) : (['steps'] as const);
@@ -110,14 +110,14 @@ function allowsLiveness({ composites, secondCoordinator, stops }: CompositeBound
   return composites === 1 && !secondCoordinator && stops === 0;
 }
 
-type PropertyFall = Fall & { readonly by: PropertyId };
+type PropertyViolation = Fall & { readonly by: PropertyId };
 
 /**
  * Returns the violations that the original does not have, or has only in more steps. If the original's search has not
  * gone deep enough to tell, the mutation is not blamed.
  */
-function brokenBy(ofMutant: SearchResult, ofOriginal: SearchResult): readonly PropertyFall[] {
-  return ofMutant.violations.flatMap(({ property: by, path }): readonly PropertyFall[] => {
+function brokenBy(ofMutant: SearchResult, ofOriginal: SearchResult): readonly PropertyViolation[] {
+  return ofMutant.violations.flatMap(({ property: by, path }): readonly PropertyViolation[] => {
     // A violation of liveness has no length to compare, so it counts only if the original was seen to be live.
     if (by === 'T2')
       return ofOriginal.exercised.includes('T2') && ofOriginal.violations.length === 0 ? [{ by, steps: null }] : [];

@@ -1,4 +1,7 @@
-/** `finality sim` as a view of the judge: only seeded runs are permitted. */
+/**
+ * Turns the seeded runs of `finality sim` into verdicts by way of the judge, so that `sim` follows the same rules as the other commands. This file also makes
+ * the warnings (`Remark`s) for a change that the runs never reach.
+ */
 
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { type CampaignResult, CUT_BY_WITHIN } from '../../../properties/results/result.ts';
@@ -36,12 +39,12 @@ export async function simulationOf<Model extends Pick<System, 'properties'>>(
   return { result: { ...result, properties }, found, interrupted };
 }
 
-/** A longer campaign is asked only whether so many of its runs reach the change. */
+/** At most this many runs are repeated to see whether they reach the change. */
 const MOST_RUNS_FOR_CHANGE = 20_000;
 
 /**
- * Names each transition of a draft's file that the runs do not take. Of a change without written transitions, such as another rule,
- * it is only asked whether anything has come up. The runs are made here, since those of other threads or of a record leave no tables.
+ * Warns of each transition of a draft's file that the runs do not take. For a change without such transitions, such as another rule, `withoutEffect` gives a
+ * warning until the change has come up. `preview` repeats the runs in this thread, since runs of other threads or of a record leave no transition tables here.
  */
 export function unreachedChangeRemarks(
   system: System,

@@ -1,6 +1,6 @@
 /**
- * The bounds of `finality verify` have each usual fault once. A change may do harm only under another fault, or when a fault repeats.
- * So without `--allow`, a changed draft also gets the proofs of `finality compare`, and searches for what those do not prove.
+ * Plans the extra checks that `finality verify` gives a changed draft unless `--allow` is given. The usual bounds have each fault once, but a change may do
+ * harm only under another fault, or when a fault repeats. So the draft also gets the proofs of `compare`, and searches for what those do not prove.
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -54,17 +54,17 @@ export function changeChecks(
     const isAsked = ({ property: id }: Question): boolean =>
       isAbout(id) && isRequired(property(id), changed) && isAttempted(provable, id);
     // The proof under all faults has only atomic accesses to the log, so it cannot make up for an earlier proof that has failed.
-    const standings: readonly Standing[] = isForUntaken ? ['open', 'proved'] : ['open', 'proved', 'unproved'];
+    const statuses: readonly Standing[] = isForUntaken ? ['open', 'proved'] : ['open', 'proved', 'unproved'];
     const proof: CompositeCheck = {
       ...proofCheck(provableOf),
       scope: () => proofScope(faults),
-      takes: (question, standing) => isAsked(question) && standings.includes(standing),
+      takes: (question, status) => isAsked(question) && statuses.includes(status),
       isForUntaken,
       isSkipped: isSettled,
     };
     const refutation: CompositeCheck = {
       ...refutationCheck(provableOf),
-      takes: (question, standing) => isAsked(question) && standing === 'unproved',
+      takes: (question, status) => isAsked(question) && status === 'unproved',
       isSkipped: (soFar) => soFar.findingsOf(proof) === undefined,
     };
     return [proof, refutation];

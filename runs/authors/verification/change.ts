@@ -1,10 +1,11 @@
-/** What `verify` and `prove` know of the change that a draft makes. */
+/** Describes to `verify` and `prove` what a draft file changes, so that they can warn of an edited transition that no check has taken. */
 
 import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { WrittenTransitions } from '../judge/written-transitions.ts';
 
 export interface Change {
+  /** Tracks which of the transitions in the draft's file have been taken. */
   readonly written: WrittenTransitions;
   /** The user has fixed the faults with `--allow`. */
   readonly hasChosenFaults: boolean;
@@ -14,5 +15,6 @@ export interface Change {
   readonly missingFaultsOf?: (transition: OutlineChange) => readonly string[];
 }
 
+/** Returns a warning for each transition of the file that no search or proof has taken. */
 export const untakenRemarks = (change: Change | undefined): readonly Remark[] =>
   change?.written.remarks(change.hasChosenFaults, change.missingFaultsOf) ?? [];

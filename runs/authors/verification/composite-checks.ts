@@ -135,12 +135,12 @@ function closureChecks(verified: Draft, setting: Setting): Pick<BoundedChecks, '
       faultsOfSmallSettings(verified),
     ),
     // The proof of liveness follows one required child that prepares, and it needs one child for each machine that children run.
-    takes: ({ property: id }, standing) =>
-      id === CLOSURE.id && standing === 'open' && triesProof && countPreparing(act) > special,
+    takes: ({ property: id }, status) =>
+      id === CLOSURE.id && status === 'open' && triesProof && countPreparing(act) > special,
   };
   const searchOfClosure: BoundedChecks['searchOfClosure'] = {
     role: 'search',
-    takes: ({ property: id }, standing) => id === CLOSURE.id && standing !== 'proved',
+    takes: ({ property: id }, status) => id === CLOSURE.id && status !== 'proved',
     async run(draft, _properties, control, soFar) {
       // Only in the strict profile is a proof expected, so only there is its failure a reason to search further.
       const missesProof = soFar.findingsOf(proofOfClosure) !== undefined && draft.switches.profile === 'strict';

@@ -1,4 +1,7 @@
-/** `finality verify` of a composite as a view of the judge: every schedule within the bounds must be searched. */
+/**
+ * Runs `finality verify` for a composite: every schedule within the bounds must be searched. It gives the checks of `composite-checks.ts` and
+ * `change-checks.ts` to the judge, and builds the result from the answers. Theorem 2 (T2) is closure, the liveness property.
+ */
 
 import { baselineDraftOf, warningIfChangeUnexercised } from '../../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -49,6 +52,7 @@ export async function verificationOfComposite(
   const questions = questionsOf(draft, setting);
   const bounded = boundedChecks(draft, setting);
   const { seededRuns, proofOfMonitors, search, proofOfClosure, searchOfClosure } = bounded;
+  // True once the exit code is decided: the main search was cut off, or a required property is violated.
   const isSettled = (soFar: Progression<ShownFailure>): boolean =>
     soFar.findingsOf(search) !== undefined &&
     (soFar.findingsOf(search)?.search.ended !== 'complete' ||
@@ -56,6 +60,7 @@ export async function verificationOfComposite(
   const beyond = change?.beyondBounds;
   const ofChange = beyond === undefined ? [] : changeChecks(draft, act, beyond.focus, isSettled);
   const checks = [seededRuns, proofOfMonitors, search, proofOfClosure, searchOfClosure, ...ofChange];
+  // These are the properties that the bounds could not show to be violated, each with the reason.
   const blind = blindSpots(draft, act, bounds, options.closure.kind !== 'left out');
   const judgment = await judge(
     draft,

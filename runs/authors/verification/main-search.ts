@@ -38,7 +38,7 @@ export interface MainSearch {
 /** Once a draft is known to be wrong, a search stops at so many states. Such a draft may have endlessly many. */
 const MAX_STATES_OF_WRONG_DRAFT = 300_000;
 
-/** If only seeded runs have shown that, the search gets several times the states of `reference` to judge the other properties. */
+/** If only seeded runs have shown that the draft is wrong, the search gets this higher limit, to judge the other properties. */
 const MAX_STATES_AFTER_FAILED_RUNS = 2_000_000;
 
 /** How the draft has fared in the seeded runs before the search. */

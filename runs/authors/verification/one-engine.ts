@@ -1,4 +1,7 @@
-/** `finality verify` as a view of the judge, for a model whose properties one call of an engine checks: any model but a plain composite. */
+/**
+ * Runs `finality verify` for every model but a plain composite. One call of the model's engine checks all properties. The judge then adds a search with all
+ * faults if an edited transition is still untaken, and seeded runs if nothing has failed.
+ */
 
 import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
@@ -28,7 +31,7 @@ export interface EnginePlan<Model> {
   readonly change?: Change | undefined;
 }
 
-/** What an engine that gives its own verdicts has found. */
+/** Converts the verdicts of an engine into findings for the judge. */
 export function findingsIn(
   rows: readonly { readonly property: string; readonly verdict: PropertyVerdict }[],
 ): Findings<Counterexample> {
@@ -50,7 +53,7 @@ export function verdictOfAnswer<Draft, Shown extends Counterexample>(answer: Ans
 export const isUntaken = <Draft, Shown extends Counterexample>(answer: Answer<Draft, Shown> | undefined): boolean =>
   answer?.verdict === 'undecided' && answer.why === 'untaken transition';
 
-/** The remarks of the result name the transition. */
+/** The note in a property's row. The warnings of the result name the transition. */
 export const UNTAKEN_EXCUSE = 'a written transition never ran';
 
 export async function verificationBy<Model>(

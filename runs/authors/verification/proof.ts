@@ -1,4 +1,7 @@
-/** `finality prove` as a view of the judge: only a proof counts. Searches and seeded runs can still break a property. */
+/**
+ * Runs `finality prove`, under which only a proof counts as a pass. Searches and seeded runs can still break a property. A `Provable` is the prover's
+ * description of a draft, and a *view* is one of the prover's abstract states.
+ */
 
 import type { Property } from '../../../properties/property.ts';
 import { remarksField } from '../../../properties/results/remarks/index.ts';
@@ -55,12 +58,12 @@ export async function proofOfDraft(
   };
   const refutation: Check<Provable, ShownFailure> = {
     ...refutationCheck((draft) => draft),
-    takes: (question, standing) => only === undefined && isClaimed(question) && standing === 'unproved',
+    takes: (question, status) => only === undefined && isClaimed(question) && status === 'unproved',
   };
   /** Seeded runs check every claimed property, including those that are proved or left to `verify`. */
   const seededRuns = {
     ...crossCheck(runs),
-    takes: ((question, standing) => runs > 0 && isClaimed(question) && standing !== 'broken') as typeof proof.takes,
+    takes: ((question, status) => runs > 0 && isClaimed(question) && status !== 'broken') as typeof proof.takes,
   };
   const judgment = await judge(
     provable,

@@ -1,4 +1,7 @@
-/** Campaigns in the database: what was planned, what is done of it, and what is open. */
+/**
+ * Stores and reads the campaigns of `finality campaign` in PostgreSQL. A campaign is split into *blocks* of seeded runs. Each block is one job in the queue,
+ * and its result is one row of `finality.blocks`.
+ */
 import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
@@ -24,16 +27,19 @@ import { VERSION } from '../../version.ts';
 import { type Database, DatabaseProblem, rowsOf } from './database.ts';
 import { QUEUE } from './tables.ts';
 
-/** A worker does the jobs that it knows by name: those of its own release, and of the `file` of code that it was given. */
+/** Names the queue's task. A worker takes only the jobs of its own release, and of the draft `file` that it was given. */
 export const taskOf = (release: string, file?: string): string =>
   `block ${release}${file === undefined ? '' : ` ${actDigest(file)}`}`;
 
-/** These are made of functions, which cannot travel as tables, and no worker runs code that only the database names. */
+/** These kinds of model contain functions, so they cannot be stored as tables. A worker runs such code only if its user names the file. */
 const needsFile = (kind: StoredPlan['kind']): boolean => kind === 'system' || kind === 'open composite';
 
 export const blockJob = z.object({ campaign: z.string(), from: z.int().min(0), runs: z.int().min(1) });
 
-/** What was done, or is a job already, is left as it is, so that this can be repeated. */
+/**
+ * Adds a job for each block that has neither a result nor a job, so it can be repeated. $1 is the campaign, $2 the task, $3 the attempts, and $4 and $5 have
+ * each block's first run and number of runs.
+ */
 const ADD = `
 select count(*)::int as number from ${QUEUE}.add_jobs(array(
   select json_populate_record(null::${QUEUE}.job_spec, json_build_object(
@@ -44,7 +50,7 @@ select count(*)::int as number from ${QUEUE}.add_jobs(array(
     and not exists (select from ${QUEUE}.jobs where key = $1 || ' ' || planned.first_run)
   order by first_run))`;
 
-/** Those that failed for good get all their attempts again. */
+/** Gives all attempts back to the jobs that have used them up. */
 const RETRY = `
 select count(*)::int as number from ${QUEUE}.reschedule_jobs(
   array(select id from ${QUEUE}.jobs where key like $1 || ' %' and locked_at is null and attempts >= max_attempts),
@@ -52,7 +58,7 @@ select count(*)::int as number from ${QUEUE}.reschedule_jobs(
 
 const numberRow = z.object({ number: z.int() });
 
-/** Under which a draft's file travels: as the tables and rules that were made of it, so that no worker runs its code. */
+/** The key under which the stored header holds a draft file. The file is stored as tables and rules, so that no worker runs its code. */
 const DRAFT = 'draft';
 
 function linesOf(header: RunHeader, { sent }: Pick<System, 'sent'>): readonly string[] {
@@ -85,7 +91,7 @@ export async function enqueueCampaign(
   });
 }
 
-/** The digest in the plan says whether it arrived whole. */
+/** Rebuilds the system from the stored draft. The digest in the plan later shows whether the draft is intact. */
 const draftSent = (name: string, sent: unknown): Parsed<System> =>
   sent === undefined ? systemNamed(name) : parsed(systemOf(sent as SentDraft));
 
@@ -93,7 +99,7 @@ export interface Planned extends ReadPlan {
   readonly header: RunHeader;
 }
 
-/** Undefined where there is none of that name. `file`: code that the user has named, so that it may be run. */
+/** Reads a campaign's plan, or returns undefined if no campaign has that name. `file` is the draft file that the user allows to be run. */
 export async function plannedCampaign(database: Database, name: string, file?: string): Promise<Planned | undefined> {
   const headerRow = z.object({ header: z.string() });
   const [row] = await database.rows(headerRow, 'select header from finality.campaigns where name = $1', [name]);
@@ -119,7 +125,7 @@ export async function plannedCampaign(database: Database, name: string, file?: s
   throw new DatabaseProblem(`the plan of ${name} cannot be read: ${problem?.reason}`, 'enqueue the campaign again');
 }
 
-/** Twice the same is the same; of a campaign that was removed meanwhile nothing is kept. */
+/** Stores the result of a block. A duplicate is ignored, and so is a block of a campaign that has been removed. */
 export async function keepBlock(database: Database, campaign: string, block: BlockResult): Promise<void> {
   await database.rows(
     z.unknown(),
@@ -135,7 +141,7 @@ export async function isBlockDone(database: Database, campaign: string, { from }
   return (await database.rows(numberRow, sql, [campaign, from])).length > 0;
 }
 
-/** As the parts of a run have them. */
+/** Returns the finished blocks as the units of a record, with the keys that a local campaign would give them. */
 export async function unitsOf(database: Database, campaign: string, plan: StoredPlan): Promise<readonly RunUnit[]> {
   const blockRow = z.object({ from: z.int(), value: z.unknown() });
   const sql = 'select first_run as "from", value from finality.blocks where campaign = $1 order by first_run';
@@ -158,7 +164,10 @@ const progressRow = z.object({
   errors: z.array(z.object({ from: z.int(), attempts: z.int(), error: z.string().nullable() })),
 });
 
-/** A job whose result is kept is done, even where the queue has not heard of it yet. */
+/**
+ * Counts the blocks of each campaign by state. A block with a stored result is done, even if its job is still in the queue. `again` counts blocks that were
+ * done twice.
+ */
 const PROGRESS = `
 with jobs as (
   select split_part(key, ' ', 1) as campaign, split_part(key, ' ', 2)::int as first_run, attempts, last_error,
@@ -180,12 +189,12 @@ select name, release, blocks,
   ) as errors
 from finality.campaigns where $1::text is null or name = $1 order by added_at, name`;
 
-/** Of all campaigns, or of one. */
+/** Returns the progress of the named campaign, or of all campaigns. */
 export async function progressOf(database: Database, name?: string): Promise<readonly QueuedCampaign[]> {
   return database.rows(progressRow, PROGRESS, [name ?? null]);
 }
 
-/** With what was done of it and what is open; a block that is being done comes to nothing. */
+/** Removes a campaign with its results and its open jobs. The result of a block that is still running will be dropped. */
 export async function removeCampaign(database: Database, name: string): Promise<boolean> {
   return database.transaction(async (client) => {
     const sql = 'delete from finality.campaigns where name = $1 returning 1 as number';

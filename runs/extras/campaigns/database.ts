@@ -1,6 +1,6 @@
 /**
- * A PostgreSQL database as a person names it. Its URL may hold a password, so it is never shown: what is said of the database is the name
- * that is made here, and its errors come out as a reason and a remedy.
+ * Connects `finality campaign` to its PostgreSQL database, and turns the database's errors into a reason and a remedy. The URL may hold a password, so it is
+ * never printed: messages use `Database.name`.
  */
 import pg from 'pg';
 import type * as z from 'zod';
@@ -12,21 +12,21 @@ import { InputError } from '../../input-error.ts';
 import { VERSION } from '../../version.ts';
 
 export interface DatabaseChoice {
-  /** Absent: DATABASE_URL. */
+  /** The URL of the database. The default is DATABASE_URL. */
   readonly database?: string;
 }
 
-/** SQLSTATE of a connection that failed; pg says nothing else where it gives no code. */
+/** The SQLSTATE of a failed connection. An error of `pg` without a code gets this one. */
 export const CONNECTION_FAILED = '08006';
 
-/** Codes of a server that is away, stops, starts or is full, and of a network between: all of them pass. */
-const PASSING = /^(08...|57P0[123]|53300|E[A-Z_]+)$/;
+/** Matches the codes of temporary errors: the server is unreachable, stopping, starting or full, or the network has failed. */
+const TEMPORARY_CODES = /^(08...|57P0[123]|53300|E[A-Z_]+)$/;
 
-/** What went wrong with a database, fit to be printed. */
+/** An error of the database, with a reason and a remedy that can be printed. */
 export class DatabaseProblem extends Error {
   override readonly name = 'DatabaseProblem';
   readonly problem: InputProblem;
-  /** Of PostgreSQL or of the system; undefined where there is none. */
+  /** The error code of PostgreSQL or of the operating system, if there is one. */
   readonly code: string | undefined;
   readonly exitCode: ExitCode;
 
@@ -37,14 +37,14 @@ export class DatabaseProblem extends Error {
     this.exitCode = exitCode;
   }
 
-  /** Whether it may be gone by itself. */
+  /** Whether the error is temporary, so that a retry may succeed. */
   get isLost(): boolean {
-    return PASSING.test(this.code ?? '');
+    return TEMPORARY_CODES.test(this.code ?? '');
   }
 }
 
 export class Database {
-  /** `finality at db.example`. */
+  /** The name for messages, such as `finality at db.example`. */
   readonly name: string;
   readonly pool: pg.Pool;
 
@@ -67,7 +67,7 @@ export class Database {
     return rowsOf(this.pool, row, sql, values);
   }
 
-  /** All of it or nothing. */
+  /** Runs `work` in one transaction. */
   async transaction<T>(work: (client: pg.ClientBase) => Promise<T>): Promise<T> {
     const client = await this.connection();
     try {
@@ -77,13 +77,13 @@ export class Database {
       client.release();
       return result;
     } catch (error) {
-      /** Closing the connection takes back what it began. */
+      /** Closing the connection rolls the transaction back. */
       client.release(true);
       throw explained(error);
     }
   }
 
-  /** One of its own, to be released by the caller. */
+  /** Takes a connection from the pool. The caller must release it. */
   async connection(): Promise<pg.PoolClient> {
     try {
       return await this.pool.connect();
@@ -99,16 +99,16 @@ export async function rowsOf<T>(
   sql: string,
   values: readonly unknown[] = [],
 ): Promise<readonly T[]> {
-  let answered: pg.QueryResult;
+  let response: pg.QueryResult;
   try {
-    answered = await client.query(sql, [...values]);
+    response = await client.query(sql, [...values]);
   } catch (error) {
     throw explained(error);
   }
-  return answered.rows.map((each) => row.parse(each));
+  return response.rows.map((each) => row.parse(each));
 }
 
-/** Opens it, closes it, and says what is wrong with it. */
+/** Opens the database for `work`, and closes it afterwards. A `DatabaseProblem` becomes an `InputError` that names the database. */
 export async function withDatabase<T>(
   choice: DatabaseChoice,
   connections: number,
@@ -128,7 +128,7 @@ export async function withDatabase<T>(
   }
 }
 
-/** What is no URL may still hold a password, so none of it is repeated. */
+/** Checks the URL. A malformed one may still hold a password, so no message repeats any part of it. */
 function urlOf(text: string | undefined): Parsed<string> {
   const form = 'postgres://USER@HOST/DATABASE, with the password in it or in PGPASSWORD';
   if (text === undefined || text === '') return refused('', 'no database is named', `say --database ${form}`);
@@ -140,7 +140,7 @@ function urlOf(text: string | undefined): Parsed<string> {
   );
   try {
     const { database, host } = new pg.Client({ connectionString: text });
-    /** Cut at a character of the password, its rest is taken for something that would be shown. */
+    /** An unescaped character in a password makes the parser take the rest of the password for a host or a name, which would be printed. */
     const isCut = [database, host].some((part) => part?.includes('@')) || (text.includes('@') && !hasUser(text));
     if (isCut) return bad;
     const statesTls = /[?&]ssl(mode|rootcert)?=/.test(text) || process.env.PGSSLMODE !== undefined;
@@ -154,7 +154,7 @@ function urlOf(text: string | undefined): Parsed<string> {
 
 const hasUser = (url: string): boolean => /^postgres(ql)?:\/\/[^/?#]*@/.test(url);
 
-/** PostgreSQL's codes: https://www.postgresql.org/docs/current/errcodes-appendix.html */
+/** Turns an error of `pg` into a `DatabaseProblem`. The codes are at https://www.postgresql.org/docs/current/errcodes-appendix.html */
 export function explained(error: unknown): unknown {
   if (error instanceof DatabaseProblem) return error;
   if (!(error instanceof Error) || error instanceof TypeError) return error;

@@ -1,6 +1,6 @@
 /**
- * Who is at work. A worker holds an advisory lock for as long as its connection stands, and PostgreSQL lets go of it the moment the process dies;
- * the next worker that looks sees it and gives its jobs back to the queue. No clock decides, so a slow block is never taken for a dead worker.
+ * Tracks which workers of a campaign are alive. A worker holds an advisory lock on its connection, and PostgreSQL releases the lock when the process dies. The
+ * next worker that looks then returns the dead worker's jobs to the queue. No timeout is involved, so a slow block is never taken for a dead worker.
  */
 import { hostname } from 'node:os';
 import type pg from 'pg';
@@ -9,11 +9,11 @@ import { VERSION } from '../../version.ts';
 import { CONNECTION_FAILED, type Database, DatabaseProblem, rowsOf } from './database.ts';
 import { LOCKS, QUEUE } from './tables.ts';
 
-/** A machine that is gone without a word answers no keepalive: after 25 s the server closes its connection. */
+/** Makes the server close the connection of a machine that has been silent for 25 s. */
 const KEEPALIVE = `select set_config('tcp_keepalives_idle', '10', false), set_config('tcp_keepalives_interval', '5', false),
   set_config('tcp_keepalives_count', '3', false)`;
 
-/** The row is there for others only once the lock is held. */
+/** Registers a worker and takes its lock in one statement, so that no other worker sees the row without the lock. */
 const ENTER = `with me as (
   insert into finality.workers (release, host, process, threads) values ($1, $2, $3, $4) returning id
 ) select id, pg_advisory_lock(${LOCKS}, id)::text from me`;
@@ -24,7 +24,7 @@ export class Presence {
   private readonly client: pg.PoolClient;
   private readonly id: number;
   private isLost = false;
-  /** One query after the other. */
+  /** The last query on this connection. The next one waits for it. */
   private last: Promise<unknown> = Promise.resolve();
 
   private constructor(client: pg.PoolClient, id: number) {
@@ -45,7 +45,7 @@ export class Presence {
     return new Presence(client, row.id);
   }
 
-  /** Before it takes its first job. */
+  /** Records the id of the worker's graphile-worker pool, by which its jobs are locked. Call this before the worker takes its first job. */
   async call(pool: string): Promise<void> {
     await this.rows(z.unknown(), 'update finality.workers set pool = $2 where id = $1', [this.id, pool]);
   }
@@ -58,7 +58,7 @@ export class Presence {
     await this.inTurn(() => giveBackWhatTheDeadHold(this.client, this.id));
   }
 
-  /** Fails once the lock is gone: others have this worker's jobs by then. */
+  /** Runs `work` after the earlier queries. It fails once the lock is lost, since other workers may have taken this worker's jobs. */
   private inTurn<T>(work: () => Promise<T>): Promise<T> {
     const turn = this.last.then(() => {
       if (!this.isLost) return work();
@@ -73,14 +73,14 @@ export class Presence {
     try {
       await this.rows(z.unknown(), 'delete from finality.workers where id = $1', [this.id]);
     } catch {
-      /** Then it is found dead, which comes to the same. */
+      /** The other workers will find this one dead, which has the same effect. */
     } finally {
       this.client.release(true);
     }
   }
 }
 
-/** `own`: the worker that asks, whose lock is no hindrance to itself. */
+/** Removes the workers whose lock is free, and returns their jobs to the queue. `own` is the caller's id: a session can always take its own lock again. */
 export async function giveBackWhatTheDeadHold(client: pg.Pool | pg.ClientBase, own: number = 0): Promise<void> {
   const dead = `delete from finality.workers where id <> $1 and pg_try_advisory_xact_lock(${LOCKS}, id)`;
   await rowsOf(client, z.unknown(), dead, [own]);

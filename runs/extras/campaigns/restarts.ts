@@ -1,13 +1,14 @@
+// Lets a worker of `finality campaign` survive a restart of its database, by retrying with a growing pause.
 import { notice } from '../../notices.ts';
 import { DatabaseProblem } from './database.ts';
 
-/** Longer than an update of the server, shorter than a night of workers that do nothing. */
-const PATIENCE_MS = 5 * 60_000;
+/** This is longer than an update of the server takes, and keeps workers from idling all night. */
+const GIVE_UP_AFTER_MS = 5 * 60_000;
 const [FIRST_PAUSE_MS, LONGEST_PAUSE_MS] = [250, 10_000];
 
 /**
- * Does `work` anew each time that the connection is lost on the way, until it has come to an end or the database stays away. `reached`
- * is to be called once it has answered: what cannot be reached from the beginning is a mistake of the command line.
+ * Calls `work` again each time that the connection is lost, until it ends or the database has been unreachable for too long. `work` must call `reached` once
+ * the database has answered. Until then nothing is retried, since the command line is probably wrong.
  */
 export async function throughRestarts<T>(
   work: (reached: () => void) => Promise<T>,
@@ -26,7 +27,7 @@ export async function throughRestarts<T>(
       if (!wasReached || !(error instanceof DatabaseProblem) || !error.isLost) throw error;
       if (awaySince === undefined) notice(`the database is away (${error.message}); it is tried for five minutes`);
       awaySince ??= performance.now();
-      if (performance.now() - awaySince > PATIENCE_MS) throw error;
+      if (performance.now() - awaySince > GIVE_UP_AFTER_MS) throw error;
       await pause(next);
       next = Math.min(2 * next, LONGEST_PAUSE_MS);
     }

@@ -1,6 +1,6 @@
 /**
- * What is kept in the database, in two schemas: `finality_queue` belongs to graphile-worker, which has the jobs that are open, and `finality` has
- * the campaigns, the blocks that are done, and the workers.
+ * Creates and checks the tables of `finality campaign`. The schema `finality_queue` belongs to graphile-worker, and has the open jobs. The schema `finality`
+ * has the campaigns, the finished blocks, and the workers. Raise `VERSION_OF_TABLES` when a table changes.
  */
 import * as z from 'zod';
 import { bundledLibrary } from '../../../conformance/io/libraries/bundled.ts';
@@ -11,7 +11,7 @@ const { Logger, runMigrations } = bundledLibrary('graphile-worker');
 
 export const QUEUE = 'finality_queue';
 
-/** First key of every advisory lock of ours; the second is 0 for these tables, and else a worker's number. */
+/** The first key of all our advisory locks ("FIN" in ASCII). The second key is 0 for the installation of these tables, or a worker's id. */
 export const LOCKS = 0x46494e;
 
 const VERSION_OF_TABLES = 1;
@@ -46,7 +46,7 @@ create table finality.workers (
   threads int not null
 );`;
 
-/** Its own log is for who looks for a mistake in it. */
+/** A logger for graphile-worker that prints only if FINALITY_DEBUG is set. */
 export const QUIET = new Logger(() => (level, message) => {
   if (process.env.FINALITY_DEBUG !== undefined) notice(`queue, ${level}: ${message}`);
 });
@@ -56,7 +56,7 @@ const VERSION_QUERY = `
 select number, current_user as role, pg_get_userbyid(nspowner) as owner, pg_has_role(nspowner, 'usage') as "isOwner"
 from finality.version, pg_namespace where nspname = '${QUEUE}'`;
 
-/** Whether anything was ever enqueued here; refuses tables of another version. */
+/** Whether the tables exist. It throws if they have another version, or if the current role may not use the queue. */
 export async function isInstalled(database: Database): Promise<boolean> {
   try {
     const [row] = await database.rows(versionRow, VERSION_QUERY);
@@ -72,13 +72,16 @@ export async function isInstalled(database: Database): Promise<boolean> {
       `connect as ${row.owner}, or: grant ${row.owner} to ${row.role}`,
     );
   } catch (error) {
-    /** No such table, no such schema. */
+    /** These codes say that there is no such table, or no such schema. */
     if (error instanceof DatabaseProblem && ['42P01', '3F000'].includes(error.code ?? '')) return false;
     throw error;
   }
 }
 
-/** An installation that was cut short leaves the queue's schema, empty or with the table of its migrations. */
+/**
+ * Finds schemas with our names that belong to someone else. An interrupted installation leaves the queue's schema empty or with its table of migrations, and
+ * that one is ours.
+ */
 const FOREIGN_SCHEMAS = `
 select nspname as name from pg_namespace n
 where nspname = 'finality' or nspname = '${QUEUE}'
@@ -96,7 +99,7 @@ async function refuseForeignSchemas(database: Database): Promise<void> {
   );
 }
 
-/** One after the other, however many machines begin at once. */
+/** Creates the tables if they are missing. An advisory lock serialises machines that start at the same time. */
 export async function install(database: Database): Promise<void> {
   if (await isInstalled(database)) return;
   const client = await database.connection();

@@ -1,4 +1,4 @@
-/** A recorded trace, judged by every property, composite by composite. */
+/** The library function behind `finality check`. It checks every property on a trace that a real system has recorded, for each composite in that trace. */
 
 import type { TraceCheckOptions } from '../../../extras/incidents/trace-checker/trace-check.ts';
 import type { Draft } from '../../../model/composite/draft.ts';

@@ -1,4 +1,7 @@
-/** Traces and journals, judged as they are read. */
+/**
+ * Streams a recorded trace through the monitors, or the journals of sagas through the analysis that says which sagas need a person. These files may come from
+ * production, so secrets are hidden in the results and errors.
+ */
 
 import { SagaJournal } from '../../../extras/incidents/recovery/journal.ts';
 import { type RecoveryQuestion, recoveryOf } from '../../../extras/incidents/recovery/recovery.ts';
@@ -14,7 +17,7 @@ import { type ByteSource, streamInto } from '../../inputs/stream.ts';
 import { notice } from '../../notices.ts';
 import { concealingBesideNames } from '../../secrets.ts';
 
-/** Reads no further than the first thing that is wrong. Only the heap limits how many composites are open. */
+/** Checks a trace, and stops at the first malformed line. Only the heap limits how many composites may be open at once. */
 export const checkTrace = (source: ByteSource, name: string, options: TraceCheckOptions): Promise<TraceResult> =>
   withoutSecrets(concealingBesideNames(process.env), () => resultOfTrace(source, name, options));
 
@@ -26,7 +29,7 @@ async function resultOfTrace(source: ByteSource, name: string, options: TraceChe
   return result;
 }
 
-/** The view and its text need about as much memory again as the entries. */
+/** The share of the heap that the entries may fill. The result and its text need about as much again. */
 const JOURNAL_SHARE = 0.5;
 const SAGAS_BETWEEN_CHECKS = 64;
 

@@ -1,6 +1,6 @@
 /**
- * An author's loop need not end on made-up data, and only a timeout can stop it. The timeout itself decides nothing: a try that it has
- * stopped is repeated, until that has had its processor time. So a busy machine only takes longer.
+ * Runs a user's functions on made-up data, for the warnings about vacuous properties. Such a function may loop forever, and only a timeout can stop it. A try
+ * that was stopped is repeated until it has used its processor time, so a busy machine takes longer but gives the same result.
  */
 import { createContext, Script } from 'node:vm';
 
@@ -15,7 +15,7 @@ function processorMs(): number {
   return (user + system) / 1_000;
 }
 
-/** Whether one of `count` tries succeeds. A try must do the same when it is repeated. An endless one fails, and a few of those end all. */
+/** Whether one of `count` tries succeeds. A try must be deterministic. An endless try counts as failed, and after `MAX_ENDLESS_TRIES` the rest are skipped. */
 export function someTrySucceeds(count: number, succeeds: (index: number) => boolean): boolean {
   let next = 0;
   let hasSucceeded = false;

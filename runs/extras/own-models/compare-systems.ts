@@ -1,4 +1,7 @@
-/** `compare` of two systems of one's own. They have no claims and no prover, so each is verified whole. */
+/**
+ * Runs `finality compare` for two systems that the user has written with `defineSystem`. They have no claims and no prover, so each is verified completely,
+ * and the verdicts are compared. This file reads the systems and writes the record; `compared-systems.ts` compares them.
+ */
 
 import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import type { ComparisonResult } from '../../../properties/results/result.ts';
@@ -21,7 +24,7 @@ import { comparisonOfSystems } from './compared-systems.ts';
 import { openSystemOf, ownFrom, systemDefinitionIn } from './own-system.ts';
 import { formOfSystem } from './system-form.ts';
 
-/** A system has one search, and no settings to share the time with. */
+/** The default of `--max-states`. It is high, since a system has only one search. */
 const MAX_STATES = 50_000_000;
 
 export function ownComparison(
@@ -36,7 +39,7 @@ export function ownComparison(
   return compareSystems(systems, mostStates, options);
 }
 
-/** Undefined if neither is a system of one's own. */
+/** Reads both systems. It returns undefined if neither name is a system, and throws if only one is. */
 function comparedSystems(a: string, b: string, options: object): Pair<GenericSystem> | undefined {
   const [first, second] = [a, b].map((name) => {
     const own = systemDefinitionIn(name);
@@ -45,7 +48,7 @@ function comparedSystems(a: string, b: string, options: object): Pair<GenericSys
   if (first === undefined && second === undefined) return undefined;
   if (first === undefined || second === undefined) {
     const other = first === undefined ? a : b;
-    /** This says what is wrong with a file that cannot be read. */
+    /** If the file cannot be read, this call throws the reason. */
     if (isOwnModel(other)) ownFrom(other);
     throw usageError(`${other} is no system of one's own: compare two systems, or two drafts`);
   }

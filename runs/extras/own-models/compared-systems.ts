@@ -1,4 +1,7 @@
-/** Compares two systems of the open engine: each is verified, and each difference is shown by a schedule played on both. */
+/**
+ * Compares two user-defined systems for `finality compare`. Each is verified by the generic engine. For each property whose verdict differs, the
+ * counterexample is replayed on both systems. `falls` is the index of the system that violates the property.
+ */
 
 import { walkAgain } from '../../../extras/own-models/engine/replayed-walk.ts';
 import { optionsOf, Space } from '../../../extras/own-models/engine/space.ts';
@@ -22,7 +25,7 @@ import { type Replayed, sideBySide } from '../../authors/comparison/side-by-side
 import type { Control } from '../../authors/judge/plan.ts';
 import { verificationBy } from '../../authors/verification/one-engine.ts';
 
-/** Undefined if it was interrupted. */
+/** Returns undefined after an interruption. */
 export async function comparisonOfSystems(
   systems: Pair<GenericSystem>,
   options: GenericVerificationOptions,
@@ -41,7 +44,7 @@ export async function comparisonOfSystems(
   const all = new Map(systems.flatMap(({ properties }) => properties.map((each) => [each.id, each] as const)));
   const properties = [...all.values()].map(({ id, kind }): ComparedProperty => {
     const verdicts = [verdictOf(id, a, b), verdictOf(id, b, a)] as const;
-    // The length of a way that never ends says nothing.
+    // The length of a counterexample to liveness says nothing.
     return { property: id, verdicts, change: changeBetween(verdicts, kind !== 'liveness') };
   });
   const upTo = ({ bounded, depth }: VerificationResult): number | null => (bounded === null ? null : depth);
@@ -83,6 +86,7 @@ function verdictOf(id: string, own: VerificationResult, other: VerificationResul
   return { ...none, verdict, claimed, steps, ...(why !== null && { why }) };
 }
 
+/** Replays the counterexample of a property on both systems, and returns the two runs side by side. The list is empty if no path was saved. */
 export function telling(
   id: string,
   falls: 0 | 1,

@@ -1,4 +1,7 @@
-/** The searches for the claims of a composite whose draft needs the generic engine. */
+/**
+ * Makes the searches and seeded runs by which `finality compare` checks the claims of a composite whose draft adds roles, and so needs the generic engine.
+ * `side` is the index of a draft in the pair. A search in the mode `ends` checks liveness.
+ */
 
 import { systemOfSearch, withoutOwnProperties } from '../../../extras/own-models/drafts-with-roles/searches.ts';
 import { actUnder, GenericCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
@@ -31,13 +34,14 @@ export function genericSearch(
   options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause' | 'allowed'>,
 ): ClaimSearch {
   const liveness = search.mode === 'ends';
-  /** Such a search reaches the most guards, and repeating the steps after every other search too would be slow. */
+  /** The check for hidden state repeats the steps, which is slow. So only a search with many faults gets it, since that reaches the most guards. */
   const hasAllFaults = options.allowed !== undefined || allowedNames(search.bounds).length > 2;
   const limits = {
     refusesHiddenState: hasAllFaults && !liveness,
     mostStates: options.mostStates,
     mostBytes: Number.POSITIVE_INFINITY,
     symmetry: true,
+    // `ample: 0` ends the search at its first violation.
     ample: 0,
     liveness,
   };
@@ -46,9 +50,9 @@ export function genericSearch(
     const verified = await interruptibly(verifyingGeneric(systemOf(drafts[side]), limits), options);
     const { failures, properties, bounded } = verified.result;
     const violations = failures.flatMap(({ property: id, steps }) =>
-      telling(id, side, verified, [systemOf(drafts[BASELINE]), systemOf(drafts[CHANGED])]).map((told) => ({
+      telling(id, side, verified, [systemOf(drafts[BASELINE]), systemOf(drafts[CHANGED])]).map((shownRun) => ({
         steps,
-        run: { ...told, setting: name },
+        run: { ...shownRun, setting: name },
       })),
     );
     const rest = ids.filter((id) => !failures.some((failure) => failure.property === id));

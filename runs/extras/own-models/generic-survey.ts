@@ -1,4 +1,7 @@
-/** Searches a draft that has roles or properties of its own for all its properties, as a system of the generic engine. */
+/**
+ * Makes the *survey* of `finality compare` for a draft that adds roles or properties: the generic engine searches it for all its properties at once. A `Setup`
+ * is one such search, for safety (mode `search`) or liveness (`ends`). `open` holds the roles and properties of a draft's file.
+ */
 
 import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
 import {
@@ -27,15 +30,15 @@ import type { ComparisonOptions, Pair } from '../../authors/comparison/options.t
 import { interruptibly } from '../../authors/judge/plan.ts';
 import { telling } from './compared-systems.ts';
 
-/** A wrong draft may have endlessly many states that show nothing new. */
+/** A search that has found a violation ends at this many states, since a wrong draft may have endlessly many. */
 const AMPLE_STATES = 50_000;
 
-/** The searches for safety are those of a draft with tables, each with as many children, so that a role shrinks no check. */
+/** Lists the searches. Those for safety have the same faults and numbers of children as for a draft without roles, so adding a role weakens no check. */
 export function setupsOf(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): readonly Setup[] {
   const { children, allowed } = options;
   const about = { act: plainAct(children), mode: 'search', onlyOwn, ownFaults: false } as const;
   const settings = safetySettings(drafts, options).filter(hasOneComposite);
-  const areOwed =
+  const needsLiveness =
     !onlyOwn || drafts.some(({ open }) => Object.values(open?.properties ?? {}).some(({ kind }) => kind === 'leadsTo'));
   const ownFaults = drafts.some(hasOwnFaults);
   const ends =
@@ -47,14 +50,14 @@ export function setupsOf(drafts: Pair<Draft>, options: ComparisonOptions, onlyOw
     ...(ownFaults
       ? [{ name: "the faults of the draft's roles", search: { ...about, bounds: FAULT_FREE, ownFaults } }]
       : []),
-    ...(areOwed ? ends : []).map(({ name, ...scene }) => ({
+    ...(needsLiveness ? ends : []).map(({ name, ...sizeAndFaults }) => ({
       name: `how it ends, ${name}`,
-      search: { ...scene, mode: 'ends', onlyOwn } as const,
+      search: { ...sizeAndFaults, mode: 'ends', onlyOwn } as const,
     })),
   ];
 }
 
-/** A draft's own properties have no proof, so they are also searched with one child more than each fold counts. */
+/** A draft's own properties have no proof. So they are also searched with one child more than each fold (a condition on the children's votes) counts. */
 function setupsBeyondCounts(drafts: Pair<Draft>): readonly Setup[] {
   if (drafts.every(({ open }) => Object.keys(open?.properties ?? {}).length === 0)) return [];
   return [...new Set(drafts.flatMap(sizesBeyondCounts))].map((children) => ({
@@ -63,7 +66,7 @@ function setupsBeyondCounts(drafts: Pair<Draft>): readonly Setup[] {
   }));
 }
 
-/** `onlyOwn`: the built-in properties are left to the specialised engines. */
+/** If `onlyOwn` is true, the built-in properties are left to the specialised engines. */
 export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): GenericSurvey {
   const systems = drafts.map((draft) => new GenericCompositeSystem(draft));
   const propertyIn = (side: ComparedSide, id: string): Property | undefined =>
@@ -116,6 +119,7 @@ export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, o
   };
 }
 
+/** The id of the one built-in property that needs a clock, which the generic engine lacks. */
 export const NEEDS_CLOCK = 'TB';
 
 interface Searched {
@@ -153,12 +157,12 @@ function findingOn(property: Property, searched: readonly Searched[], draft: Dra
   return verdictIn(findings, isSought(draft, property));
 }
 
-type Finding = NonNullable<ReturnType<typeof findingOn>>;
+type PropertyFinding = NonNullable<ReturnType<typeof findingOn>>;
 
-const whyOf = ({ verified, excuse }: Finding): string | undefined => verified.result.bounded ?? excuse ?? undefined;
+const whyOf = ({ verified, excuse }: PropertyFinding): string | undefined => verified.result.bounded ?? excuse ?? undefined;
 
-/** The steps of a role are steps of a schedule too, so the length of this one says nothing beside the other draft's. */
-function violationOf(finding: Finding, side: ComparedSide, drafts: Pair<Draft>): ComparedViolation {
+/** The steps of added roles count too, so this counterexample is not marked as a shortest one. */
+function violationOf(finding: PropertyFinding, side: ComparedSide, drafts: Pair<Draft>): ComparedViolation {
   const { property, steps, setup, verified } = finding;
   const systems = [
     systemOfSearch(drafts[BASELINE], setup.search),

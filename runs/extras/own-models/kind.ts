@@ -1,4 +1,7 @@
-/** A system or a protocol that the user has written in code, and the drafts of composites that add roles or properties. */
+/**
+ * Tells the commands how to run the models that users write in code (see `runs/kinds/README.md`). `OWN_KIND` is for a system (`defineSystem`) or a protocol
+ * (`defineProtocol`). `GENERIC_ENGINE` is for a composite whose draft adds roles or properties.
+ */
 
 import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
 import { GenericCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
@@ -24,6 +27,10 @@ import { formOfSystem } from './system-form.ts';
 
 const MIN_RUNS_FOR_VACUITY = 1_000;
 
+/**
+ * Returns warnings about what a campaign could not have found, such as a property that is vacuously true. It throws if the model certainly has such a blind
+ * spot.
+ */
 function blindSpotsOfRuns(system: System, runs: number, hasFailures: boolean): readonly Remark[] {
   if (!(system instanceof GenericSystem)) return [];
   const { model, tables } = system.compiled;

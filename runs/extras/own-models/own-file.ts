@@ -1,4 +1,7 @@
-/** Runs the file of a system or a protocol of one's own. */
+/**
+ * Loads a user's file that defines a system or a protocol. A protocol is compiled to tables in a separate process. A system has functions that the engine must
+ * call, so its file runs in this process. `more` has the suffixes of the name, such as `omit=PIECE`.
+ */
 
 import type { ProtocolAnswer } from '../../../extras/own-models/protocol/model/closing.ts';
 import type { Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
@@ -30,15 +33,15 @@ export function codeFromFile(name: string): Parsed<Code> {
   if (!bytes.ok) return bytes;
   const text = programTextOf(bytes.value);
   if (!text.ok) return text;
-  const here = (): Parsed<Code> => {
+  const loadInThisProcess = (): Parsed<Code> => {
     const loaded = definitionIn(path, text.value);
     return loaded.ok ? parsed({ ...loaded.value, file, more }) : loaded;
   };
-  /** That saves a process, which would only say that the file must be run here. */
-  const early = looksLikeSystem(path, text.value) ? here() : undefined;
+  /** A file that looks like a system is loaded here at once. The separate process would only answer that it must be. */
+  const early = looksLikeSystem(path, text.value) ? loadInThisProcess() : undefined;
   if (early?.ok === true && 'definition' in early.value && isSystem(early.value.definition)) return early;
   const answer = said({ path, more, bytes: bytes.value }, readerProgram());
-  return answer.ok && 'isOpen' in answer.value ? here() : protocolIn(answer, { path, file, more });
+  return answer.ok && 'isOpen' in answer.value ? loadInThisProcess() : protocolIn(answer, { path, file, more });
 }
 
 /** A file may also take its system from another one, as in `export default twoPhase(8)`. */

@@ -1,4 +1,7 @@
-/** A file of code that is given as the subject of a command: a system or a protocol of one's own. */
+/**
+ * Builds the system or protocol that a user's file defines, for a command that is given that file. A name may have suffixes (`more`): `ring.ts+nodes=4` sets a
+ * parameter, and `+omit=PIECE` leaves out a handler, a branch or an output, to make a mutant.
+ */
 
 import { basename } from 'node:path';
 import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
@@ -21,7 +24,7 @@ import { definitionWith, isSetting } from '../../inputs/settings.ts';
 import { refuseUnfitXState } from '../../inputs/xstate-version.ts';
 import { codeFromFile, protocolFromValue } from './own-file.ts';
 
-/** A system as its file has it. */
+/** A system's definition, as read from its file. */
 export interface OwnDefinition {
   /** With its revision and the values of its parameters, as commands take it. */
   readonly file: string;
@@ -31,10 +34,7 @@ export interface OwnDefinition {
 
 export type Own = ProtocolSystem | (OwnDefinition & { readonly more: readonly string[] });
 
-/**
- * `value`: the definition, if the caller has made it in this process. `foundIn`: the name of the system in a saved failure, whose
- * settings it takes over.
- */
+/** `value` is the definition, if the caller has made it in this process. `foundIn` is the system's name in a saved failure, whose parameters are taken over. */
 export function ownFrom(name: string, value?: object, foundIn?: string): Own {
   refuseUnfitXState();
   if (value !== undefined && !isSystem(value)) return new ProtocolSystem(orThrow(name, protocolFromValue(name, value)));
@@ -58,7 +58,7 @@ export function ownSystemFrom(name: string, value?: object, foundIn?: string): P
   return own instanceof ProtocolSystem ? own : orThrow(name, openSystemOf(own, own.more));
 }
 
-/** A protocol of one's own, and the same without each of its pieces in turn. */
+/** Returns a user's protocol (`whole`), and one mutant for each piece that can be left out (`incomplete`). */
 export function piecesFrom(file: string): {
   readonly whole: ProtocolSystem;
   readonly incomplete: readonly Incomplete[];
@@ -80,10 +80,10 @@ export interface Made {
   readonly model: Model;
 }
 
-/** Without the pieces that `more` names, each as `omit=PIECE`. */
+/** Builds the model without the pieces that `more` names, each as `omit=PIECE`. */
 export function mutantOf({ file, definition }: OwnDefinition, more: readonly string[]): Parsed<Made> {
   const name = basename(file).replace(/\.[cm]?[jt]s([@+].*)?$/, '');
-  /** Only the whole has its names checked. */
+  /** Names are checked only in the complete system. The last argument of the later calls turns that check off. */
   let model = systemModel(definition, name);
   let rest = definition;
   for (const each of more) {
@@ -106,7 +106,7 @@ export function mutantOf({ file, definition }: OwnDefinition, more: readonly str
 /** For commands that also take drafts: undefined unless the name is that of a system's file. */
 export function systemDefinitionIn(name: string): Exclude<Own, ProtocolSystem> | undefined {
   if (!isDraftFile(name) || isDocumentName(name)) return undefined;
-  /** That saves running a draft twice. */
+  /** A draft is recognised by its text, so that it is not run twice. */
   const isDraft = fileOfDraft(name).some((path) => {
     const bytes = readBytes(path, LIMITS.draftBytes);
     return bytes.ok && /\bextends: *['"]/.test(Buffer.from(bytes.value).toString());

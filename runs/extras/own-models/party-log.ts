@@ -1,4 +1,7 @@
-/** Checks recorded logs against the machines, observers and properties of a system. */
+/**
+ * The library function behind `finality check --system`. It checks that the logs of real programs show a run that the user's model allows, and that keeps the
+ * model's properties. The result has the form of a test of a party.
+ */
 
 import { MAXIMUM_LINE } from '../../../conformance/io/lines.ts';
 import { MAX_NESTING } from '../../../conformance/io/values.ts';

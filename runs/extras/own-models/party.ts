@@ -1,4 +1,7 @@
-/** Tests a real program against a role of the user's own system. */
+/**
+ * The library function behind `finality test party`. It tests a real program against one role of the user's model (`defineSystem`): the program gets the
+ * events of that role, and must react as the model does. This file reads the options and writes the record, and `PARTY` is the engine.
+ */
 
 import { dirname, resolve } from 'node:path';
 import type { PartyTest } from '../../../extras/own-models/party/stimulus.ts';
@@ -59,7 +62,9 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
   refuseOverwriting(undefined, given);
   const saved = given.schedule === undefined ? undefined : savedFailureIn(given.schedule);
   if (saved !== undefined) refuseIdle(given, 'a saved failure', (name) => name === 'runs');
-  /** A file may come from anywhere and a model is code, so only a failure of this folder's own store names its model. */
+  /**
+   * A model is code, and a failure file may come from anywhere. So the model that the file names is run only if the file lies in this project's `.finality`.
+   */
   const isOwn = resolve(dirname(given.schedule ?? '')) === resolve(FAILURES);
   const options = { ...(saved && { as: saved.as, ...(isOwn && { system: saved.system }) }), ...given };
   /** A failure that was found under power cuts may not show without them. */

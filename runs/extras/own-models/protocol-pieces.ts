@@ -1,4 +1,7 @@
-/** Which property of a protocol or system of one's own notices that a piece of it is missing: every schedule is searched without it. */
+/**
+ * Mutation testing for a user's protocol or system (`finality mutate FILE`). Each mutant lacks one *piece*: a handler, a branch or an output. The mutant is
+ * model-checked, and is killed if a property fails or can no longer come up. `whole` is the complete model. `Slices` is a generator that yields its progress.
+ */
 
 import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import { type GenericVerificationOptions, verifyingGeneric } from '../../../extras/own-models/engine/verification.ts';
@@ -20,12 +23,15 @@ import { reporting, type Slices } from '../../../sims/model-checker/slices.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { matrixOf, type RowOutcome, rowOf } from '../../authors/mutations/matrix-rows.ts';
 
-/** What the search of the whole or of a mutant has found. `doings`: of its parties, where counts alone could mislead. */
+/**
+ * The result of searching the complete model or a mutant. `doings` describes all reactions of the parties, since equal counts alone do not show equal
+ * behaviour.
+ */
 interface Searched extends Verified {
   readonly doings?: string;
 }
 
-/** `search` gets the result of the whole. It gives a row of its own if there is nothing to search. */
+/** `search` gets the result of the complete model. It returns the row's outcome directly if there is nothing to search. */
 interface Mutant {
   readonly piece: string;
   readonly search: (before: VerificationResult) => Slices<Searched | RowOutcome>;
@@ -38,11 +44,11 @@ export interface Mutants {
 
 export interface JudgedPieces {
   readonly result: MutationMatrixResult;
-  /** What the whole violates already, and so cannot notice anything. */
+  /** The properties that the complete model already violates. They cannot kill a mutant. */
   readonly violated: readonly string[];
 }
 
-/** In slices: how many pieces are judged. Sending `true` back ends it with the rows that are there. */
+/** Yields the number of pieces that are judged so far. If the caller sends `true` back, it returns the rows that it has. */
 export function* judgingPieces({ whole, mutants }: Mutants): Slices<JudgedPieces, number> {
   const rows: MatrixRow[] = [];
   const counted = <Result>(slices: Slices<Result>) => reporting(slices, () => rows.length);
@@ -95,7 +101,7 @@ export function protocolMutants(
     *search(): ReturnType<Mutant['search']> {
       if (
         !piece.startsWith('when ') &&
-        PARTS.every((part) => doingsOf(charts[part]) === doingsOf(protocol.charts[part]))
+        PARTS.every((part) => behaviourTextOf(charts[part]) === behaviourTextOf(protocol.charts[part]))
       )
         return { outcome: 'equivalent', why: 'the chart does the same without it' };
       return yield* verifyingProtocol(new ProtocolSystem({ name: `${whole.name}+omit=${piece}`, protocol }), options);
@@ -107,7 +113,7 @@ export function protocolMutants(
 /** A mutant with so many times the states of the whole, and at least so many, is taken for one that grows without end. */
 const GROWTH = { times: 30, least: 30_000 };
 
-/** `without` may throw `SystemRefused`. `isPatient`: a mutant may have as many states as the options allow. */
+/** `without` builds a mutant, and may throw `SystemRefused`. If `isPatient` is true, a mutant may have as many states as the options allow. */
 export function systemMutants(
   whole: GenericSystem,
   pieces: readonly string[],
@@ -122,8 +128,8 @@ export function systemMutants(
       ...(ample && { ample }),
     });
     const doings = reactionsOf(system);
-    const isLively = safe.result.bounded === null && system.properties.some(({ kind }) => kind === 'liveness');
-    return { ...(isLively ? yield* verifyingGeneric(system, options) : safe), doings };
+    const checksLiveness = safe.result.bounded === null && system.properties.some(({ kind }) => kind === 'liveness');
+    return { ...(checksLiveness ? yield* verifyingGeneric(system, options) : safe), doings };
   }
   const mutants = pieces.map((piece) => ({
     piece,
@@ -160,11 +166,11 @@ function reactionsOf({ compiled: { tables } }: GenericSystem): string {
   ]);
 }
 
-/** A piece that no schedule comes to changes none of these. */
+/** These counts stay the same if no schedule reaches the omitted piece. */
 const SAME = ['states', 'edges', 'changingEdges', 'depth'] as const;
 
-/** Everything that a chart does, but for what changes nothing and says nothing. */
-function doingsOf({ alphabet, states, rows }: ClosedMachine): string {
+/** Describes all transitions of a chart as text, except those that change no state and have no output. */
+function behaviourTextOf({ alphabet, states, rows }: ClosedMachine): string {
   const keyOf = (state: number) => states[state]?.key ?? '';
   const doings = rows.flatMap(([row, next, outputs]) => {
     const from = Math.floor(row / alphabet.length);

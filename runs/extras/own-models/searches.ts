@@ -1,4 +1,7 @@
-/** The searches of a system or a protocol of one's own, and of a draft that adds roles or properties. */
+/**
+ * Connects `verify`, `prove`, `compare` and `replay` to the engines for user-defined models (see `runs/kinds/README.md`). `OWN_SEARCHES` is for a system or a
+ * protocol, and `GENERIC_SEARCHES` for a draft that adds roles or properties. A `Walkable` is what a saved path is replayed on.
+ */
 
 import { draftForProof, provableWithRoles } from '../../../extras/own-models/drafts-with-roles/provable.ts';
 import { systemOfSaved } from '../../../extras/own-models/drafts-with-roles/searches.ts';
@@ -49,20 +52,20 @@ export const OWN_SEARCHES: Searches = {
     const own = ownSystemFrom(file, inline.document);
     if (own instanceof GenericSystem) {
       refuseAllBut(options, "a system of one's own", ['symmetry', 'liveness', 'closure', 'deadlock', 'runs']);
-      return (settings, limits) => openSearch(own, { ...settings, runs: options.runs ?? SYSTEM_RUNS }, limits);
+      return (settings, limits) => systemSearch(own, { ...settings, runs: options.runs ?? SYSTEM_RUNS }, limits);
     }
     refuseAllBut(options, "a protocol of one's own", ['children', 'symmetry', 'deadMessages']);
     return (settings, limits) => protocolSearch(own, settings, limits);
   },
   proof: protocolProof,
   ownComparison,
-  walkable: (saved, system) => (isOfGenericEngine(saved) ? openWalkable : protocolWalkable)(saved, system),
+  walkable: (saved, system) => (isOfGenericEngine(saved) ? genericWalkable : protocolWalkable)(saved, system),
 };
 
 export const GENERIC_SEARCHES: GenericSearches = {
   verifying: (draft, act, bounds, options, specialised) =>
     verifyingGenericDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }, specialised),
-  walkable: openWalkable,
+  walkable: genericWalkable,
   draftForProof,
   comparison: {
     written: writtenHandlersOf,
@@ -77,7 +80,7 @@ export const GENERIC_SEARCHES: GenericSearches = {
 /** `check` cannot judge the traces of an own model, because its properties are in its own file. */
 const withoutTraces = (verified: Verified): Verified => ({ ...verified, traces: [] });
 
-function openSearch(
+function systemSearch(
   system: GenericSystem,
   { symmetry, closure, deadlock = false, runs }: VerifySettings,
   limits: Limits,
@@ -160,7 +163,7 @@ function protocolProof({ file, inline }: Given, options: ProveOptions): AskedPro
   };
 }
 
-function openWalkable(saved: SavedPath, system: System): Parsed<Walkable> {
+function genericWalkable(saved: SavedPath, system: System): Parsed<Walkable> {
   const on = (open: GenericSystem): Parsed<Walkable> =>
     parsed({ open: open as unknown as System, replayed: () => replayGenericWalk(open, saved) });
   if (system instanceof GenericSystem) return on(system);

@@ -1,4 +1,7 @@
-/** The normal form of the test in a system or a protocol of one's own. */
+/**
+ * Makes the *normal form* of a user's system or protocol: short digests of its faults, limits and properties, without its machines. A CI policy stores this
+ * form, so that the gate notices a weakened test. The keys, such as `mishaps` for a protocol's faults, are stored and must not change.
+ */
 
 import { GenericSystem } from '../../../extras/own-models/engine/system.ts';
 import type { ClosedProtocol } from '../../../extras/own-models/protocol/model/closed-protocol.ts';

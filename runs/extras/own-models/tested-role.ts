@@ -1,4 +1,4 @@
-/** The system and the role that `--system` and `--as` name. */
+/** Reads the user's model and the role that `--system` and `--as` name, for `finality test party` and `check --system`. */
 
 import { TestedRole } from '../../../extras/own-models/party/tested-role.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
@@ -23,7 +23,7 @@ export interface SystemOptions extends ModelOptions, SettingOptions {
 }
 
 export interface GivenSystem {
-  /** As reports call it. */
+  /** The name that reports use. */
   readonly name: string;
   readonly definition: SystemDefinition;
   /** Its file, and those that it imports. None if it was given as a value. */
@@ -31,7 +31,7 @@ export interface GivenSystem {
   readonly limits: { readonly maxStates: number; readonly seed: string };
 }
 
-/** `foundIn`: the name of the system in a saved failure, whose settings it takes over. */
+/** `foundIn` is the system's name in a saved failure, whose parameters are taken over. */
 export function systemGiven(options: SystemOptions, foundIn?: string): GivenSystem {
   const { system, set, maxStates = DEFAULT_MAX_STATES, seed = '1' } = options;
   if (system === undefined) throw usageError('a party needs its model: give --system FILE and --as ROLE');
@@ -71,6 +71,7 @@ export function testedRoleOf({ name, definition, limits }: GivenSystem, role: st
   if (!roles.includes(role)) throw usageError(`--as ${role}: ${name} has no such role: ${nearestText(role, roles)}`);
   const tested = new TestedRole(definition, role, limits);
   try {
+    // Reading this getter searches the model, so that a mistake in the model is reported here.
     tested.searched;
   } catch (error) {
     if (!(error instanceof SystemRefused)) throw error;

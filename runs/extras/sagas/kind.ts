@@ -1,4 +1,7 @@
-/** The workflow of a saga, under a draft of sagas. */
+/**
+ * Tells the commands how to read, lint and simulate a saga's workflow (see `runs/kinds/README.md`). A *hold* is the reservation of a tentative step, and the
+ * fault `lapses` lets it expire.
+ */
 
 import { lintWorkflow, WORKFLOW_RULES } from '../../../extras/sagas/lint/index.ts';
 import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';

@@ -1,4 +1,6 @@
-/** Reads the workflow of a saga, and the draft that runs it. */
+/**
+ * Reads a saga's workflow document, lints it, and turns it into a `SagaPlan`, which is what the engines run. A *hold* is the reservation of a tentative step.
+ */
 
 import { packaged } from '../../../conformance/io/package-files.ts';
 import { lintWorkflow } from '../../../extras/sagas/lint/index.ts';
@@ -20,7 +22,7 @@ import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
 
 export interface ReadSaga {
   readonly plan: SagaPlan;
-  /** What the plan lacks of the document: invariants, and the expiry of holds. */
+  /** Warnings about what the engines will not check: some invariants, and the expiry of holds. */
   readonly remarks: readonly Remark[];
 }
 
@@ -40,7 +42,7 @@ export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: Rea
   throw new InputError(file, [{ pointer: '/steps', reason, remedy: 'run a part of the workflow' }]);
 }
 
-/** The workflow of a command that names a draft. */
+/** Reads the workflow for a command that has `--draft`. A built-in draft's name is checked first. */
 export function sagaUnder(file: string, options: ReadingOptions & PlanOptions & { readonly draft: string }): ReadSaga {
   const draft = isDraftFile(options.draft) ? { name: options.draft } : familyDraftFrom(SAGA_FAMILY, options.draft, []);
   return sagaFrom(file, draft, options);
@@ -58,5 +60,5 @@ export function sagaSystemFrom(draft: string, plans: readonly SagaPlan[], defini
   return new SagaSystem(readFor(plans), (plan) => readFor([plan]));
 }
 
-/** What `--allow` says of a saga. */
+/** Parses `--allow` for a saga. */
 export const sagaBoundsOf = (allowed: string): SagaBounds => orThrow('--allow', sagaBoundsFrom(allowed), EXIT.usage);

@@ -1,4 +1,8 @@
-/** The searches of a saga. */
+/**
+ * Plans the searches of `verify`, `compare` and `replay` for a saga (see `runs/kinds/README.md`). `bounds` say how often each fault may happen. A *bounce*
+ * takes back a confirmed undo, and `lapses` lets the hold of a tentative step expire. `busySteps` limits how many steps may at once
+ * have a call that has not ended cleanly.
+ */
 
 import { SAGA_FAMILY, type SagaDraft } from '../../../extras/sagas/model/draft.ts';
 import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';

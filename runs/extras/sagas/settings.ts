@@ -1,4 +1,8 @@
-/** The settings in which two drafts of sagas are compared. */
+/**
+ * Lists the searches in which `finality compare` compares two drafts of sagas. Each has a small workflow (`plan`) and the faults that may happen (`bounds`),
+ * and checks safety (`steps`) or liveness (`closure`). An *inverse* undoes a step, a *bounce* takes a confirmed inverse back, and a *lapse* is the expiry of a
+ * hold.
+ */
 
 import { expiringHoldsOf, type PlannedStep, type SagaPlan } from '../../../extras/sagas/model/plan.ts';
 import {
@@ -24,14 +28,14 @@ const closureOf = (plan: SagaPlan): SagaSetting => ({
   bounds: NO_SAGA_FAULTS,
 });
 
-/** One kind of mishap at a time. */
+/** Returns one search for each kind of fault, and one for liveness. */
 export const settingsOfWorkflow = (plan: SagaPlan): readonly SagaSetting[] => [
   ...(expiringHoldsOf(plan).length > 0 ? ALLOWED_NAMES : SAGA_FAULT_NAMES).map(
-    (mishap): SagaSetting => ({
-      name: `${stepsOf(plan)}; ${mishap}`,
+    (fault): SagaSetting => ({
+      name: `${stepsOf(plan)}; ${fault}`,
       judgedBy: 'steps',
       plan,
-      bounds: { ...NO_SAGA_FAULTS, [mishap]: 1 },
+      bounds: { ...NO_SAGA_FAULTS, [fault]: 1 },
     }),
   ),
   closureOf(plan),
@@ -80,26 +84,26 @@ export const SETTINGS_OF_HOLDS: readonly SagaSetting[] = [
   closureOf(HOLD_AND_STEP),
 ];
 
-const EVERY_MISHAP = Object.fromEntries(SAGA_FAULT_NAMES.map((mishap) => [mishap, 1])) as unknown as SagaBounds;
+const EVERY_FAULT = Object.fromEntries(SAGA_FAULT_NAMES.map((fault) => [fault, 1])) as unknown as SagaBounds;
 
-/** Each kind of step alone under every mishap, and two steps in a row with what turns them back. */
+/** Returns the default searches: each kind of step alone under every fault, and two steps in a row under the faults that make the saga undo them. */
 export function usualSagaSettings(): readonly SagaSetting[] {
   const { steps } = EVERY_KIND_OF_STEP;
   const pair = { ...EVERY_KIND_OF_STEP, steps: steps.slice(0, 2) };
   const alone = steps.filter(({ after }) => after.length === 0).map((each) => ({ ...pair, steps: [each] }));
-  const turned = { ...NO_SAGA_FAULTS, cancellations: 1, restarts: 1 };
-  const bounced = { ...NO_SAGA_FAULTS, cancellations: 1, bounces: 1 };
+  const cancelAndRestart = { ...NO_SAGA_FAULTS, cancellations: 1, restarts: 1 };
+  const cancelAndBounce = { ...NO_SAGA_FAULTS, cancellations: 1, bounces: 1 };
   return [
     ...alone.map(
       (plan): SagaSetting => ({
         name: `${stepsOf(plan)}; every fault`,
         judgedBy: 'steps',
         plan,
-        bounds: EVERY_MISHAP,
+        bounds: EVERY_FAULT,
       }),
     ),
-    { name: `${stepsOf(pair)}; a cancel and a restart`, judgedBy: 'steps', plan: pair, bounds: turned },
-    { name: `${stepsOf(pair)}; a cancel and bounces`, judgedBy: 'steps', plan: pair, bounds: bounced },
+    { name: `${stepsOf(pair)}; a cancel and a restart`, judgedBy: 'steps', plan: pair, bounds: cancelAndRestart },
+    { name: `${stepsOf(pair)}; a cancel and bounces`, judgedBy: 'steps', plan: pair, bounds: cancelAndBounce },
     ...[...alone, pair].map(closureOf),
   ];
 }
@@ -123,7 +127,7 @@ export function sagaSettingsWithin(usual: readonly SagaSetting[], bounds: SagaBo
  */
 export function closureAfterFaults(
   settings: readonly SagaSetting[],
-  allowed: SagaBounds = EVERY_MISHAP,
+  allowed: SagaBounds = EVERY_FAULT,
 ): { readonly settings: readonly SagaSetting[]; readonly faults: string } {
   const [restarts, cancellations] = [Math.min(allowed.restarts, 1), Math.min(allowed.cancellations, 1)];
   const faults = [...(cancellations > 0 ? ['a cancel'] : []), ...(restarts > 0 ? ['a restart'] : [])].join(' and ');

@@ -7,7 +7,10 @@ import { usageError } from '../../input-error.ts';
 
 const DEFAULT_NAME = 'sink-journal.sqlite';
 
-/** A young journal has its tables only in the WAL, and a copy has no folder for the lock. */
+/**
+ * Guesses whether a file is a journal. A new one has its tables only in the WAL, so the name and the lock folder `.writers` count too. A copy lacks that
+ * folder, so the content counts too.
+ */
 function isJournal(name: string): boolean {
   if (name === DEFAULT_NAME || existsSync(`${name}.writers`)) return true;
   const [start] = statSync(name).isFile() ? chunksOf(name) : [];

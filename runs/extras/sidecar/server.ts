@@ -1,6 +1,6 @@
 /**
- * A sink over HTTP. `POST /` takes JSON-RPC, as the contract has it. `POST /sink/prepare` and its like take the params
- * alone, and their errors are problem+json (RFC 9457, CEF-COD-08), as is every refusal before a method is reached.
+ * The HTTP server of the sidecar, which serves a sink. `POST /` takes JSON-RPC, as the adapter contract defines it. `POST /sink/prepare` and similar paths
+ * take the params alone. Their errors are problem+json (RFC 9457, CEF-COD-08), as is every refusal before a method is reached.
  */
 import { type IncomingMessage, type RequestListener, STATUS_CODES } from 'node:http';
 import { losesDigits } from '../../../conformance/io/exact-json.ts';
@@ -10,7 +10,7 @@ import { ERROR_CODES, isDefinite, type RpcError } from '../../../conformance/kit
 import type { Caller, Recognise } from '../../../extras/production/callers.ts';
 import { hasCallerGone } from './caller-gone.ts';
 
-type Members = Readonly<Record<string, unknown>>;
+type JsonObject = Readonly<Record<string, unknown>>;
 
 /** One line of the sidecar's log. `written` is called once it has left the process, or with the error. */
 export type Report = (
@@ -25,54 +25,54 @@ export interface Served {
   isServing(): boolean;
   /** False while its last alert could not be written. */
   canAlert(): boolean;
-  /** Undefined only under test: anyone may call anything. */
+  /** Maps an Authorization header to its caller, the coordinator or the service. It is undefined only under test, where anyone may call anything. */
   readonly recognise: Recognise | undefined;
   readonly report: Report;
 }
 
-interface Reply {
+interface HttpResponse {
   readonly status: number;
   readonly body: object;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-const problem = (status: number, detail: string, members: object = {}, headers: Reply['headers'] = {}): Reply => ({
+const problem = (status: number, detail: string, members: object = {}, headers: HttpResponse['headers'] = {}): HttpResponse => ({
   status,
   body: { type: 'about:blank', title: STATUS_CODES[status], status, detail, kind: 'definite', ...members },
   headers: { 'content-type': 'application/problem+json', ...headers },
 });
 
-const OF_BOTH = ['initialize', 'sink.status'];
-const OF_THE_SERVICE = ['sink.stage', 'sink.revoke', 'sink.list', 'sink.settle', 'world.event'];
+const METHODS_OF_BOTH_CALLERS = ['initialize', 'sink.status'];
+const METHODS_OF_THE_SERVICE = ['sink.stage', 'sink.revoke', 'sink.list', 'sink.settle', 'world.event'];
 
 /** The coordinator cannot stage, so it has no say in what the act is (CEF-PRE-02). */
 const mayCall = (caller: Caller, method: string): boolean =>
-  OF_BOTH.includes(method) || OF_THE_SERVICE.includes(method) === (caller === 'service');
+  METHODS_OF_BOTH_CALLERS.includes(method) || METHODS_OF_THE_SERVICE.includes(method) === (caller === 'service');
 
 const ROUNDED = 'act: a number has more digits than its digest can keep (RFC 8785); write it as a text';
 /** A coordinator retries these. So one that it has given up on is dropped, and a backlog costs no work. */
 const RETRIED: readonly string[] = ['sink.prepare', 'sink.commit', 'sink.abort', 'sink.compensate'];
 const TOO_DEEP = `the request is nested more than ${MAX_NESTING} levels deep`;
-const SOON = { 'retry-after': '1' };
+const RETRY_SOON = { 'retry-after': '1' };
 const HOLD = { type: 'urn:composite-finality:EF-048', title: 'DECISION_LOG_UNREACHABLE', kind: 'indefinite' };
 
-function problemOf(error: RpcError): Reply {
+function problemOf(error: RpcError): HttpResponse {
   const { code, message, data } = error;
   if (code === ERROR_CODES.methodNotFound) return problem(404, message);
   if (code === ERROR_CODES.invalidParams || code === ERROR_CODES.parseError) return problem(400, message);
-  return isDefinite(error) ? problem(503, message, data, SOON) : problem(500, message, { ...data, kind: 'indefinite' });
+  return isDefinite(error) ? problem(503, message, data, RETRY_SOON) : problem(500, message, { ...data, kind: 'indefinite' });
 }
 
-/** What a call has come to. */
-type Outcome = { readonly result: Members } | { readonly error: RpcError };
+/** The result or the error of a call. */
+type CallOutcome = { readonly result: JsonObject } | { readonly error: RpcError };
 
-function plainReply(outcome: Outcome): Reply {
+function plainReply(outcome: CallOutcome): HttpResponse {
   if ('error' in outcome) return problemOf(outcome.error);
   if (outcome.result.decision !== 'HOLD') return { status: 200, body: outcome.result };
-  return problem(503, 'the decision log cannot be reached; the promise stands', { ...HOLD, ...outcome.result }, SOON);
+  return problem(503, 'the decision log cannot be reached; the promise stands', { ...HOLD, ...outcome.result }, RETRY_SOON);
 }
 
-/** Undefined if it is too long. The rest is read and dropped, so that the caller gets its answer. */
+/** Reads the body, or returns undefined if it is too long. The rest is then read and dropped, so that the caller gets its response. */
 function bytesOf(request: IncomingMessage): Promise<Buffer | undefined> {
   const parts: Buffer[] = [];
   let length = 0;
@@ -87,7 +87,7 @@ function bytesOf(request: IncomingMessage): Promise<Buffer | undefined> {
 
 const UTF_8 = new TextDecoder('utf-8', { fatal: true });
 
-function objectIn(bytes: Buffer): Members | undefined {
+function objectIn(bytes: Buffer): JsonObject | undefined {
   try {
     const value = JSON.parse(UTF_8.decode(bytes));
     return typeof value === 'object' && value !== null && !Array.isArray(value) ? value : undefined;
@@ -97,15 +97,15 @@ function objectIn(bytes: Buffer): Members | undefined {
 }
 
 export function listenerFor({ handle, isServing, canAlert, recognise, report }: Served): RequestListener {
-  function refuse(request: IncomingMessage, reply: Reply): Reply {
+  function refuse(request: IncomingMessage, reply: HttpResponse): HttpResponse {
     report('warn', 'a call was refused', { status: reply.status, from: request.socket.remoteAddress });
     return reply;
   }
 
-  async function call(method: string, params: unknown): Promise<Outcome> {
+  async function call(method: string, params: unknown): Promise<CallOutcome> {
     const began = performance.now();
-    const outcome: Outcome = await handle(method, params).then(
-      (result) => ({ result: result as Members }),
+    const outcome: CallOutcome = await handle(method, params).then(
+      (result) => ({ result: result as JsonObject }),
       ({ code, message, data }) => ({ error: { code: Number(code) || ERROR_CODES.indefinite, message, data } }),
     );
     const { decision, state, reasonCode, code } = Object(
@@ -117,9 +117,9 @@ export function listenerFor({ handle, isServing, canAlert, recognise, report }: 
     return outcome;
   }
 
-  async function replyTo(request: IncomingMessage): Promise<Reply> {
+  async function replyTo(request: IncomingMessage): Promise<HttpResponse> {
     const [path = ''] = (request.url ?? '').split('?');
-    if (!isServing()) return problem(503, 'the sidecar is shutting down', {}, SOON);
+    if (!isServing()) return problem(503, 'the sidecar is shutting down', {}, RETRY_SOON);
     if (path === '/health')
       return canAlert()
         ? { status: 200, body: { status: 'ok' } }
@@ -133,7 +133,7 @@ export function listenerFor({ handle, isServing, canAlert, recognise, report }: 
     const bytes = await bytesOf(request);
     if (bytes === undefined) return problem(413, `a request has at most ${MAXIMUM_LINE} bytes`);
     const body = objectIn(bytes);
-    const inForm = (outcome: Outcome): Reply =>
+    const inForm = (outcome: CallOutcome): HttpResponse =>
       path === '/' ? { status: 200, body: { jsonrpc: '2.0', id: body?.id ?? null, ...outcome } } : plainReply(outcome);
     if (body === undefined)
       return inForm({ error: { code: ERROR_CODES.parseError, message: 'the body is no JSON object in UTF-8' } });
@@ -150,7 +150,7 @@ export function listenerFor({ handle, isServing, canAlert, recognise, report }: 
   }
 
   return (request, response) => {
-    const send = ({ status, body, headers }: Reply) => {
+    const send = ({ status, body, headers }: HttpResponse) => {
       const text = JSON.stringify(body);
       const own = { 'content-type': 'application/json', 'content-length': Buffer.byteLength(text) };
       response.writeHead(status, { ...own, ...headers, ...(isServing() ? {} : { connection: 'close' }) }).end(text);

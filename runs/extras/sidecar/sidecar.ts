@@ -1,4 +1,7 @@
-/** Puts journal, hooks, kit and server together, and takes them apart in the right order. */
+/**
+ * Starts the sidecar of `finality sidecar`: it opens the journal (the sink's durable record of its promises), the user's hooks, the kit and the HTTP server.
+ * It closes them in the reverse order. `conceal` hides secrets in the text of the log.
+ */
 
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
@@ -24,7 +27,7 @@ export interface SidecarOptions {
   readonly restored?: boolean;
   readonly acceptSetting?: readonly string[];
   readonly log?: string;
-  /** Files. */
+  /** This option and the next three are paths of files. */
   readonly keys?: string;
   readonly callers?: string;
   readonly tlsCert?: string;
@@ -32,7 +35,7 @@ export interface SidecarOptions {
   readonly allowPlainHttp?: boolean;
   readonly host: string;
   readonly port: number;
-  /** In ms. */
+  /** This option and the next three are in ms. */
   readonly retry: number;
   readonly callTimeout: number;
   readonly grace: number;
@@ -46,7 +49,7 @@ export interface Sidecar {
   close(): Promise<void>;
 }
 
-/** For the last answers to leave. */
+/** How long a shutdown waits for the last responses to be sent. */
 const DRAINING_MS = 1_000;
 /** Longer than the minute for which proxies keep a connection. */
 const IDLE_MS = 75_000;
@@ -56,7 +59,7 @@ const NEW_JOURNAL =
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 const bytesOf = (path: string): Buffer => Buffer.from(orThrow(path, readBytes(path)));
 
-/** Most hooks have no file, and start sooner without its reader. */
+/** Reads an effects file that describes the hooks. Most hooks have none, so its reader is imported only here. */
 async function readFile(path: string) {
   const { SIDECAR_FILE, withoutSamples } = await import('../../../conformance/hooks/file/file.ts');
   const file = await (await import('../../inputs/document-file.ts')).fileFrom(path, SIDECAR_FILE);
@@ -134,7 +137,7 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
   const secrets = [...(callers?.tokens ?? []), ...keys.flatMap((key) => ('k' in key ? key.k : []))];
   const given = { given: [target, where, log], headers: secrets.map((each) => `Authorization: Bearer ${each}`) };
   let conceal = concealingRun(given);
-  /** In the order of closing. */
+  /** The functions that close what has been opened, in the order in which they must run. */
   const opened: (() => Promise<unknown>)[] = [];
   let isServing = true;
   const close = async (): Promise<void> => {

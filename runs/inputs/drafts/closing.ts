@@ -1,4 +1,7 @@
-/** Closes the machines of a draft or protocol definition to tables, which are data and can be sent to other threads. */
+/**
+ * Compiles the definition that a user's draft or protocol file exports. Its machines are *closed*: every transition is computed into a table, which is data
+ * and can be sent to other threads. This file also turns the errors of the user's code into problems with a line number.
+ */
 
 import { type Acts, type CompiledForActs, compileForActs } from '../../../model/family/compile-draft.ts';
 import type { InputProblem } from '../../../model/input.ts';
@@ -13,19 +16,19 @@ import { type ClosedDraft, closedDraft, type DraftContext, type OpenDraft } from
 export interface DraftText {
   readonly path: string;
   readonly text: string;
-  /** What is said of the draft beside its file. */
+  /** The suffixes after the file's name, such as `M-17` in `./my-draft.ts+M-17`. */
   readonly more: readonly string[];
-  /** The machines of the gate and of sagas are made for these. */
+  /** The tasks or workflows for which the machines of a draft of the delegation gate or of sagas are built. */
   readonly acts?: Acts | undefined;
 }
 
-/** What is data in a definition, and its machines as tables; a protocol of one's own; or what is wrong. */
+/** The result of compiling: a protocol, a draft with its tables, a request to run the file in the caller's process, or problems. */
 export type DraftAnswer =
   | { readonly protocol: object; readonly warnings: readonly ModelNote[] }
   | CompiledForActs
   | ClosedDraft
   | OpenDraft
-  /** It has functions that the open engine needs, so the caller must run the file itself. */
+  /** The file defines a system. The generic engine needs its functions, so the caller must run the file itself. */
   | { readonly isOpen: true }
   | { readonly problems: readonly InputProblem[] };
 
@@ -42,11 +45,11 @@ export function closedDefinition(value: unknown, context: Context): DraftAnswer 
   return family === undefined ? closedDraft(value, context) : compileForActs(family, value, context);
 }
 
-/** A protocol that lacks one of its charts is told so, and is not read as a draft. */
+/** One chart is enough, so that a protocol with a missing chart is reported as such, and is not read as a draft. */
 export const isProtocol = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && ('participant' in value || 'coordinator' in value);
 
-/** `text`: that of the file, in which the line of an unknown name is looked for. */
+/** `text` is the file's text, in which the line of an unknown name is looked up. */
 export function problemOf(error: MachineRefused, text = ''): InputProblem {
   if (!(error instanceof NameRefused))
     return {
@@ -60,7 +63,7 @@ export function problemOf(error: MachineRefused, text = ''): InputProblem {
   return { pointer: line < 0 ? '' : `line ${line + 1}`, reason: error.message, remedy: error.remedy };
 }
 
-/** An error with the place in the file where it came from, as far as it says one. */
+/** Turns an error that the user's file has thrown into a problem, with the line if the stack has one. */
 export function thrownBy(error: unknown, path: string, text: string): InputProblem {
   if (error instanceof MachineRefused) return problemOf(error, text);
   const message = error instanceof Error ? error.message : String(error);

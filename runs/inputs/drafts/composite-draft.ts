@@ -1,4 +1,8 @@
-/** What the definition of a composite's draft comes to: tables for the tuned engines, functions for the open one, or both. */
+/**
+ * Compiles the definition of a composite's draft. Edited machines become tables for the specialised engines. Added roles, properties and `within` stay
+ * functions for the generic engine, in the field `open`. Functions cannot leave the process that reads the file, so the caller must then run the file again
+ * itself.
+ */
 
 import type { Duration } from '../../../model/composite/draft.ts';
 import {
@@ -33,25 +37,26 @@ export interface ClosedDraft {
   readonly machines: EditedTables;
   readonly outlines: Outlines;
   readonly added: CompiledFileChanges;
-  /** What is named but has no effect. */
+  /** Warnings about parts of the file that have no effect. */
   readonly notes: readonly ModelNote[];
-  /** Only if the file has run in this process. */
+  /** This is present only if the file has run in the process that needs the draft. */
   readonly open?: GenericPart;
 }
 
-/** The draft has functions that the open engine needs, so the caller must run the file itself. */
+/** The draft has functions that the generic engine needs, so the caller must run the file itself. */
 export interface OpenDraft {
   readonly isOpenDraft: true;
 }
 
 export interface DraftContext {
   readonly path: string;
+  /** The suffixes after the file's name, such as `M-17` in `./my-draft.ts+M-17`. */
   readonly more: readonly string[];
-  /** Told where the work is, so that a definition that loops can be located. */
+  /** Receives the current place of the work, so that an endless loop in the definition can be located. */
   readonly say: (line: string) => void;
-  /** Of the file, if it has run in the process that needs the draft. */
+  /** Returns the file's digest. It is present only if the file has run in the process that needs the draft. */
   readonly digest?: () => string;
-  /** The draft is to run on the open engine, also if the tuned ones could hold it. */
+  /** The draft will run on the generic engine, even if the specialised ones could run it. */
   readonly keepsCharts?: boolean;
 }
 
@@ -80,10 +85,10 @@ export function closedDraft(
   const { charts, notes } = runChartEdits(changes, rules, ofFile.ok ? ofFile.value.rules : rules, say);
   const machines = Object.entries({ ...charts, ...roles }).map(([name, { machine }]) => [name, machine] as const);
   refuseUnknownMark(unreachable, machines);
-  const isAddressing = CHARTS.some(
+  const namesReceivers = CHARTS.some(
     (name) => charts[name] !== undefined && namesReceiver(charts[name], MACHINE_BUILDERS[kindOfChart(name)](rules)),
   );
-  const hasRoles = isAddressing || Object.keys(roles).length > 0;
+  const hasRoles = namesReceivers || Object.keys(roles).length > 0;
   const ids = Object.keys(properties);
   const idle = Object.entries({ network, faults, ordered }).find(([, said]) => said !== undefined && !hasRoles)?.[0];
   if (idle !== undefined)
@@ -99,11 +104,11 @@ export function closedDraft(
   if (isOpen && digest === undefined) return { isOpenDraft: true };
   const open = { charts, roles, properties, network, faults, within, ...(ordered && { ordered }) } as GenericPart;
   const folds = foldsOfDefinition(definition);
-  const surroundings = { rules, folds, unreachable, say, readsTag: (tag: string) => isOpen && !isMisspeltTag(tag) };
-  const isTuned = !hasRoles && within === undefined;
-  const closed: CompiledCharts = isTuned
-    ? compileCharts(charts, surroundings)
-    : { machines: {}, ...checkedNames(open, surroundings, Object.keys(definition.timers ?? {})) };
+  const checkContext = { rules, folds, unreachable, say, readsTag: (tag: string) => isOpen && !isMisspeltTag(tag) };
+  const isSpecialised = !hasRoles && within === undefined;
+  const closed: CompiledCharts = isSpecialised
+    ? compileCharts(charts, checkContext)
+    : { machines: {}, ...checkedNames(open, checkContext, Object.keys(definition.timers ?? {})) };
   const timers = durationsOf(closed.timers, definition.timers ?? {});
   const { unchecked = [] } = closed;
   const added: CompiledFileChanges = {
@@ -111,7 +116,7 @@ export function closedDraft(
     ...(folds.length > 0 && { folds }),
     ...(closed.starts !== undefined && { starts: closed.starts }),
     ...(isOpen && digest !== undefined && { digest: digest() }),
-    ...(!isTuned && { isOpen: true }),
+    ...(!isSpecialised && { isOpen: true }),
     ...(unreachable !== undefined && { unreachable }),
     ...(unchecked.length > 0 && { unchecked }),
   };
@@ -124,12 +129,12 @@ export function closedDraft(
   };
   if (!isOpen && !keepsCharts) return answer;
   const draft = draftOf(definition, closed.machines, path, more, added);
-  /** What is wrong with a role shows when its parties are made. */
+  /** This call builds the parties of the added roles, and throws if a role is wrong. */
   if (draft.ok) READERS.roles?.({ ...draft.value, open });
   return { ...answer, open };
 }
 
-/** As long as a child stays in HOLD before it alerts, and a little more. */
+/** The length of an added timer for which the file gives none: half a TTL. */
 const USUAL_DURATION: Duration = { ttls: 0.5 };
 
 function durationsOf(started: readonly string[], timers: Readonly<Record<string, Duration>>): Record<string, Duration> {

@@ -1,4 +1,7 @@
-/** What one draft changes in another: its transitions, and its rules and switches. */
+/**
+ * Computes what one draft changes in another: its transitions, rules and switches. `compare` reports these changes, and all searches choose their faults by
+ * them. An *outline* is the list of a chart's transitions as text. A draft's `open` has the charts and roles that only the generic engine runs.
+ */
 
 import type { Draft } from '../../../model/composite/draft.ts';
 import { faultsOfChange } from '../../../model/composite/faults-of-change.ts';
@@ -79,7 +82,7 @@ export function compositeChange(drafts: Pair<Draft>): DraftChange {
   };
 }
 
-/** `acts`: the tasks or workflows for which both drafts were read. */
+/** Does the same for drafts of delegated tasks or sagas. `acts` are the tasks or workflows for which both drafts were read. */
 export function familyChange(family: Family, drafts: Pair<FamilyDraft>, acts: readonly unknown[]): DraftChange {
   const rules = changedRules(family.rules, drafts);
   const mayDiffer = (machine: string): boolean =>

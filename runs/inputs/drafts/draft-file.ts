@@ -1,6 +1,7 @@
 /**
- * A draft that is named by a file: `./my-draft.ts`, `./my-draft.ts@HEAD~1` as git has it, `./my-draft.ts+switch=value`. Its code
- * runs in a process of its own with limits; only tables and names come back.
+ * Reads a draft from a user's file: `./my-draft.ts`, `./my-draft.ts@HEAD~1` as git has it, or `./my-draft.ts+switch=value`. The file first runs in a separate
+ * process (`reading.ts`) with limits on time and memory, which sends back tables. Only a draft that needs its functions (`isOpenDraft`) is then run in this
+ * process too.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -21,18 +22,18 @@ import { FILE_DETAILS, fileWarnings, switchesNamedIn } from './file-details.ts';
 import { definitionIn, loadedValue } from './in-process.ts';
 
 const NAME = /^(?<path>-|.+?\.(?:jsonc?|ya?ml|gz|[cm]?[jt]s))(?:@(?<revision>[^+]+))?(?<more>(?:\+[^+]+)*)$/i;
-const MOST_MEMORY = 1024;
-/** Of processor time, which a busy machine does not use up; starting up included. The largest machine of ours takes less than a second. */
+const MAX_MEMORY_MIB = 1024;
+/** The limit of processor time, including the start of the process. Our largest machine takes less than a second. */
 const MOST_SECONDS = 30;
-/** A file that waits uses none: so many times as long by the clock. */
-const BUSY = 10;
+/** A file that only waits uses no processor time. So it is also killed after this many times the limit in real time. */
+const WALL_TIME_FACTOR = 10;
 
 export const isDraftFile = (name: string): boolean => NAME.test(name);
 
 /** An *own model* is a system or a protocol that the user has written in code. All other models are documents. */
 export const isOwnModel = (file: string): boolean => isDraftFile(file) && !isDocumentName(file);
 
-/** The file that such a name is about; none where it is no file, or one of Git's, which never changes. */
+/** Returns the path in such a name. The list is empty for a built-in draft, and for a revision in git, which never changes. */
 export function fileOfDraft(name: string): readonly string[] {
   const { path, revision } = NAME.exec(name)?.groups ?? {};
   return path === undefined || revision !== undefined ? [] : [path];
@@ -62,7 +63,7 @@ export const readerProgram = (): readonly string[] =>
     ? ['--import', import.meta.resolve('tsx'), packaged('runs/inputs/drafts/reading.ts')]
     : [builtFile('reading.js')];
 
-/** `FINALITY_DRAFT_SECONDS` is for drafts to which the limit is too short. */
+/** `reader` has the Node.js arguments of the process that runs the file. `keepsCharts` says that the generic engine will run the draft in any case. */
 export function draftFromFile(name: string, reader = readerProgram(), keepsCharts = false): Parsed<Draft> {
   const { path, file, more, bytes } = fileNamed(name);
   if (!bytes.ok) return bytes;
@@ -84,7 +85,7 @@ export function draftFromValue(name: string, definition: object, keepsCharts = f
   return draftIn(saidHere(definition, path, more, undefined, { keepsCharts }), { path, file: path, more });
 }
 
-/** A file that has come to its end in a process of its own, and whose functions are needed in this one. */
+/** Runs a file in this process, after the separate process has shown that it ends. */
 function runHere(path: string, bytes: Uint8Array, more: readonly string[]): Parsed<Said> {
   const text = programTextOf(bytes);
   if (!text.ok) return text;
@@ -98,6 +99,7 @@ function runHere(path: string, bytes: Uint8Array, more: readonly string[]): Pars
     : loaded;
 }
 
+/** Compiles a definition in this process. */
 export function saidHere(
   definition: object,
   path: string,
@@ -160,6 +162,7 @@ function withDetails(
 
 export type Said = Exclude<DraftAnswer, { readonly problems: unknown }>;
 
+/** Runs the file in a separate process, and returns what that has compiled. */
 export function said(
   { path, more, bytes }: Omit<NamedFile, 'file' | 'bytes'> & { readonly bytes: Uint8Array },
   reader: readonly string[],
@@ -187,17 +190,17 @@ function committed(path: string, revision: string): Parsed<Uint8Array> {
 function run(draft: DraftText, reader: readonly string[]): Parsed<DraftAnswer> {
   const seconds = Number(process.env.FINALITY_DRAFT_SECONDS ?? '') || MOST_SECONDS;
   /** The process ends before inlined code has repaid its compilation. */
-  const limits = [`--max-old-space-size=${MOST_MEMORY}`, '--no-warnings', '--no-turbo-inlining'];
+  const limits = [`--max-old-space-size=${MAX_MEMORY_MIB}`, '--no-warnings', '--no-turbo-inlining'];
   const limited = ['-c', `ulimit -S -t ${Math.ceil(seconds)}; exec "$0" "$@"`, process.execPath];
   const { output, error, signal, status } = spawnSync('/bin/sh', [...limited, ...limits, ...reader], {
     input: JSON.stringify(draft),
     stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
-    timeout: BUSY * seconds * 1000,
+    timeout: WALL_TIME_FACTOR * seconds * 1000,
     killSignal: 'SIGKILL',
     maxBuffer: 256 * 1024 * 1024,
   });
-  const [, printed = '', complaints = '', said = ''] = output?.map((each) => each?.toString() ?? '') ?? [];
-  const lines = said.trimEnd().split('\n');
+  const [, printed = '', complaints = '', fromReader = ''] = output?.map((each) => each?.toString() ?? '') ?? [];
+  const lines = fromReader.trimEnd().split('\n');
   const answer = lines.at(-1);
   if (answer?.startsWith('=') === true) {
     if (printed + complaints !== '') notice((printed + complaints).trimEnd());
@@ -209,14 +212,14 @@ function run(draft: DraftText, reader: readonly string[]): Parsed<DraftAnswer> {
   if (signal !== null || status === 134)
     return refused(
       place,
-      `it needs more than ${MOST_MEMORY} MiB, or was killed`,
+      `it needs more than ${MAX_MEMORY_MIB} MiB, or was killed`,
       'look for something that grows there',
     );
   if (place === '') throw new Error(`a draft file cannot be read here: ${error?.message ?? complaints}`);
   return refused(place, `it ended the process that reads it (code ${status})`, 'a draft only exports a definition');
 }
 
-/** Where the file was when it was last heard of. */
+/** Returns the last place that the process has reported. A line with `@` names a place, and one with `+` the event that was tried there. */
 function placeOf(lines: readonly string[]): string {
   const at = lines.findLastIndex((line) => line.startsWith('@'));
   const event = lines.slice(at + 1).findLast((line) => line.startsWith('+'));

@@ -1,4 +1,7 @@
-/** A draft of the gate or of sagas, by its name, its file or its definition. */
+/**
+ * Reads a draft of a *family*, which is a built-in model other than the composite: the delegation gate, or sagas. The draft is given by its name, its file or
+ * its definition. A family's machines depend on the task or workflow (`acts`), so a file is compiled to tables for those.
+ */
 
 import type { Acts, CompiledForActs } from '../../../model/family/compile-draft.ts';
 import { familyDraftOf, readFamilyDefinition } from '../../../model/family/definition.ts';
@@ -16,8 +19,8 @@ import { fileNamed, isDraftFile, readerProgram, said, saidHere } from './draft-f
 import { FILE_DETAILS, fileWarnings } from './file-details.ts';
 import { readCheckingMutation } from './idle-mutation.ts';
 
-/** Undefined if the file holds something else, such as a draft of composites. */
-function closedIn(name: string, acts?: Acts, definition?: object): Parsed<CompiledForActs | undefined> {
+/** Returns undefined if the file holds something else, such as a draft of composites. */
+function compileFamilyDraft(name: string, acts?: Acts, definition?: object): Parsed<CompiledForActs | undefined> {
   const { path, more, bytes } = fileNamed(name);
   if (definition === undefined && bytes.ok && isDocumentName(path))
     return readDocument(bytes.value, { name: 'draft', kind: /^draft$/, maxBytes: LIMITS.draftBytes, read: switchesIn });
@@ -40,7 +43,7 @@ function switchesIn(value: unknown): Parsed<CompiledForActs | undefined> {
 /** Undefined for a draft of composites. A file is run to find out. */
 export function familyFrom(name: string, definition?: object): Family | undefined {
   if (definition !== undefined) return familyOf(Object(definition).extends);
-  return familyOf(isDraftFile(name) ? orThrow(name, closedIn(name))?.data.extends : name);
+  return familyOf(isDraftFile(name) ? orThrow(name, compileFamilyDraft(name))?.data.extends : name);
 }
 
 /** A file's machines are made for `acts`. `reference` and `published` are those of the family. */
@@ -55,7 +58,7 @@ export function familyDraftFrom<Draft extends FamilyDraft, Act>(
   if (!isDraftFile(name))
     return orThrow('--draft', family.parse(familyOf(name) === undefined ? `${prefix}${name}` : name), EXIT.usage);
   const read = (asked: string): Parsed<Draft> => {
-    const answer = closedIn(asked, { kind, all: acts }, definition);
+    const answer = compileFamilyDraft(asked, { kind, all: acts }, definition);
     if (!answer.ok) return answer;
     if (answer.value === undefined || familyOf(answer.value.data.extends)?.kind !== kind)
       return refused('/extends', `it is no draft of ${of}`, `write '${prefix}reference' or '${prefix}published'`);

@@ -39,6 +39,7 @@ export const withRemarks = (file: FileWarnings | undefined, ofDocument: readonly
   remarks: [...(file?.remarks ?? []), ...ofDocument],
 });
 
+/** The names of the warnings for an edit that has no effect. */
 export const IDLE_EDITS: readonly string[] = ['lost-edit', 'unchanged-machine'];
 
 /** A verdict on such a file would be about another draft than its author means. `draft show` still takes the file. */
@@ -52,7 +53,7 @@ export function refuseIdleEdits({ remarks = [] }: FileWarnings = {}): void {
 }
 
 export interface FileDetails extends FileWarnings {
-  /** Of the machines that the file edits. */
+  /** The transitions of the machines that the file edits, as text. */
   readonly outlines: Outlines;
   /** The field `unreachable` of a draft of the gate or of sagas. A composite's draft has that field itself. */
   readonly unreachable?: Unreachable | undefined;

@@ -1,4 +1,7 @@
-/** `./my-draft.ts+M-17` must not pass merely because the file has replaced the part of a chart that M-17 changes. */
+/**
+ * Detects a mutation that has no effect on a draft file. For example, `./my-draft.ts+M-17` must not pass merely because the file has replaced the part of a
+ * chart that M-17 changes. The mistake is added to `written.unchecked`, which keeps every verdict of the run from being a pass.
+ */
 import type { Parsed } from '../../../model/input.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
 import { type EditedMachine, unaffectedMachines } from '../../../model/machine/unaffected.ts';

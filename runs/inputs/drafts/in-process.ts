@@ -1,4 +1,7 @@
-/** Runs a file in this process. That is needed if its machines and properties cannot be closed to tables beforehand. */
+/**
+ * Runs a user's model file in this process, with the loader jiti. That is needed if the engine must call the file's functions, as for a system or a draft with
+ * added roles. Other drafts run in a separate process (`reading.ts`).
+ */
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import type { createJiti, TransformOptions } from 'jiti';
@@ -12,14 +15,16 @@ import { thrownBy } from './closing.ts';
 
 export interface Loaded {
   readonly definition: unknown;
-  /** Of the file and the files that it imports. */
+  /** The digest of the file and of the files that it imports. */
   readonly digest: string;
 }
 
 const OUR_REALM = 'composite-finality/realm';
 const PARAMETERS = 'exports, require, module, __filename, __dirname, jitiImport, jitiESMResolve';
 
-/** jiti runs code outside the sandbox of Jest, where `Set`, `Date` and `Math` are not ours. This code hands itself back in. */
+/**
+ * Under Jest, jiti runs code outside the sandbox, where `Set`, `Date` and `Math` are other objects than ours. The returned code evaluates itself in our realm.
+ */
 function inOurRealm(code: string, filename: string): string {
   if (realProcess === process) return code;
   const wrapped = `(function (${PARAMETERS}) { ${code}\n})\n//# sourceURL=${filename}`;
@@ -53,7 +58,7 @@ export function definitionIn(file: string, text: string): Parsed<Loaded> {
   }
 }
 
-/** For a definition that the caller made in this process. */
+/** Wraps a definition that the caller has made in this process. Its digest covers the text of its functions and the configs of its machines. */
 export const loadedValue = (definition: object): Loaded => ({
   definition,
   digest: actDigest(

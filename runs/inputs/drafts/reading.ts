@@ -1,6 +1,7 @@
 /**
- * The process that runs a draft file, so that the file cannot harm the command. In, as JSON: its path and text. Out,
- * on a pipe of its own, line by line: `@` where it is, `+` the event that is tried there, and at the end `=` the answer as JSON.
+ * The separate process that runs a draft file, so that the file cannot hang or crash the command. `draft-file.ts` starts it, and sends the file's path and
+ * text as JSON on stdin. The output goes to descriptor 3, line by line: `@` and the current place, `+` and the event that is tried there, and finally `=` and
+ * the result as JSON.
  */
 import { readFileSync, writeSync } from 'node:fs';
 import { createJiti } from 'jiti';
@@ -9,7 +10,7 @@ import { installStandIns } from '../../../model/machine/ambient.ts';
 import * as authoring from '../../authoring.ts';
 import { closedDefinition, type DraftAnswer, type DraftText, thrownBy } from './closing.ts';
 
-const ANSWER = 3;
+const RESULT_DESCRIPTOR = 3;
 
 const ASYNCHRONOUS: DraftAnswer = {
   problems: [
@@ -39,10 +40,10 @@ const CHANGING: DraftAnswer = {
 const say = (line: string): void => {
   for (let rest = Buffer.from(`${line}\n`); rest.length > 0;) rest = rest.subarray(written(rest));
 };
-/** A pipe that is full takes nothing for the moment. */
+/** Returns the number of bytes written, which is 0 while the pipe is full. */
 function written(bytes: Uint8Array): number {
   try {
-    return writeSync(ANSWER, bytes);
+    return writeSync(RESULT_DESCRIPTOR, bytes);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EAGAIN') return 0;
     throw error;
@@ -82,7 +83,7 @@ async function answer(): Promise<DraftAnswer> {
 installStandIns();
 /** The file must give the same draft every time, or results could not be reproduced. */
 const first = JSON.stringify(await answer());
-/** What it prints it has printed. */
+/** The file has printed its output once, so the second run is silenced. */
 process.stdout.write = () => true;
 process.stderr.write = () => true;
 const again = JSON.stringify(await answer());
