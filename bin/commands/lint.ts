@@ -1,5 +1,8 @@
-// Defines `finality lint FILE`, which checks the document of a composite or a workflow against static rules. The document's kind of model supplies the rules,
-// and `concludeLint` prints the report and returns the exit code.
+/**
+ * Defines `finality lint FILE`, which checks the document of a composite or a workflow against static rules. The document's kind of model supplies the rules,
+ * and `concludeLint` prints the report and returns the exit code.
+ */
+
 import { Command } from 'commander';
 import { COMPOSITE_LINT } from '../../runs/kinds/composite.ts';
 import { modelKindOf } from '../../runs/kinds/index.ts';

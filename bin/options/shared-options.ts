@@ -1,4 +1,5 @@
-// The options that several commands share. Each `with…` function adds a group of them to a commander `Command`. Tests pin the help texts.
+/** The options that several commands share. Each `with…` function adds a group of them to a commander `Command`. Tests pin the help texts. */
+
 import { type Command, Option } from 'commander';
 import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { Output } from '../output/conclude.ts';

@@ -1,4 +1,7 @@
-// The paths of the example documents that ship with the package. Commands use them when no file is given. `packaged` resolves a path from the package's root.
+/**
+ * The paths of the example documents that ship with the package. Commands use them when no file is given. `packaged` resolves a path from the package's root.
+ */
+
 import { packaged } from '../../conformance/io/package-files.ts';
 import type { Example } from '../../model/delegation/mutations.ts';
 

@@ -1,4 +1,5 @@
-// Lets a worker of `finality campaign` survive a restart of its database, by retrying with a growing pause.
+/** Lets a worker of `finality campaign` survive a restart of its database, by retrying with a growing pause. */
+
 import { notice } from '../../notices.ts';
 import { DatabaseProblem } from './database.ts';
 

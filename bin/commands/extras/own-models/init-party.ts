@@ -1,5 +1,8 @@
-// Runs `finality init party LANGUAGE`, which writes the skeleton of a program for one role of the user's model, and prints the next commands. In a language's
-// commands, FILE stands for the new file, and NAME for that file without its extension.
+/**
+ * Runs `finality init party LANGUAGE`, which writes the skeleton of a program for one role of the user's model, and prints the next commands. In a language's
+ * commands, FILE stands for the new file, and NAME for that file without its extension.
+ */
+
 import { quoted, withOptions } from '../../../../reports/index.ts';
 import { type SystemOptions, systemGiven, testedRoleOf } from '../../../../runs/extras/own-models/tested-role.ts';
 import { usageError } from '../../../../runs/input-error.ts';
