@@ -5,7 +5,7 @@
 import { Command, CommanderError, Help, Option } from 'commander';
 import { exemptLoopbackFromProxies } from '../conformance/io/proxies.ts';
 import { removeOutputsNamedIn } from '../runs/earlier-outputs.ts';
-import { EXIT, notWritten } from '../runs/exit.ts';
+import { EXIT, exitCodeAfterFailedWrite } from '../runs/exit.ts';
 import { systemReason } from '../runs/files.ts';
 import { InputError } from '../runs/input-error.ts';
 import type { LintError } from '../runs/inputs/composite-file.ts';
@@ -107,7 +107,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE') return;
   note(`the result cannot be written to standard output: ${systemReason(error)}`);
   process.once('exit', (code) => {
-    process.exitCode = notWritten(code);
+    process.exitCode = exitCodeAfterFailedWrite(code);
   });
 });
 /** A failure to write a note must not change the exit code. */

@@ -5,7 +5,7 @@ import type { CouldNotRunCause, PropertyVerdict } from '../properties/results/ve
 import { checksOf, type Decision, type Difference, type Report } from '../reports/index.ts';
 import { EXIT, type ExitCode } from './exit.ts';
 
-export { EXIT, type ExitCode, notWritten } from './exit.ts';
+export { EXIT, type ExitCode, exitCodeAfterFailedWrite } from './exit.ts';
 
 /** Returns the exit code of the CI gate: the policy is met, is violated, or a required run is missing. */
 export function exitCodeOfDecision({ answer }: Decision): ExitCode {
@@ -26,7 +26,7 @@ export function exitCodeOfDifference(differences: readonly Difference[]): ExitCo
 }
 
 /** One thing that came out of a command. */
-export type Outcome =
+export type CommandOutcome =
   /** A check is a verdict on a property, a mutant, a document or a replay. `reports/checks.ts` lists the checks of a result. */
   | { readonly kind: 'check'; readonly required: boolean; readonly verdict: PropertyVerdict }
   | { readonly kind: 'could not run'; readonly fault: Exclude<CouldNotRunCause, 'limit'> }
@@ -38,14 +38,16 @@ export type Outcome =
 const PRECEDENCE: readonly ExitCode[] = [130, 65, 64, 1, 70, 3, 2, 0];
 
 /** Takes a result, or single outcomes if the command has no result. */
-export function exitCode(input: (Report & { readonly interrupted?: boolean }) | readonly Outcome[]): ExitCode {
+export function exitCode(input: (Report & { readonly interrupted?: boolean }) | readonly CommandOutcome[]): ExitCode {
   const outcomes = 'kind' in input ? outcomesOf(input) : input;
   const codes = new Set(outcomes.map(codeOf));
   return PRECEDENCE.find((code) => codes.has(code)) ?? EXIT.inconclusive;
 }
 
-function outcomesOf(report: Report & { readonly interrupted?: boolean }): readonly Outcome[] {
-  const checks = checksOf(report).map(({ required, verdict }): Outcome => ({ kind: 'check', required, verdict }));
+function outcomesOf(report: Report & { readonly interrupted?: boolean }): readonly CommandOutcome[] {
+  const checks = checksOf(report).map(
+    ({ required, verdict }): CommandOutcome => ({ kind: 'check', required, verdict }),
+  );
   const stuck = faultsIn(report).flatMap(outcomesOfCause);
   return [...checks, ...stuck, ...(report.interrupted === true ? [{ kind: 'interrupted' } as const] : [])];
 }
@@ -61,10 +63,11 @@ function faultsIn(report: Report): readonly CouldNotRunCause[] {
 }
 
 /** A case that a limit has kept from running already counts as a check that was not judged, so it adds no outcome. */
-const outcomesOfCause = (fault: CouldNotRunCause): readonly Outcome[] => (fault === 'limit' ? [] : [{ kind: 'could not run', fault }]);
+const outcomesOfCause = (fault: CouldNotRunCause): readonly CommandOutcome[] =>
+  fault === 'limit' ? [] : [{ kind: 'could not run', fault }];
 
 /** A check that is not required has no code: it neither fails a command nor shows that anything was judged. */
-function codeOf(outcome: Outcome): ExitCode | undefined {
+function codeOf(outcome: CommandOutcome): ExitCode | undefined {
   switch (outcome.kind) {
     case 'check':
       return outcome.required ? verdictCode(outcome.verdict) : undefined;

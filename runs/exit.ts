@@ -12,5 +12,5 @@ export const EXIT = {
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
 /** Returns the exit code after an output file could not be written. A pass becomes an error, and any other code stays. */
-export const notWritten = <Code extends number>(code: Code): Code | ExitCode =>
+export const exitCodeAfterFailedWrite = <Code extends number>(code: Code): Code | ExitCode =>
   code === EXIT.held ? EXIT.badInput : code;

@@ -6,7 +6,7 @@
 import { CLAUSES, type Clause, type ClauseId, MUTATION_ROWS } from '../model/registry/index.ts';
 import type { DocumentPrefix } from '../properties/clauses-without-check.ts';
 import { type Coverage, coverageOf, documentOf } from '../runs/review/clause-coverage.ts';
-import { breachName, needsWitness, whyUnnoticed, witnessesOf } from '../runs/review/clause-witnesses.ts';
+import { knownViolationName, needsWitness, whyUnnoticed, witnessesOf } from '../runs/review/clause-witnesses.ts';
 import { ROLES } from '../runs/roles.ts';
 import { coordinatorSection } from './coordinator-coverage.ts';
 
@@ -93,7 +93,7 @@ function describeWitnesses(id: ClauseId): string {
   /** The column before this one gives the reason. */
   if (whyUnnoticed(id) !== undefined) return '*nothing notices its omission*';
   return witnessesOf(id)
-    .map(({ breach, by }) => `${breachName(breach)}: ${by[0]}`)
+    .map(({ breach, by }) => `${knownViolationName(breach)}: ${by[0]}`)
     .join('; ');
 }
 

@@ -26,7 +26,13 @@ import { usageError } from '../../runs/input-error.ts';
 import { FAMILIES } from '../../runs/kinds/definitions.ts';
 import { ALL_LINT_RULES, FAMILY_DRAFTS, MODEL_KINDS } from '../../runs/kinds/index.ts';
 import { coverageOf } from '../../runs/review/clause-coverage.ts';
-import { breachName, needsWitness, runBreach, whyUnnoticed, witnessesOf } from '../../runs/review/clause-witnesses.ts';
+import {
+  commandShowing,
+  knownViolationName,
+  needsWitness,
+  whyUnnoticed,
+  witnessesOf,
+} from '../../runs/review/clause-witnesses.ts';
 import { ROLE_RULES } from '../../runs/role-rules.ts';
 import { ROLES } from '../../runs/roles.ts';
 import { type Explanation, labelled } from '../output/explanation.ts';
@@ -208,7 +214,7 @@ function clauseExplanation(row: Clause): Explanation {
     ...levelNote(row),
     ...labelled(
       'noticed when it is not kept',
-      witnesses.map(({ breach, by }) => `${breachName(breach)}: ${by.join(', ')} (${runBreach(breach)})`),
+      witnesses.map(({ breach, by }) => `${knownViolationName(breach)}: ${by.join(', ')} (${commandShowing(breach)})`),
     ),
     ...labelled('nothing notices its omission', why === undefined ? [] : [why]),
     ...labelled(
@@ -238,6 +244,10 @@ function clauseExplanation(row: Clause): Explanation {
       ),
     ),
   ];
-  const noticed = witnesses.map(({ breach, by }) => ({ breach: breachName(breach), by, run: runBreach(breach) }));
+  const noticed = witnesses.map(({ breach, by }) => ({
+    breach: knownViolationName(breach),
+    by,
+    run: commandShowing(breach),
+  }));
   return { id, lines, data: obliges ? { ...row, noticed, ...(why === undefined ? {} : { unnoticed: why }) } : row };
 }

@@ -8,7 +8,7 @@ import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { EXIT } from '../../runs/exit-code.ts';
 import { systemReason } from '../../runs/files.ts';
 import { orThrow, usageError } from '../../runs/input-error.ts';
-import { integerFrom, tunedDraftFrom } from '../../runs/inputs/documents.ts';
+import { integerFrom, specialisedDraftFrom } from '../../runs/inputs/documents.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
 import { boundsFrom, exploredAct, refuseUnknownFaults } from '../../runs/inputs/exploration.ts';
@@ -26,7 +26,7 @@ import { typed } from '../options/shared-options.ts';
 import { onInterrupt } from '../output/interrupt.ts';
 import { note, print } from '../output/terminal.ts';
 import { firstAnswer } from './adapters.ts';
-import { type Exploration, tunedExploration } from './explore/exploration.ts';
+import { type Exploration, specialisedExploration } from './explore/exploration.ts';
 import { openedFailure } from './explore/opened-failure.ts';
 import { ExplorationServer } from './explore/server.ts';
 
@@ -128,6 +128,6 @@ async function explorationFrom(file: string, options: ExploreOptions, command: C
     );
   refuseUnknownFaults(options.allow);
   const settings = { ...options, composites: '1' };
-  const { act, draft } = exploredAct(file, tunedDraftFrom(name), settings);
-  return tunedExploration(compositeExplorable(draft, act, boundsFrom(settings, draft)));
+  const { act, draft } = exploredAct(file, specialisedDraftFrom(name), settings);
+  return specialisedExploration(compositeExplorable(draft, act, boundsFrom(settings, draft)));
 }

@@ -9,7 +9,7 @@ import type { SavedRunFailure } from '../../sims/run/failures/failure.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
 import type { Output } from '../output/conclude.ts';
 import type { Exploration } from './explore/exploration.ts';
-import type { OpenedFailure } from './explore/played-failure.ts';
+import type { OpenedFailure } from './explore/failure-origin.ts';
 
 export interface Explorer {
   /** Builds the exploration of a model's file. `options` has only those that the user has typed. */

@@ -12,7 +12,7 @@ import { OMISSION_PROPERTIES, omissionRows } from '../../runs/authors/omissions/
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { delegationFrom } from '../../runs/inputs/delegated-task.ts';
-import { draftFrom, integerFrom, tunedDraftFrom } from '../../runs/inputs/documents.ts';
+import { draftFrom, integerFrom, specialisedDraftFrom } from '../../runs/inputs/documents.ts';
 import { taskExample } from '../../runs/inputs/examples.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import { workersFrom } from '../../runs/library/work.ts';
@@ -23,7 +23,7 @@ import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import { elsewhere, idsFrom } from '../options/row-ids.ts';
+import { idsElsewhereText, idsFrom } from '../options/row-ids.ts';
 import { typed, withReporting, withWorkers } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
@@ -154,7 +154,7 @@ async function mutate(options: MutateOptions): Promise<number> {
   const mostStates = integerFrom('--max-states', options.maxStates, 1, 500_000_000);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);
-  const draft = tunedDraftFrom(options.draft);
+  const draft = specialisedDraftFrom(options.draft);
   const examples = examplesFor('1');
   /** The machines of a file are made anew for every mutation. */
   const named = draft.written === undefined ? draft.name : options.draft;
@@ -180,8 +180,9 @@ async function mutate(options: MutateOptions): Promise<number> {
   else note(`judged in ${((performance.now() - started) / 1000).toFixed(1)} s`);
   const report = { kind: 'matrix', result, interrupted } as const;
   const text = () =>
-    [mutationMatrixText(result, paint()), ...(options.only === undefined ? [elsewhere('finality mutate')] : [])].join(
-      '\n',
-    );
+    [
+      mutationMatrixText(result, paint()),
+      ...(options.only === undefined ? [idsElsewhereText('finality mutate')] : []),
+    ].join('\n');
   return conclude(run, report, text, options);
 }

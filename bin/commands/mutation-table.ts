@@ -18,7 +18,7 @@ import { headerOf } from '../../runs/store/run-header.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
 import { journaled } from '../../sims/run/campaign/block-journal.ts';
 import { mapConcurrently } from '../../sims/run/campaign/concurrency.ts';
-import { elsewhere, idsFrom } from '../options/row-ids.ts';
+import { idsElsewhereText, idsFrom } from '../options/row-ids.ts';
 import type { Reporting } from '../options/shared-options.ts';
 import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
@@ -68,7 +68,7 @@ export async function simulateMutations(options: SimulationOptions): Promise<num
   const text = () =>
     [
       mutationTableText(result, paint()),
-      ...(options.only === undefined ? [elsewhere('finality mutate --simulate')] : []),
+      ...(options.only === undefined ? [idsElsewhereText('finality mutate --simulate')] : []),
     ].join('\n');
   const code = conclude(run, report, text, options);
   if (options.save === true) saveFailures(judged.flatMap(({ found }) => found));

@@ -22,7 +22,7 @@ const COMMANDS = {
 } as const;
 
 /** Returns the line that names the mutations and controls which this command leaves to the other one. */
-export function elsewhere(command: keyof typeof COMMANDS): string {
+export function idsElsewhereText(command: keyof typeof COMMANDS): string {
   const known = [...MUTATION_ROWS, ...CONTROLS].map(({ id }) => id);
   const others = known.filter((id) => !COMMANDS[command].includes(id));
   const other = command === 'finality mutate' ? 'finality mutate --simulate' : 'finality mutate';

@@ -20,7 +20,7 @@ import { systemReason } from '../../runs/files.ts';
 import { repositoryRoot } from '../../runs/fingerprints/repository.ts';
 import { isBelow } from '../../runs/fingerprints/target-files.ts';
 import { pageAssets } from '../../runs/page-assets.ts';
-import { written } from '../../runs/store/results.ts';
+import { writeOrNotice } from '../../runs/store/results.ts';
 import { envelopeOf } from '../../runs/store/run-file.ts';
 import { asWorkflowCommands } from './runner-log.ts';
 import { note } from './terminal.ts';
@@ -62,7 +62,7 @@ export function tellCi(run: RunRecord): void {
 /** `file` gets the same summary as GitHub does, in any CI system. */
 export function tellCiOfDecision(decision: Decision, given: readonly NamedRecord[], file: string | undefined): void {
   const runs = given.map(({ path, record }) => ({ path, record: inRepository(record), envelope: envelopeOf(path) }));
-  if (file !== undefined) written(file, decisionMarkdown(decision, runs));
+  if (file !== undefined) writeOrNotice(file, decisionMarkdown(decision, runs));
   if (detected() !== 'github') return;
   annotate(decisionAnnotations(decision, runs));
   summarize(decisionMarkdown(decision, runs));

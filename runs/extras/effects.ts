@@ -10,7 +10,7 @@ import { nearestText } from '../../model/nearest-name.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import { EXIT } from '../exit.ts';
-import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
+import { digestedFiles, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { formOfScripts } from '../fingerprints/script-form.ts';
 import { filesOfCommand, isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
 import { formOfFile, shortDigest } from '../fingerprints/test-form.ts';
@@ -95,7 +95,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   };
   const here = resolve(dirname(path));
   const { files, program } = namedFiles(path, spec, options.sources ?? []);
-  const plan = planOf(nameOfFile(path), digestOfAll(asked(files)), spec, options);
+  const plan = planOf(nameOfFile(path), digestOfAll(digestedFiles(files)), spec, options);
   const header = headerOfTest({ files: [...files, ...filesOfOptions(options)], program }, plan, shard);
   /** The test's fingerprint uses the file as it is written, because what a client sends may differ from run to run. */
   const { written = {} } = spec.client === undefined ? spec : fileFrom(path, EFFECTS.file);

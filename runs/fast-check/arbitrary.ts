@@ -8,7 +8,7 @@ import type * as z from 'zod';
 import { type ChoiceSequence, choiceSequenceSchema } from '../../sims/run/choices.ts';
 import { lowerThan } from '../../sims/run/shrinking/delta-debugging.ts';
 import type { AnyScenario } from '../../sims/system.ts';
-import { type Players, Schedule } from './schedule.ts';
+import { Schedule, type SimulatorOfDraft } from './schedule.ts';
 
 /** One way to make the choices of a site smaller. */
 type Pass = (choices: readonly number[]) => Iterable<readonly number[]>;
@@ -36,11 +36,11 @@ const asShrinks: <Value>(values: Generator<fc.Value<Value>>) => Shrinks<Value> =
   Reflect.get(fc, 'stream') ?? ((values) => values);
 
 export class Schedules<Id extends string, Scenario extends AnyScenario> extends fc.Arbitrary<Schedule<Id, Scenario>> {
-  readonly #simulatorOf: Players;
+  readonly #simulatorOf: SimulatorOfDraft;
   readonly #scenarios: readonly Scenario[];
   readonly #schema: z.ZodType<Scenario>;
 
-  constructor(simulatorOf: Players, scenarios: readonly Scenario[], schema: z.ZodType<Scenario>) {
+  constructor(simulatorOf: SimulatorOfDraft, scenarios: readonly Scenario[], schema: z.ZodType<Scenario>) {
     super();
     this.#simulatorOf = simulatorOf;
     this.#scenarios = scenarios;

@@ -8,10 +8,10 @@ import type { SimulatedRunRecord } from '../../sims/run/run.ts';
 import type { AnyScenario } from '../../sims/system.ts';
 import type { Input } from '../library/given.ts';
 import { firstViolation, stepsOf } from '../library/single-run.ts';
-import type { Player } from './player.ts';
+import type { ScheduleSimulator } from './schedule-simulator.ts';
 
 /** Returns the simulator for a draft. The default is the draft for which the schedules are drawn. */
-export type Players = (draft?: Input) => Player;
+export type SimulatorOfDraft = (draft?: Input) => ScheduleSimulator;
 
 /** The run of one schedule under one draft. `Id`: the properties of its kind of document. */
 export interface PlayedRun<Id extends string> {
@@ -30,9 +30,9 @@ export class Schedule<Id extends string = string, Scenario extends AnyScenario =
   readonly scenario: Scenario;
   /** One array of choices per site. 0 is the benign choice, and so is every choice past the end of an array. */
   readonly tape: ChoiceSequence;
-  readonly #simulatorOf: Players;
+  readonly #simulatorOf: SimulatorOfDraft;
 
-  constructor(simulatorOf: Players, scenario: Scenario, tape: ChoiceSequence) {
+  constructor(simulatorOf: SimulatorOfDraft, scenario: Scenario, tape: ChoiceSequence) {
     this.#simulatorOf = simulatorOf;
     this.scenario = scenario;
     this.tape = tape;
@@ -61,7 +61,12 @@ export class Schedule<Id extends string = string, Scenario extends AnyScenario =
 }
 
 /** `withSteps`: the counterexample shows the run under another draft, so the error must show this one. */
-function assertHolds({ system }: Player, run: SimulatedRunRecord, ids: readonly string[], withSteps: boolean): void {
+function assertHolds(
+  { system }: ScheduleSimulator,
+  run: SimulatedRunRecord,
+  ids: readonly string[],
+  withSteps: boolean,
+): void {
   const violation = firstViolation(system, run, ids);
   if (violation === undefined) return;
   const steps = withSteps ? stepsOf(system, run, violation.at) : [];

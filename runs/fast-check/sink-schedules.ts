@@ -107,7 +107,11 @@ const beforePrepare = (child: fc.Arbitrary<number>): StepArbitrary =>
   );
 
 /** Draws the message alone, or sometimes with other messages that arrive while one of the sink's `calls` is paused. */
-function sent(first: fc.Arbitrary<CoordinatorRequest>, calls: readonly Method[], child: fc.Arbitrary<number>): StepArbitrary {
+function sent(
+  first: fc.Arbitrary<CoordinatorRequest>,
+  calls: readonly Method[],
+  child: fc.Arbitrary<number>,
+): StepArbitrary {
   const other = fc.oneof(messageTo(child), plainRecord({ do: fc.constant('decide'), child, value: decision }));
   const overlap = plainRecord({ first, at: fc.constantFrom(...calls), others: inPercent(20, upTo(3, other)) });
   return overlap.map((step) =>
@@ -208,7 +212,11 @@ function traits(): fc.Arbitrary<readonly Traits[]> {
  * await fc.assert(fc.asyncProperty(sinkSchedules(), (schedule) => runSchedule('sink', 'module:./sink.ts', schedule)));
  */
 export function sinkSchedules(): fc.Arbitrary<SinkSchedule> {
-  const phasesOfComposites = fc.tuple(phasesOf(LAYOUT[0]), inPercent(60, phasesOf(LAYOUT[1])), inPercent(35, phasesOf(LAYOUT[2])));
+  const phasesOfComposites = fc.tuple(
+    phasesOf(LAYOUT[0]),
+    inPercent(60, phasesOf(LAYOUT[1])),
+    inPercent(35, phasesOf(LAYOUT[2])),
+  );
   const faults = concatenated(...LAYOUT.flat().map(faultsOf));
   return fc.tuple(phasesOfComposites, faults, traits()).map(([phases, injections, traitsOf]) => {
     /** The composites go through each phase in turn, so that they are open at the same time. */

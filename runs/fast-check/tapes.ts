@@ -12,7 +12,7 @@ import { type DraftInput, given, type Input } from '../library/given.ts';
 import { beginWithOptions } from '../library/option-names.ts';
 import { Schedules } from './arbitrary.ts';
 import type { ModelOptions } from './models.ts';
-import { Player } from './player.ts';
+import { ScheduleSimulator } from './schedule-simulator.ts';
 
 export interface ScheduleOptions extends ModelOptions {
   /** The scenarios or faults to draw from, joined by commas. The default is `main`, which has all scenarios. */
@@ -34,9 +34,9 @@ export function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(
   };
   const first: Input = kind.name === 'system' ? document : draft;
   const subject = subjectUnder(first);
-  const simulators = new Map([[first, new Player(subject)]]);
-  const simulatorOf = (under = first): Player => {
-    const simulator = simulators.get(under) ?? new Player(subjectUnder(under));
+  const simulators = new Map([[first, new ScheduleSimulator(subject)]]);
+  const simulatorOf = (under = first): ScheduleSimulator => {
+    const simulator = simulators.get(under) ?? new ScheduleSimulator(subjectUnder(under));
     simulators.set(under, simulator);
     return simulator;
   };

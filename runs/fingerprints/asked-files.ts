@@ -34,7 +34,7 @@ export function filesOfOptions({ draft = '', faults = '', corpus, schedule }: Op
 const MOST_LISTED = 1_000;
 
 /** Returns the digest of each path, and of each file in a folder. A path that cannot be read is left out. */
-export function asked(paths: readonly string[]): readonly AskedFile[] {
+export function digestedFiles(paths: readonly string[]): readonly AskedFile[] {
   const all = new Map<string, string>();
   for (const path of new Set(paths.map(nameOfFile))) {
     const digest = digestOf(path);
@@ -82,7 +82,7 @@ export function comparedPaths(record: string, { header }: RunRecord): ReadonlySe
 }
 
 /** Says which files of a run have changed or are missing, and whether another release has made the record. `record` is the record's path. */
-export function since(record: string, { header }: RunRecord): Since {
+export function fileChangesSince(record: string, { header }: RunRecord): Since {
   const places = placesOf(record, header);
   const now = header.files.map(({ path, digest }) => {
     const found = places.map((place) => resolve(place, path)).find(existsSync);

@@ -15,11 +15,16 @@ const TOKEN = /\/\/.*|\/\*[\s\S]*?\*\/|(["'`])(?:\\[\s\S]|(?!\1)[^\\])*\1|\\.|[\
 const USE = /(?<![\p{ID_Continue}$]|[^.]\.)[\p{ID_Start}$_][\p{ID_Continue}$]*(?:\.[\p{ID_Continue}$]+)*/gu;
 const COMMENT = /^\/[/*]/;
 /** These library functions are not read. Their code differs between versions of Node.js and of this package, and their meaning does not. */
-const LIBRARY_FUNCTIONS = new Set<unknown>([assert, util.isDeepStrictEqual, ...Object.values(assert), ...Object.values(xstate)]);
+const LIBRARY_FUNCTIONS = new Set<unknown>([
+  assert,
+  util.isDeepStrictEqual,
+  ...Object.values(assert),
+  ...Object.values(xstate),
+]);
 /** The limit of nested calls. A condition that calls a large library would otherwise lead through all of it. */
 export const MAX_DEPTH = 8;
 
-export const isGiven = (value: unknown): boolean => LIBRARY_FUNCTIONS.has(value);
+export const isLibraryFunction = (value: unknown): boolean => LIBRARY_FUNCTIONS.has(value);
 export const isMachine = (object: object): boolean => 'root' in object && 'implementations' in object;
 
 /** Splits code into tokens, so that comments, layout and the kind of quotes make no difference. */

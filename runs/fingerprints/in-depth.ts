@@ -4,7 +4,7 @@
  * A value of a kind that is not handled here makes the condition *opaque*. `system-form.ts` then digests the source files in its place.
  */
 import { types } from 'node:util';
-import { isGiven, isMachine, MAX_DEPTH, namesUsedBy, tokensOf, usedBy } from './closure.ts';
+import { isLibraryFunction, isMachine, MAX_DEPTH, namesUsedBy, tokensOf, usedBy } from './closure.ts';
 import { internalsOf } from './internals.ts';
 
 export type InDepth =
@@ -60,7 +60,7 @@ class Reading {
   /** Throws if the value, or anything that it leads to, is opaque. */
   meaningOf(value: unknown, depth: number): unknown {
     if (Object(value) !== value || value instanceof RegExp) return `${typeof value} ${String(value)}`;
-    if (isGiven(value)) return 'a library';
+    if (isLibraryFunction(value)) return 'a library';
     if (types.isProxy(value)) opaque();
     if (this.seen.has(value)) return this.seen.get(value);
     this.seen.set(value, this.seen.size);

@@ -11,7 +11,7 @@ import type { RoleDefinition, SystemDefinition } from '../../model/system/defini
 import { idsOf, usualCapacity } from '../../model/system/model.ts';
 import { parametersOf } from '../../model/system/parameters.ts';
 import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
-import { asked, digestOfAll, filesOfOptions } from './asked-files.ts';
+import { digestedFiles, digestOfAll, filesOfOptions } from './asked-files.ts';
 import { meaningOf } from './closure.ts';
 import { inDepth } from './in-depth.ts';
 import { scriptsOf } from './internals.ts';
@@ -32,7 +32,7 @@ function entriesOf(name: string, value: unknown, file: string): readonly Entry[]
   const shortName = name.slice(0, 100);
   if (deep.kind === 'read') return [plain, [shortName + IN_DEPTH, shortDigest(deep.meaning)]];
   /** A definition that was given as a value has no file. */
-  const source = digestOfAll(asked(filesOfOptions({ draft: file }))) ?? scriptsOf(deep.functions);
+  const source = digestOfAll(digestedFiles(filesOfOptions({ draft: file }))) ?? scriptsOf(deep.functions);
   return [plain, [shortName + OR_ITS_SOURCE, shortDigest(source)]];
 }
 
@@ -51,9 +51,7 @@ export function digestsByName<Item>(
 
 /** Drops the field `readsOthers` from an event or a fault, since it only turns a warning off. */
 export const withoutMark = (event: object): object =>
-  'when' in event
-    ? Object.fromEntries(Object.entries(event).filter(([field]) => field !== 'readsOthers'))
-    : event;
+  'when' in event ? Object.fromEntries(Object.entries(event).filter(([field]) => field !== 'readsOthers')) : event;
 
 /** The role of a draft learns the number of children, which is no part of the draft. So its input is digested for this one. */
 const COMPOSITE = { children: 2 };

@@ -34,7 +34,8 @@ export function formOf(fields: object, leftOut?: RegExp): TestForm {
     if (Array.isArray(value)) {
       if (/^services\.[^.]+\.has$/.test(path)) return value.map((name) => [`${path}.${name}`, true]);
       if (value.length === 1 && path !== 'given') return entriesOf(path, value[0]);
-      if (!value.some(isObject) && path !== 'given') return asOneDigest(path.endsWith('.after') ? value : value.toSorted());
+      if (!value.some(isObject) && path !== 'given')
+        return asOneDigest(path.endsWith('.after') ? value : value.toSorted());
     }
     const inner = Object.entries(value);
     /** An empty section says nothing, but an empty `reply` or `sign` does. */

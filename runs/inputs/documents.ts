@@ -85,7 +85,7 @@ export function draftFrom(name: string, definition?: object, keepsCharts = false
 }
 
 /** Reads a draft for a command that has only the specialised engines, and refuses one that needs the generic engine. */
-export function tunedDraftFrom(name: string): Draft {
+export function specialisedDraftFrom(name: string): Draft {
   const draft = draftFrom(name);
   if (draft.written?.isOpen === true) {
     const reason = 'it runs on the generic engine, which this command does not have';

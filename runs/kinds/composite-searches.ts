@@ -39,7 +39,7 @@ import {
 } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
-import type { Control } from '../authors/judge/plan.ts';
+import type { WorkControl } from '../authors/judge/plan.ts';
 import { type CompositeChange, verificationOfComposite } from '../authors/verification/composite.ts';
 import { verificationBy } from '../authors/verification/one-engine.ts';
 import { formOfDraft } from '../fingerprints/system-form.ts';
@@ -58,7 +58,7 @@ import {
   type AskedProof,
   type GenericSearches,
   isOfGenericEngine,
-  type Search,
+  type PreparedVerification,
   type Searches,
   unfitForWalk,
   type Walkable,
@@ -103,7 +103,7 @@ async function compositeSearch(
   { mostStates, mostBytes, mostGraphStates }: Limits & { readonly mostGraphStates: number },
   generic: LoadGeneric,
   hasChosenFaults: boolean,
-): Promise<Search> {
+): Promise<PreparedVerification> {
   refuseUnknownFaults(options.allow);
   const asked = draftFrom(options.draft, options.inline.definition);
   const isOpen = asked.written?.isOpen === true;
@@ -136,16 +136,17 @@ async function compositeSearch(
   const change: CompositeChange = {
     ...changeOf(draft, options, hasChosenFaults || isSearchedAlone),
     missingFaultsOf: missingFaultsIn(draft, [bounds]),
-    beyondBounds: ofBaseline === undefined || isSearchedAlone ? undefined : { ...ofBaseline, baseline: baselineOf(ofBaseline) },
+    beyondBounds:
+      ofBaseline === undefined || isSearchedAlone ? undefined : { ...ofBaseline, baseline: baselineOf(ofBaseline) },
   };
-  const specialised = (control: Control) =>
+  const specialised = (control: WorkControl) =>
     verificationOfComposite(draft, { act, bounds, options: settings }, control, change);
   if (draft.open === undefined) return { plan, test, model, unchecked, file, verify: specialised };
   if (bounds.composites === 2 || options.without !== undefined)
     throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
   const { verifying, comparison } = await generic();
   const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
-  async function verify(control: Control): Promise<Verified> {
+  async function verify(control: WorkControl): Promise<Verified> {
     const found = isOpen ? undefined : await specialised(control);
     const search = (each: Draft) => verifying(each, act, bounds, { ...settings, oneKindAtATime }, found);
     const properties = [...PROPERTIES, ...Object.keys(draft.open?.properties ?? {}).map((id) => ({ id }))];

@@ -31,7 +31,7 @@ export interface SimulationOptions extends ReadingOptions {
 }
 
 /** What a record, a saved failure or a queued job says of its system. */
-export interface Recorded {
+export interface RecordedSystem {
   readonly kind: SystemKind['name'] | undefined;
   /** The name of a built-in draft or of a file, and the draft's definition if it was given as a value. */
   readonly draft: string;
@@ -76,7 +76,7 @@ export interface ModelKind {
   afterCampaign?(system: System, runs: number, hasFailures: boolean): readonly Remark[];
   /** What reading the file of the system's draft has found. The default is what `FILE_DETAILS` has of that draft. */
   fileOf?(system: System): FileWarnings | undefined;
-  recordedSystem(recorded: Recorded): System;
+  recordedSystem(recorded: RecordedSystem): System;
   /** Returns the normal form of the test, which a policy stores. The default is the form of the system's draft. */
   formOf?(system: System): TestForm | undefined;
   readonly lint?: Lint;

@@ -27,8 +27,8 @@ import type { DraftChange } from '../authors/comparison/comparison.ts';
 import type { FamilyComparison } from '../authors/comparison/family-plan.ts';
 import type { GenericComparison } from '../authors/comparison/generic-comparison.ts';
 import type { Pair } from '../authors/comparison/options.ts';
-import type { Control } from '../authors/judge/plan.ts';
-import type { Change } from '../authors/verification/change.ts';
+import type { WorkControl } from '../authors/judge/plan.ts';
+import type { VerifiedChange } from '../authors/verification/change.ts';
 import type { Proved } from '../authors/verification/proof.ts';
 import type { FileWarnings } from '../inputs/drafts/file-details.ts';
 import type { CompareOptions, Comparison } from '../library/compare-options.ts';
@@ -36,14 +36,14 @@ import type { Given } from '../library/given.ts';
 import type { ProveOptions } from '../library/prove-options.ts';
 import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
 
-export interface Search {
+export interface PreparedVerification {
   /** What the record says was asked. */
   readonly plan: PlanOf<'verification'>;
   /** The normal form of the test, which a policy stores. */
   readonly test?: TestForm | undefined;
   /** What is explored, in words. */
   readonly model?: string;
-  verify(control: Control): Promise<Verified>;
+  verify(control: WorkControl): Promise<Verified>;
   /** What the reader of the file has found: the mistakes that keep a handler from being checked. */
   readonly unchecked?: readonly string[] | undefined;
   readonly file?: FileWarnings | undefined;
@@ -52,7 +52,10 @@ export interface Search {
 }
 
 /** Reads the model, and prepares its search. */
-export type Verifier = (settings: VerifySettings, limits: Limits) => Search | Promise<Search>;
+export type Verifier = (
+  settings: VerifySettings,
+  limits: Limits,
+) => PreparedVerification | Promise<PreparedVerification>;
 
 /** `faults` and `test`: what a policy holds later runs to. */
 export interface AskedProof {
@@ -62,7 +65,7 @@ export interface AskedProof {
   readonly file?: FileWarnings | undefined;
   /** Only a draft of composites can be written as tables. */
   readonly tables?: () => TablesFile;
-  readonly change?: Change;
+  readonly change?: VerifiedChange;
   /** Wraps the proof, for a model that may need a second one. */
   readonly around?: (prove: (provable: Provable) => Promise<Proved>) => Promise<Proved>;
 }

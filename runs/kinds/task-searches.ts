@@ -24,7 +24,7 @@ import { EVERY_KIND_OF_TASK } from '../inputs/examples.ts';
 import { type Given, refuseIdle } from '../library/given.ts';
 import { OF_COMPOSITES, type ProveOptions } from '../library/prove-options.ts';
 import { mostGraphStatesOf, refuseAllBut, type VerifySettings } from '../library/verify-options.ts';
-import type { AskedComparison, AskedProof, ComparedFamily, Search, Searches } from './searches.ts';
+import type { AskedComparison, AskedProof, ComparedFamily, PreparedVerification, Searches } from './searches.ts';
 import { unfitForWalk, walkableIn } from './searches.ts';
 
 export const TASK_SEARCHES: Searches = {
@@ -40,7 +40,7 @@ export const TASK_SEARCHES: Searches = {
   comparison: taskComparison,
 };
 
-function taskSearch(options: VerifySettings, limits: Limits, mostGraphStates: number): Search {
+function taskSearch(options: VerifySettings, limits: Limits, mostGraphStates: number): PreparedVerification {
   const { file, draft: name, inline, liveness, closure } = options;
   const scope = liveness === true ? 'within the bounds' : closure ? 'small' : 'left out';
   const settings = { ...limits, closure: scope } as const;

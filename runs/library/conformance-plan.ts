@@ -9,7 +9,7 @@ import type { Effort } from '../../properties/results/effort.ts';
 import type { ConformanceLevel } from '../../properties/results/result.ts';
 import { asksForShortRun, SHORT_RUN } from '../../properties/results/short-run.ts';
 import type { RunHeader } from '../../reports/index.ts';
-import { asked, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
+import { digestedFiles, digestOfAll, filesOfOptions } from '../fingerprints/asked-files.ts';
 import { filesOfCommand, filesOfFile, filesOfTarget } from '../fingerprints/target-files.ts';
 import { orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
@@ -122,7 +122,7 @@ export function planned(
   ];
   const unnamedBuild = isInProcess ? 'in process' : name.startsWith('builtin:') ? 'files' : 'unknown';
   const again = options.onlyFailed === true ? { cases: failedBefore(role, shown) } : {};
-  const plan = planOf(role, shown, digestOfAll(asked(files)), { ...options, ...again });
+  const plan = planOf(role, shown, digestOfAll(digestedFiles(files)), { ...options, ...again });
   const recorded = { ...plan, probe: probe === undefined ? null : conceal.command(probe) };
   return {
     plan,

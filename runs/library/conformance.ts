@@ -27,7 +27,7 @@ import type { Scratch } from '../scratch.ts';
 import type { Conceal } from '../secrets.ts';
 import { isGated } from '../store/job.ts';
 import type { OpenRun } from '../store/open-run.ts';
-import { refuseOverwriting, written } from '../store/results.ts';
+import { refuseOverwriting, writeOrNotice } from '../store/results.ts';
 import { VERSION } from '../version.ts';
 import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
@@ -238,7 +238,7 @@ export class ConformanceRun {
     const outcome = finishTest(record, { result, schedules }, options);
     /** A case that has passed may have a log of an earlier play, which shows no failure. */
     const logs = outcome.ok ? [] : [...this.logs.values()];
-    if (record.isStored) for (const each of logs) written(logPath(each.id), logText(each));
+    if (record.isStored) for (const each of logs) writeOrNotice(logPath(each.id), logText(each));
     return { ...outcome, logs, schedules };
   }
 
@@ -292,7 +292,7 @@ export class ConformanceRun {
       onCaseStart: ({ id }, left) => options.onProgress?.(progress.started(id, left)),
       onTranscript: (id, { log, messages, trace }) => {
         this.logs.set(id, conceal({ id, log, messages }));
-        if (record.isStored && trace !== '') written(tracePath(id), conceal(trace));
+        if (record.isStored && trace !== '') writeOrNotice(tracePath(id), conceal(trace));
       },
       onCaseEnd: ({ id, verdict }, ms) => {
         record.took(id, ms);

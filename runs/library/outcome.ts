@@ -13,11 +13,11 @@ import {
 import { failingWarnings, remarksOf } from '../../reports/remarks.ts';
 import type { Part } from '../../reports/text/part.ts';
 import { clausesOf, clauseText, meaningOf } from '../clause-text.ts';
-import { EXIT, type ExitCode, exitCode, notWritten } from '../exit-code.ts';
+import { EXIT, type ExitCode, exitCode, exitCodeAfterFailedWrite } from '../exit-code.ts';
 import { notice } from '../notices.ts';
 import { pageAssets } from '../page-assets.ts';
 import { OpenRun, type RunPlace } from '../store/open-run.ts';
-import { withoutUnsavedFailures, written } from '../store/results.ts';
+import { withoutUnsavedFailures, writeOrNotice } from '../store/results.ts';
 
 export interface Control {
   /** Ends the run early. Its outcome is then `interrupted`, has the exit code 130, and covers what was done. */
@@ -82,9 +82,9 @@ export function finish<R extends Finished>(
   /** Each report is tried, also if another one cannot be written. */
   const reports = (['junit', 'html'] as const).map((name) => {
     const path = options[name];
-    return path === undefined || written(path, formatted(name, record, run.envelope, means));
+    return path === undefined || writeOrNotice(path, formatted(name, record, run.envelope, means));
   });
-  const final = reports.every(Boolean) && run.isKept ? code : notWritten(code);
+  const final = reports.every(Boolean) && run.isKept ? code : exitCodeAfterFailedWrite(code);
   return {
     ...summary(report, final),
     text: withoutUnsavedFailures(format(options.paint ?? PLAIN, options.verbose === true)),
@@ -112,7 +112,7 @@ export function finishPart<R extends Finished>(
   const warnings = remarksOf(report).filter(isWarning);
   const part = { shard, did, violated, path: run.path, ...(warnings.length > 0 && { warnings }) };
   const text = partText(part, options.paint ?? PLAIN, failing);
-  return { ...summary(report, run.isKept ? code : notWritten(code)), text, record: null, part };
+  return { ...summary(report, run.isKept ? code : exitCodeAfterFailedWrite(code)), text, record: null, part };
 }
 
 const summary = <R extends Finished>({ kind, result, interrupted = false }: R, code: ExitCode) => ({

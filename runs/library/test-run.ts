@@ -4,7 +4,7 @@ import { savedSchedules } from '../../conformance/harness/search/saved.ts';
 import { clearTimeout, setTimeout } from '../../conformance/io/timers.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { conformanceText, type Paint, type RunHeader } from '../../reports/index.ts';
-import { asked } from '../fingerprints/asked-files.ts';
+import { digestedFiles } from '../fingerprints/asked-files.ts';
 import { usageError } from '../input-error.ts';
 import { durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
 import { notice } from '../notices.ts';
@@ -21,7 +21,7 @@ export function limitsOf({ callTimeout, jobs, timeout, timeBudget, shard, source
       '--shard and --time-budget: parts that end by the clock do not add up to one run; say --runs instead',
     );
   /** The file that a misspelt name stands for could change unnoticed. */
-  const absent = sources.filter((path) => asked([path]).length === 0);
+  const absent = sources.filter((path) => digestedFiles([path]).length === 0);
   if (absent.length > 0) throw usageError(`--sources ${absent.join(' ')}: there is no such file that could be read`);
   return {
     responseTimeoutMs: integerFrom('--call-timeout', callTimeout ?? CONFORMANCE_DEFAULTS.callTimeout, 100, 600_000),

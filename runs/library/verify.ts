@@ -8,7 +8,7 @@ import type { Progress } from '../../sims/model-checker/slices.ts';
 import { integerFrom } from '../inputs/documents.ts';
 import { refuseIdleEdits } from '../inputs/drafts/file-details.ts';
 import { modelKindOf } from '../kinds/index.ts';
-import type { Search, Verifier } from '../kinds/searches.ts';
+import type { PreparedVerification, Verifier } from '../kinds/searches.ts';
 import { notice } from '../notices.ts';
 import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
@@ -32,7 +32,7 @@ async function verifierFor(asked: Given, options: VerifyOptions): Promise<Verifi
   return searches.verifier(asked, options);
 }
 
-async function planned(search: Verifier, asked: Given, options: VerifyOptions): Promise<Search> {
+async function planned(search: Verifier, asked: Given, options: VerifyOptions): Promise<PreparedVerification> {
   const chosen = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
   const settings: VerifySettings = { ...VERIFY_DEFAULTS, ...chosen, ...asked };
   return search(settings, {

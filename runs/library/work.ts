@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import type { Progress as SliceProgress } from '../../sims/model-checker/slices.ts';
 import type { Progress } from '../../sims/run/campaign/run-blocks.ts';
-import type { Control as JudgeControl } from '../authors/judge/plan.ts';
+import type { WorkControl as JudgeControl } from '../authors/judge/plan.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { workerPool } from '../workers/worker-pool.ts';

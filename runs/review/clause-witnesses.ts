@@ -56,7 +56,7 @@ const isAccepted = (mutation: string, by: string): boolean =>
 const isRegistryRow = (id: string): id is `M-${string}` => id.startsWith('M-');
 
 /** Names the violation in a few words, in the notation of the commands. */
-export function breachName(breach: KnownViolation): string {
+export function knownViolationName(breach: KnownViolation): string {
   switch (breach.kind) {
     case 'mutation':
       return breach.id;
@@ -74,7 +74,7 @@ export function breachName(breach: KnownViolation): string {
 }
 
 /** Returns the command or test that shows the violation being caught. */
-export function runBreach(breach: KnownViolation): string {
+export function commandShowing(breach: KnownViolation): string {
   switch (breach.kind) {
     case 'mutation':
       return `finality mutate --simulate --only ${breach.id}`;

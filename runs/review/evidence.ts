@@ -8,7 +8,7 @@ import { packaged, STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { verificationOf } from '../library/verify.ts';
 import type { VerifyOptions } from '../library/verify-options.ts';
 
-export interface Search {
+export interface ReviewSearch {
   /** The property that is violated, and that the repair restores. */
   readonly property: string;
   /** A system among the examples. Without it, the built-in composite is searched. */
@@ -21,7 +21,7 @@ export interface Search {
 }
 
 /** Seeded runs are left out, since they have other faults than the search. */
-const optionsOf = ({ file, options }: Search): VerifyOptions =>
+const optionsOf = ({ file, options }: ReviewSearch): VerifyOptions =>
   file === undefined ? { ...options, children: options.children ?? 2, runs: 0 } : options;
 
 function flagsOf([option, value]: readonly [string, unknown]): readonly string[] {
@@ -31,15 +31,15 @@ function flagsOf([option, value]: readonly [string, unknown]): readonly string[]
   return [`--${flag} ${value}`];
 }
 
-const commandOf = (search: Search): string =>
+const commandOf = (search: ReviewSearch): string =>
   ['finality verify', search.file ?? [], ...Object.entries(optionsOf(search)).map(flagsOf)].flat().join(' ');
 
 /** The draft of a search, if that is a file among the examples. */
-const draftFileOf = ({ options: { draft } }: Search): string | undefined =>
+const draftFileOf = ({ options: { draft } }: ReviewSearch): string | undefined =>
   typeof draft === 'string' && draft.startsWith('examples/') ? draft : undefined;
 
 /** Only the search's own property is read, so closure is judged only where that is asked for. */
-function resultOf(search: Search): Promise<VerificationResult> {
+function resultOf(search: ReviewSearch): Promise<VerificationResult> {
   const file = search.file === undefined ? STRICT_EXAMPLE : packaged(search.file);
   const draftFile = draftFileOf(search);
   return verificationOf(file, {
@@ -49,7 +49,7 @@ function resultOf(search: Search): Promise<VerificationResult> {
   });
 }
 
-export async function runOf(search: Search): Promise<Pick<ReviewEvidence, 'command' | 'run'>> {
+export async function runOf(search: ReviewSearch): Promise<Pick<ReviewEvidence, 'command' | 'run'>> {
   const command = commandOf(search);
   const found = (await resultOf(search)).failures.find(({ property }) => property === search.property);
   if (found === undefined) return { command, run: null };
@@ -59,7 +59,7 @@ export async function runOf(search: Search): Promise<Pick<ReviewEvidence, 'comma
   return { command, run: { ...found, ...portable, replay: command } };
 }
 
-export async function evidenceOf(search: Search): Promise<ReviewEvidence> {
+export async function evidenceOf(search: ReviewSearch): Promise<ReviewEvidence> {
   const repaired = { ...search, options: { ...search.options, ...search.repair } };
   const { properties, states } = await resultOf(repaired);
   const verdict = properties.find(({ property }) => property === (search.weakerProperty ?? search.property))?.verdict;

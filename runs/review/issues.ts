@@ -3,18 +3,18 @@
  * docs/generated/findings.md is made from this list, and its issues are numbered in this order.
  */
 import type { ReviewIssue } from '../../properties/results/findings.ts';
-import type { Search } from './evidence.ts';
+import type { ReviewSearch } from './evidence.ts';
 
 export interface Issue extends Omit<ReviewIssue, 'evidence' | 'bound'> {
-  readonly search: Search;
+  readonly search: ReviewSearch;
   /** A second search, on a timed model, that checks a bound which the proposal states. */
-  readonly timed?: Search;
+  readonly timed?: ReviewSearch;
 }
 
 const paragraphs = (...texts: readonly string[]): string => texts.join('\n\n');
 
 /** The search for the first issue. `finality main` shows it too. */
-export const LOST_ABORT: Search = {
+export const LOST_ABORT: ReviewSearch = {
   property: 'T1',
   options: { draft: 'reference+M-20', allow: 'none' },
   repair: { draft: 'reference' },

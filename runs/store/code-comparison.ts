@@ -9,7 +9,7 @@ import { hostname } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import type { GivenRun, NamedRecord, Since } from '../../reports/index.ts';
 import type { Code } from '../../reports/run/identity.ts';
-import { comparedPaths, since as compareNamedFiles } from '../fingerprints/asked-files.ts';
+import { comparedPaths, fileChangesSince as compareNamedFiles } from '../fingerprints/asked-files.ts';
 import { isOfAnotherOwner, unfetchedSubmodules } from '../fingerprints/git-obstacles.ts';
 import { isTracked, repositoryRoot } from '../fingerprints/repository.ts';
 import { isBelow } from '../fingerprints/target-files.ts';

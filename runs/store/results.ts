@@ -23,7 +23,7 @@ export function freshSeed(text: string): string {
 const unwritten = new Set<string>();
 
 /** Writes a file, and returns whether that has worked. A failure only prints a notice, since it must not change the verdict. */
-export function written(path: string, text: string): boolean {
+export function writeOrNotice(path: string, text: string): boolean {
   const result = writeWhole(path, text);
   if (result.ok) unwritten.delete(path);
   else {
@@ -45,17 +45,17 @@ export function withoutUnsavedFailures(report: string): string {
 }
 
 export function saveFailures(found: readonly { readonly failure: { readonly id: string } }[]): void {
-  for (const { failure } of found) written(failurePath(failure.id), `${JSON.stringify(failure, null, 1)}\n`);
+  for (const { failure } of found) writeOrNotice(failurePath(failure.id), `${JSON.stringify(failure, null, 1)}\n`);
 }
 
 /** Saves the counterexamples of a search as traces, beside the failure files. */
 export function saveTraces(traces: readonly FoundTrace[]): void {
-  for (const { id, lines } of traces) written(tracePath(id), `${lines.join('\n')}\n`);
+  for (const { id, lines } of traces) writeOrNotice(tracePath(id), `${lines.join('\n')}\n`);
 }
 
 /** Saves a generated schedule in which a target has failed, for `finality test --schedule`. */
 export function saveSchedule(id: string, schedule: object): void {
-  written(failurePath(id), `${JSON.stringify(schedule, null, 1)}\n`);
+  writeOrNotice(failurePath(id), `${JSON.stringify(schedule, null, 1)}\n`);
 }
 
 /** An output that would overwrite the input, or another output, is a mistake of the command line. */

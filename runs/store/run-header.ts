@@ -2,7 +2,7 @@
 import type { Build, RunHeader, Shard } from '../../reports/index.ts';
 import type { Classified, PlanKind } from '../../reports/policy/plan-members.ts';
 import { STDIN } from '../files.ts';
-import { asked } from '../fingerprints/asked-files.ts';
+import { digestedFiles } from '../fingerprints/asked-files.ts';
 import { folderInRepository } from '../fingerprints/repository.ts';
 import { isFolder, nameOfFile, type TargetFiles } from '../fingerprints/target-files.ts';
 import { VERSION } from '../version.ts';
@@ -28,7 +28,7 @@ export function headerOf<Kind extends PlanKind, Plan extends object | null>(
       shard,
       'unknown',
     );
-  const digests = asked(files);
+  const digests = digestedFiles(files);
   const first = [...files, ...digests.map(({ path }) => path)].find((path) => !isFolder(path));
   const artifact = first === undefined ? null : nameOfFile(first);
   const folder = folderInRepository();

@@ -66,7 +66,8 @@ export class Dispatcher implements JobRunner {
   private takeFor({ drafts }: Thread): Waiting | undefined {
     const { waiting, given } = this;
     const ofKnownDraft = waiting.findIndex(({ draft }) => draft === undefined || drafts.has(draft));
-    const index = ofKnownDraft >= 0 ? ofKnownDraft : waiting.findIndex(({ draft }) => draft !== undefined && !given.has(draft));
+    const index =
+      ofKnownDraft >= 0 ? ofKnownDraft : waiting.findIndex(({ draft }) => draft !== undefined && !given.has(draft));
     const [next] = waiting.splice(Math.max(0, index), 1);
     if (next?.draft !== undefined) for (const known of [drafts, given]) known.add(next.draft);
     return next;

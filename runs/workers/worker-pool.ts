@@ -9,7 +9,7 @@ import { systemInThread } from '../../sims/run/systems/in-thread.ts';
 import type { System } from '../../sims/system.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { inThisThread, type Job, JobDoer, type JobResults, type JobRunner } from './jobs.ts';
-import type { Done } from './worker.ts';
+import type { JobOutcome } from './worker.ts';
 
 export const workerPool = (workers: number): JobRunner => (workers <= 1 ? inThisThread() : threadPool(workers));
 
@@ -32,7 +32,7 @@ function inAnotherThread(): JobRunner {
   );
   return {
     async do<J extends Job>(job: J): Promise<JobResults[J['kind']]> {
-      const done: Done = await (await started).run(job);
+      const done: JobOutcome = await (await started).run(job);
       if ('error' in done) throw revived(done.error);
       return done.result as JobResults[J['kind']];
     },

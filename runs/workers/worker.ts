@@ -2,13 +2,13 @@
 import { type Job, JobDoer, type JobResults } from './jobs.ts';
 
 /** The result of a job. An error is sent as data, since an `Error` would lose its name between threads. */
-export type Done =
+export type JobOutcome =
   | { readonly result: JobResults[Job['kind']] }
   | { readonly error: { readonly name: string; readonly message: string } };
 
 const doer = new JobDoer();
 
-export default function work(job: Job): Done {
+export default function work(job: Job): JobOutcome {
   try {
     return { result: doer.do(job) };
   } catch (error) {

@@ -7,7 +7,7 @@ import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { readSpec } from '../../conformance/harness/effects-file/reader/read.ts';
 import { changesOf } from '../../reports/policy/test-changes.ts';
 import { type EffectsOptions, testEffects } from '../../runs/extras/effects.ts';
-import { since } from '../../runs/fingerprints/asked-files.ts';
+import { fileChangesSince } from '../../runs/fingerprints/asked-files.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
 import { folder } from '../bin/folder.ts';
 import { copyRepaired } from '../examples/repaired.ts';
@@ -80,7 +80,7 @@ test('in a system, the code of every service is under test, in whatever folder i
   expect(before.record?.header.build).toBe('files');
 
   written('back/main.mjs', '// changed');
-  expect(before.record && since('before', before.record).changed).toEqual([join(path, 'back/main.mjs')]);
+  expect(before.record && fileChangesSince('before', before.record).changed).toEqual([join(path, 'back/main.mjs')]);
   expect((await run('node main.mjs')).record?.header.test).toEqual(before.record?.header.test);
   expect((await run('npm start')).record?.header.build).toBe('unknown');
 });

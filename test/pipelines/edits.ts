@@ -1,6 +1,6 @@
 /** For tests that write a policy, edit a file in place, and ask the gate. */
 import { decided, EMPTY_BASELINE, policyOf, policySchema, type RunRecord } from '../../reports/index.ts';
-import { since } from '../../runs/fingerprints/asked-files.ts';
+import { fileChangesSince } from '../../runs/fingerprints/asked-files.ts';
 
 export type Run = { readonly record: RunRecord | null };
 
@@ -8,7 +8,12 @@ export type Run = { readonly record: RunRecord | null };
 export function gate({ record: before }: Run, { record }: Run): string {
   if (before === null || record === null) throw new Error('a shard has no record');
   const policy = policySchema.parse(JSON.parse(JSON.stringify(policyOf([before]))));
-  const given = { path: 'now', record, ...since('now', record), repository: { changed: [], namesTrackedFile: true } };
+  const given = {
+    path: 'now',
+    record,
+    ...fileChangesSince('now', record),
+    repository: { changed: [], namesTrackedFile: true },
+  };
   const { answer, reasons } = decided(policy, EMPTY_BASELINE, [given], '2027-01-01');
   return `${answer}: ${reasons.map(({ why }) => why).join('; ')}`;
 }

@@ -1,31 +1,35 @@
 import { fc, test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { PROPERTY_VERDICTS } from '../../properties/results/verdict.ts';
-import { EXIT, type ExitCode, exitCode, type Outcome } from '../../runs/exit-code.ts';
+import { type CommandOutcome, EXIT, type ExitCode, exitCode } from '../../runs/exit-code.ts';
 import { anyReport } from '../reports/arbitraries.ts';
 import { MAIN, MUTANTS, REFUSED, REPLAY, CAMPAIGN as SAMPLE, SHORT_FAILURE } from '../reports/sample.ts';
 
 const CAMPAIGN = { ...SAMPLE, corpus: [] };
 
-const required = (verdict: (typeof PROPERTY_VERDICTS)[number]): Outcome => ({ kind: 'check', required: true, verdict });
-const anyCheck: fc.Arbitrary<Outcome> = fc.record({
+const required = (verdict: (typeof PROPERTY_VERDICTS)[number]): CommandOutcome => ({
+  kind: 'check',
+  required: true,
+  verdict,
+});
+const anyCheck: fc.Arbitrary<CommandOutcome> = fc.record({
   kind: fc.constant('check' as const),
   required: fc.boolean(),
   verdict: fc.constantFrom(...PROPERTY_VERDICTS),
 });
-const anyTrouble: fc.Arbitrary<Outcome> = fc.oneof(
-  fc.constantFrom<Outcome>({ kind: 'usage' }, { kind: 'bad input' }, { kind: 'interrupted' }),
+const anyTrouble: fc.Arbitrary<CommandOutcome> = fc.oneof(
+  fc.constantFrom<CommandOutcome>({ kind: 'usage' }, { kind: 'bad input' }, { kind: 'interrupted' }),
   fc.record({ kind: fc.constant('could not run' as const), fault: fc.constantFrom('target', 'adapter', 'harness') }),
 );
 const anyOutcomes = fc.array(fc.oneof(anyCheck, anyTrouble), { maxLength: 8 });
-const isGreen = (outcome: Outcome) => outcome.kind === 'check' && outcome.verdict === 'held';
+const isGreen = (outcome: CommandOutcome) => outcome.kind === 'check' && outcome.verdict === 'held';
 const notGreen = fc.oneof(
   anyCheck.filter((outcome) => !isGreen(outcome)),
   anyTrouble,
 );
 
 /** One outcome per code, the strongest first. */
-const BY_PRECEDENCE: readonly (readonly [ExitCode, Outcome])[] = [
+const BY_PRECEDENCE: readonly (readonly [ExitCode, CommandOutcome])[] = [
   [130, { kind: 'interrupted' }],
   [65, { kind: 'bad input' }],
   [64, { kind: 'usage' }],
@@ -68,7 +72,7 @@ describe('exit code of outcomes', () => {
     'follows the precedence 130, 65, 64, 1, 70, 3, 2, 0',
     (indexes) => {
       const chosen = indexes.flatMap((index) => BY_PRECEDENCE[index] ?? []);
-      const outcomes = chosen.filter((each): each is Outcome => typeof each === 'object');
+      const outcomes = chosen.filter((each): each is CommandOutcome => typeof each === 'object');
       expect(exitCode(outcomes)).toBe(BY_PRECEDENCE[Math.min(...indexes)]?.[0]);
     },
   );
@@ -79,8 +83,10 @@ describe('exit code of outcomes', () => {
   });
 
   test('of a verdict that nobody knows is no exit code at all', () => {
-    expect(() => exitCode([{ kind: 'check', required: true, verdict: 'fine' } as unknown as Outcome])).toThrow('fine');
-    expect(() => exitCode([{ kind: 'fine' } as unknown as Outcome])).toThrow('fine');
+    expect(() => exitCode([{ kind: 'check', required: true, verdict: 'fine' } as unknown as CommandOutcome])).toThrow(
+      'fine',
+    );
+    expect(() => exitCode([{ kind: 'fine' } as unknown as CommandOutcome])).toThrow('fine');
   });
 });
 

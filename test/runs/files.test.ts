@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { removeEarlierOutputs, removeOutputsNamedIn } from '../../runs/earlier-outputs.ts';
 import { writeWhole } from '../../runs/files.ts';
-import { withoutUnsavedFailures, writeNewFiles, written } from '../../runs/store/results.ts';
+import { withoutUnsavedFailures, writeNewFiles, writeOrNotice } from '../../runs/store/results.ts';
 
 function folder(): (name: string) => string {
   const path = fs.mkdtempSync(join(tmpdir(), 'files-'));
@@ -43,7 +43,7 @@ test('a starter leaves none of its files if one cannot be written', () => {
 test('a report offers no replay of a failure that could not be saved', () => {
   const at = folder();
   fs.writeFileSync(at('plain'), '');
-  written(at('plain/T1-0a.json'), '{}');
+  writeOrNotice(at('plain/T1-0a.json'), '{}');
   expect(withoutUnsavedFailures('Replay  finality replay T1-0a --draft x\nReplay  finality replay T1-1b')).toBe(
     'Replay  not possible, since the failure could not be saved\nReplay  finality replay T1-1b',
   );

@@ -23,7 +23,7 @@ export interface Exploration {
   readonly words: Pick<PageContext, 'meaningOf' | 'protocol'>;
 }
 
-export function tunedExploration(explorable: Explorable): Exploration & { readonly places: Explorer } {
+export function specialisedExploration(explorable: Explorable): Exploration & { readonly places: Explorer } {
   const places = new Explorer(explorable);
   const nearest = new NearestViolation(places);
   return {

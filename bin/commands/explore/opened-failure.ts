@@ -18,8 +18,8 @@ import { compositeExplorable } from '../../../sims/systems/composite/model-check
 import { asExploration } from '../../../sims/systems/composite/model-checked/simulated-run.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { firstAnswer } from '../adapters.ts';
-import { tunedExploration } from './exploration.ts';
-import { type OpenedFailure, originOf, originOfWalk, playedAgain } from './played-failure.ts';
+import { specialisedExploration } from './exploration.ts';
+import { type OpenedFailure, originOf, originOfWalk, replaySavedRun } from './failure-origin.ts';
 
 /** The search for a path that matches a trace looks at this many steps at most. */
 const MOST_FOLLOWED = 200_000;
@@ -41,19 +41,23 @@ export async function openedFailure(value: unknown, named: Named): Promise<Parse
   const read = readAnyFailure(value, named);
   if (!read.ok) return read;
   const { failure, system } = read.value;
-  if (system instanceof CompositeSystem) return openSimulatedRun(failure as SavedRunFailure<Act, CompositeScenario>, system);
+  if (system instanceof CompositeSystem)
+    return openSimulatedRun(failure as SavedRunFailure<Act, CompositeScenario>, system);
   const opened = await firstAnswer('explore', (explorer) => explorer.openedRun(system, failure));
   return opened === undefined ? cannotOpen() : parsed(opened);
 }
 
 function explorationAlong(explorable: Explorable, steps: readonly Successor[]): Omit<OpenedFailure, 'origin'> {
-  const exploration = tunedExploration(explorable);
+  const exploration = specialisedExploration(explorable);
   return { exploration, taken: exploration.places.choices.indexesOf(steps) };
 }
 
-function openSimulatedRun(failure: SavedRunFailure<Act, CompositeScenario>, system: CompositeSystem): Parsed<OpenedFailure> {
+function openSimulatedRun(
+  failure: SavedRunFailure<Act, CompositeScenario>,
+  system: CompositeSystem,
+): Parsed<OpenedFailure> {
   const { act, scenario, id } = failure;
-  const { cut, isFixed } = playedAgain(failure, system);
+  const { cut, isFixed } = replaySavedRun(failure, system);
   const shown = cut.filter(({ composite }) => composite === cut.at(-1)?.composite);
   const { act: issued, bounds, trace } = asExploration(system.draft, act, scenario, shown);
   const followedWith = (replica: boolean) => {

@@ -14,7 +14,7 @@ import { isPropertyId, PROPERTIES } from '../../../properties/registry.ts';
 import { sentence } from '../../../properties/sentences.ts';
 import { readBytes } from '../../../runs/files.ts';
 import { InputError, usageError } from '../../../runs/input-error.ts';
-import { tunedDraftFrom } from '../../../runs/inputs/documents.ts';
+import { specialisedDraftFrom } from '../../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
 import {
   boundsFrom,
@@ -76,7 +76,7 @@ Examples:
       if (property === undefined)
         throw usageError(`--property ${options.property}: use one of ${JUDGED.map(({ id }) => id).join(', ')}`);
       refuseUnknownFaults(options.allow);
-      const asked = tunedDraftFrom(options.draft);
+      const asked = specialisedDraftFrom(options.draft);
       const sized = { ...(file === undefined && { children: '2' }), ...options };
       const { act, draft } = exploredAct(file ?? STRICT_EXAMPLE, asked, sized);
       print(promela(compositeAssembly(draft, act, boundsFrom(options, draft), [property]), draft.name));

@@ -9,7 +9,7 @@ import { recoveryPage } from '../../../extras/incidents/reports/html/page.ts';
 import { recoveryJson } from '../../../extras/incidents/reports/json.ts';
 import { recoveryText } from '../../../extras/incidents/reports/text.ts';
 import type { Recovery } from '../../../properties/results/recovery.ts';
-import { exitCodeOfRecovery, notWritten } from '../../../runs/exit-code.ts';
+import { exitCodeAfterFailedWrite, exitCodeOfRecovery } from '../../../runs/exit-code.ts';
 import { recoveryOfFiles } from '../../../runs/extras/incidents/journals.ts';
 import { writeWhole } from '../../../runs/files.ts';
 import { InputError, problemsText, usageError } from '../../../runs/input-error.ts';
@@ -80,7 +80,7 @@ function writePage(file: string, recovery: Recovery, files: readonly string[]): 
   const written = writeWhole(file, recoveryPage(recovery, pageAssets()));
   if (written.ok) return;
   note(problemsText(file, written.problems));
-  process.exitCode = notWritten(Number(process.exitCode));
+  process.exitCode = exitCodeAfterFailedWrite(Number(process.exitCode));
 }
 
 function refuseEmpty({ entries, sagas, journal }: Recovery, files: readonly string[], saga: string | undefined): void {

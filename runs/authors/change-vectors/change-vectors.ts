@@ -10,7 +10,7 @@ import type { DraftChange } from '../comparison/comparison.ts';
 import type { Pair } from '../comparison/options.ts';
 import { ChildMachine, type Position, positionsIn, TTL_MS } from './child-machine.ts';
 import { ExactChild } from './exact-child.ts';
-import { type Findings, summaryAndNotes } from './notes.ts';
+import { summaryAndNotes, type VectorFindings } from './notes.ts';
 import { Possibilities } from './possibilities.ts';
 import { type EndedScript, searchDifferences } from './search.ts';
 import { selectVectors } from './selection.ts';
@@ -30,7 +30,7 @@ export function changeVectors(drafts: Pair<Draft>, change: DraftChange): ChangeV
   return { summary, list, ttlMs: TTL_MS, addedTimersMs, searchedSteps, missingMessages, notes };
 }
 
-type FindingsWithTimers = Findings & Pick<ChangeVectors, 'addedTimersMs'>;
+type FindingsWithTimers = VectorFindings & Pick<ChangeVectors, 'addedTimersMs'>;
 
 /** The child of a draft with added roles may have no finite table. The result then has no vectors, and `obstacle` says why. */
 function findingsOrObstacle(drafts: Pair<Draft>): FindingsWithTimers {

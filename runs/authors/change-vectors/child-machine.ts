@@ -28,7 +28,7 @@ const EVENTS_ON_THE_WIRE: ReadonlySet<string> = new Set(CHILD_ALPHABET.map(event
 const RESPONSES_ON_THE_WIRE: ReadonlySet<string> = new Set(LEG_ALPHABET.map(eventKey));
 
 /** What a child does in one state on one event. */
-export interface Reaction {
+export interface ChildReaction {
   readonly next: number;
   readonly outputs: readonly Output[];
 }
@@ -102,7 +102,7 @@ export class ChildMachine {
     }
   }
 
-  reaction(state: number, event: EventObject): Reaction {
+  reaction(state: number, event: EventObject): ChildReaction {
     const row = this.table.row(state, this.table.event(event));
     const outputs = effectiveOutputs(event.type, this.table.outputs[row] ?? []);
     return { next: this.table.next[row] as number, outputs };

@@ -7,7 +7,7 @@ import type { ObservationBody } from '../../../model/observation.ts';
 import type { LogAccess, LogReply, Output } from '../../../model/outputs.ts';
 import type { VectorStep } from '../../../properties/results/result.ts';
 import { type ChildMachine, missingMessageOf, TTL_MS } from './child-machine.ts';
-import { hasOpenPromise, type Situation, withTimer } from './situation.ts';
+import { type ChildSituation, hasOpenPromise, withTimer } from './situation.ts';
 
 /** Every step but `advance`. */
 export type InstantStep = Exclude<VectorStep, { readonly do: 'advance' }>;
@@ -39,22 +39,22 @@ export class ExactChild {
     this.unwatched = onEvent === undefined ? this : new ExactChild(machine);
   }
 
-  afterStep(before: Situation, step: InstantStep): Situation {
+  afterStep(before: ChildSituation, step: InstantStep): ChildSituation {
     const after = this.afterOwnWork(this.withStep(before, step));
     /** The model has no provider to refuse a post. Its event STOP makes a child unable to post. */
     const isStopped = after.fault === 'post refused' && hasOpenPromise(after);
     return isStopped ? this.afterEvent(after, { type: 'STOP' }) : after;
   }
 
-  afterEvent(before: Situation, event: EventObject): Situation {
+  afterEvent(before: ChildSituation, event: EventObject): ChildSituation {
     return this.afterOwnWork(this.afterReaction(before, event));
   }
 
-  afterTimer(before: Situation, name: string): Situation {
+  afterTimer(before: ChildSituation, name: string): ChildSituation {
     return this.afterEvent(this.withTimerStopped(before, name), { type: `TIMER.${name}` });
   }
 
-  private withStep(before: Situation, step: InstantStep): Situation {
+  private withStep(before: ChildSituation, step: InstantStep): ChildSituation {
     switch (step.do) {
       case 'prepare': {
         const isRefused = before.fault === 'reservation refused' && !before.hasPromised;
@@ -82,7 +82,7 @@ export class ExactChild {
   }
 
   /** The log replies to each access, and the instant timers fire, until the child waits for something else. */
-  private afterOwnWork(before: Situation): Situation {
+  private afterOwnWork(before: ChildSituation): ChildSituation {
     let now = before;
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const { logAccess, timers } = now;
@@ -97,13 +97,13 @@ export class ExactChild {
     return now;
   }
 
-  private afterReaction(before: Situation, event: EventObject): Situation {
+  private afterReaction(before: ChildSituation, event: EventObject): ChildSituation {
     this.onEvent?.(before.state, event);
     const { next, outputs } = this.machine.reaction(before.state, event);
     return outputs.reduce((now, output) => this.withOutput(now, output), { ...before, state: next });
   }
 
-  private withOutput(before: Situation, output: Output): Situation {
+  private withOutput(before: ChildSituation, output: Output): ChildSituation {
     switch (output.type) {
       case 'arm': {
         const { timer: name, mode } = output;
@@ -127,7 +127,7 @@ export class ExactChild {
     }
   }
 
-  private withTimerStopped(before: Situation, name: string): Situation {
+  private withTimerStopped(before: ChildSituation, name: string): ChildSituation {
     const { [name]: timer, ...others } = before.timers;
     if (timer === undefined) return before;
     const keepsDeadline = this.machine.resumedTimers.has(name);
@@ -136,20 +136,23 @@ export class ExactChild {
 }
 
 /** A prepare is `bound` if it presents the right handle for the staged act. */
-function prepareEvent({ isRevoked, hasAnotherActStaged }: Situation, isRefused: boolean): ChildEvent {
+function prepareEvent({ isRevoked, hasAnotherActStaged }: ChildSituation, isRefused: boolean): ChildEvent {
   const presented = isRevoked ? 'revoked handle' : hasAnotherActStaged ? 'other effect' : 'bound';
   const act = isRefused ? 'refused' : 'accepted';
   return { type: 'PREPARE', verification: PRESENTATIONS[presented], act, presented };
 }
 
 /** The first write to the log wins. */
-const withDecision = (before: Situation, value: Decision): Situation =>
+const withDecision = (before: ChildSituation, value: Decision): ChildSituation =>
   before.log === 'EMPTY' ? { ...before, log: value } : before;
 
-const withoutUnpromisedReservation = (before: Situation): Situation =>
+const withoutUnpromisedReservation = (before: ChildSituation): ChildSituation =>
   before.hasPromised ? before : { ...before, isReserved: false };
 
-function accessLog(before: Situation, access: LogAccess): { readonly reply: LogReply; readonly after: Situation } {
+function accessLog(
+  before: ChildSituation,
+  access: LogAccess,
+): { readonly reply: LogReply; readonly after: ChildSituation } {
   if (access.operation === 'read')
     return { reply: before.isLogAway ? 'READ.unknown' : `READ.${before.log}`, after: before };
   if (before.isLogAway) return { reply: 'CAS.unknown', after: before };
@@ -169,13 +172,13 @@ function accessLog(before: Situation, access: LogAccess): { readonly reply: LogR
   }
 }
 
-const givenUp = (before: Situation): Situation => ({
+const givenUp = (before: ChildSituation): ChildSituation => ({
   ...before,
   hasGivenUp: true,
   fault: before.fault === 'post refused' ? null : before.fault,
 });
 
-function withObservation(before: Situation, observation: ObservationBody): Situation {
+function withObservation(before: ChildSituation, observation: ObservationBody): ChildSituation {
   switch (observation.type) {
     case 'reserved': {
       const reserved = { ...before, hasEverReserved: true, isReserved: true };

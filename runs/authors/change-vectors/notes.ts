@@ -14,7 +14,7 @@ import { secondsText } from './sentences.ts';
 import { MOST_STEPS_WITH_A_FAULT } from './steps.ts';
 
 /** What the search has found, as far as the notes depend on it. */
-export interface Findings extends Pick<ChangeVectors, 'list' | 'searchedSteps' | 'missingMessages'> {
+export interface VectorFindings extends Pick<ChangeVectors, 'list' | 'searchedSteps' | 'missingMessages'> {
   /** The tables of the children, or the lengths of their timers, differ. */
   readonly childrenDiffer: boolean;
   /** Why the child of a draft has no table. Nothing was searched then. */
@@ -65,7 +65,7 @@ const POSITIONS =
 export function summaryAndNotes(
   drafts: Pair<Draft>,
   change: DraftChange,
-  { list, searchedSteps, missingMessages, childrenDiffer, obstacle }: Findings,
+  { list, searchedSteps, missingMessages, childrenDiffer, obstacle }: VectorFindings,
 ): Pick<ChangeVectors, 'summary' | 'notes'> {
   const parties = changedParties(drafts, change);
   const others = parties.filter((party) => party !== PARTIES.child).join(' and ');

@@ -7,16 +7,25 @@
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { LogAccess } from '../../../model/outputs.ts';
 import { decisionEvent, type ExactChild, type InstantStep } from './exact-child.ts';
-import { hasOpenPromise, runningTimers, type Situation } from './situation.ts';
+import { type ChildSituation, hasOpenPromise, runningTimers } from './situation.ts';
 
 /** Whether the child's whole reaction to the event is to begin such an access to the log. */
-function onlyBegins(child: ExactChild, now: Situation, event: EventObject, operation: LogAccess['operation']): boolean {
+function onlyBegins(
+  child: ExactChild,
+  now: ChildSituation,
+  event: EventObject,
+  operation: LogAccess['operation'],
+): boolean {
   const { outputs } = child.machine.reaction(now.state, event);
   return outputs.length > 0 && outputs.every((each) => each.type === 'call' && each.access.operation === operation);
 }
 
 /** The situations in which a sink may be right after the step. The first is that of the table. */
-export function permittedAfterStep(child: ExactChild, before: Situation, step: InstantStep): readonly Situation[] {
+export function permittedAfterStep(
+  child: ExactChild,
+  before: ChildSituation,
+  step: InstantStep,
+): readonly ChildSituation[] {
   const exact = child.afterStep(before, step);
   return [exact, ...otherReactions(child, before, step, exact)].map((after) => {
     const isToldToAbort = step.do === 'tell' && step.value === 'ABORT';
@@ -27,10 +36,10 @@ export function permittedAfterStep(child: ExactChild, before: Situation, step: I
 
 function otherReactions(
   child: ExactChild,
-  before: Situation,
+  before: ChildSituation,
   step: InstantStep,
-  exact: Situation,
-): readonly Situation[] {
+  exact: ChildSituation,
+): readonly ChildSituation[] {
   switch (step.do) {
     /** A sink may read the log before it reserves as well, and then reserves nothing for a prepare that fails. */
     case 'prepare': {
@@ -54,7 +63,7 @@ function otherReactions(
 }
 
 /** The situations that a sink may bring about by itself, at any moment. */
-export function permittedAtAnyTime(child: ExactChild, now: Situation): readonly Situation[] {
+export function permittedAtAnyTime(child: ExactChild, now: ChildSituation): readonly ChildSituation[] {
   /** A sink chooses how often it retries in HOLD, and how long a HOLD may last. */
   const dueTimers = runningTimers(now).filter(({ name, dueInMs }) => name === 'retry' || dueInMs === 0);
   return [
@@ -66,7 +75,7 @@ export function permittedAtAnyTime(child: ExactChild, now: Situation): readonly 
 }
 
 /** A poll that finds a decision is as good as the message with that decision. A poll that finds the log empty changes nothing. */
-function afterPoll(child: ExactChild, now: Situation): readonly Situation[] {
+function afterPoll(child: ExactChild, now: ChildSituation): readonly ChildSituation[] {
   if (!hasOpenPromise(now)) return [];
   const event = decisionEvent(now.log === 'EMPTY' ? 'COMMIT' : now.log);
   const hasEffect = now.isLogAway ? onlyBegins(child, now, event, 'read') : now.log !== 'EMPTY';

@@ -6,7 +6,7 @@
 import type { ChildOutcome, VectorStep } from '../../../properties/results/result.ts';
 import type { ExactChild } from './exact-child.ts';
 import { permittedAfterStep, permittedAtAnyTime } from './permitted-child.ts';
-import { keyOf, outcomeKey, outcomesOf, type Situation, situationAtStart } from './situation.ts';
+import { type ChildSituation, keyOf, outcomeKey, outcomesOf, situationAtStart } from './situation.ts';
 import { nextTicks, nextTickToTheEnd, type Tick, withTimePassed } from './time.ts';
 
 /** The search has met more situations than it may keep. */
@@ -18,7 +18,7 @@ const MOST_SITUATIONS = 30_000;
 type Numbers = readonly number[];
 
 /** The situations in which a sink may be. Equal sets are one object, and have one `id`. */
-export interface Possible {
+export interface SituationSet {
   readonly id: number;
   readonly numbers: Numbers;
 }
@@ -37,7 +37,7 @@ export interface Ending {
 
 /** The situation in which a child comes to rest if no further step is taken, and how long that takes. */
 interface Rest {
-  readonly situation: Situation;
+  readonly situation: ChildSituation;
   readonly afterMs: number;
   readonly waitsForHoldLimit: boolean;
 }
@@ -53,29 +53,29 @@ function closureOf(from: Iterable<number>, next: (number: number) => readonly nu
 
 /** Gives each situation a number, and computes what follows from a situation only once. */
 export class Possibilities {
-  readonly atStart: Possible;
+  readonly atStart: SituationSet;
   private readonly child: ExactChild;
-  private readonly situations: Situation[] = [];
+  private readonly situations: ChildSituation[] = [];
   private readonly numbers = new Map<string, number>();
   private readonly afterSteps = new Map<VectorStep, Map<number, Numbers>>();
-  private readonly sets = new Map<string, Possible>();
-  private readonly setsAfterSteps = new Map<VectorStep, Map<Possible, Possible>>();
+  private readonly sets = new Map<string, SituationSet>();
+  private readonly setsAfterSteps = new Map<VectorStep, Map<SituationSet, SituationSet>>();
   private readonly ownMoves = new Map<number, readonly number[]>();
   private readonly ticks = new Map<number, readonly { readonly ms: number; readonly next: number }[]>();
   private readonly rests = new Map<number, Rest>();
-  private readonly endings = new Map<Possible, Ending>();
+  private readonly endings = new Map<SituationSet, Ending>();
 
   constructor(child: ExactChild) {
     this.child = child;
     this.atStart = this.possibleOf([this.numberOf(situationAtStart(child.machine.initial))]);
   }
 
-  afterScript(script: readonly VectorStep[]): Possible {
+  afterScript(script: readonly VectorStep[]): SituationSet {
     return script.reduce((possible, step) => this.afterStep(possible, step), this.atStart);
   }
 
-  afterStep(possible: Possible, step: VectorStep): Possible {
-    const ofSets = this.setsAfterSteps.getOrInsertComputed(step, () => new Map<Possible, Possible>());
+  afterStep(possible: SituationSet, step: VectorStep): SituationSet {
+    const ofSets = this.setsAfterSteps.getOrInsertComputed(step, () => new Map<SituationSet, SituationSet>());
     const ofSituations = this.afterSteps.getOrInsertComputed(step, () => new Map<number, Numbers>());
     const after = (number: number): Numbers =>
       ofSituations.getOrInsertComputed(number, () => this.afterStepFrom(number, step));
@@ -83,7 +83,7 @@ export class Possibilities {
   }
 
   /** The sink may use its permissions for as long as it likes. From some moment on it only does what it must, and so comes to rest. */
-  endingOf(possible: Possible): Ending {
+  endingOf(possible: SituationSet): Ending {
     return this.endings.getOrInsertComputed(possible, () => {
       const successors = (number: number) => [
         ...this.ownMovesOf(number),
@@ -136,7 +136,7 @@ export class Possibilities {
       if (tick !== undefined) number = this.numberOf(tick.after);
     }
     let rest = this.rests.get(number) ?? { situation: this.situationOf(number), afterMs: 0, waitsForHoldLimit: false };
-    const lookOf = (situation: Situation): string => outcomesOf(situation).map(outcomeKey).join();
+    const lookOf = (situation: ChildSituation): string => outcomesOf(situation).map(outcomeKey).join();
     for (const [each, tick] of [...run].reverse()) {
       const isAtRest = rest.afterMs === 0 && lookOf(this.situationOf(each)) === lookOf(rest.situation);
       const waitsForHoldLimit = rest.waitsForHoldLimit || tick?.endsHold === true;
@@ -162,15 +162,15 @@ export class Possibilities {
     );
   }
 
-  private possibleOf(numbers: Numbers): Possible {
+  private possibleOf(numbers: Numbers): SituationSet {
     return this.sets.getOrInsertComputed(numbers.join(), () => ({ id: this.sets.size, numbers }));
   }
 
-  private situationOf(number: number): Situation {
-    return this.situations[number] as Situation;
+  private situationOf(number: number): ChildSituation {
+    return this.situations[number] as ChildSituation;
   }
 
-  private numberOf(situation: Situation): number {
+  private numberOf(situation: ChildSituation): number {
     return this.numbers.getOrInsertComputed(keyOf(situation), () => {
       if (this.situations.length >= MOST_SITUATIONS) throw new TooManySituations();
       return this.situations.push(situation) - 1;

@@ -2,7 +2,7 @@
 
 import type { VectorStep } from '../../../properties/results/result.ts';
 import type { Pair } from '../comparison/options.ts';
-import { type Ending, type Possibilities, type Possible, TooManySituations } from './possibilities.ts';
+import { type Ending, type Possibilities, type SituationSet, TooManySituations } from './possibilities.ts';
 import { outcomeKey } from './situation.ts';
 import { limitsOf, MOST_STEPS, mayFollow } from './steps.ts';
 
@@ -15,7 +15,7 @@ export interface EndedScript {
   readonly endings: Pair<Ending>;
 }
 
-export interface Search {
+export interface DifferenceSearch {
   /** The scripts whose two endings differ, the shortest first. */
   readonly differences: readonly EndedScript[];
   /** Every script of up to this many steps was searched. */
@@ -24,7 +24,7 @@ export interface Search {
 
 interface Prefix {
   readonly steps: readonly VectorStep[];
-  readonly possible: Pair<Possible>;
+  readonly possible: Pair<SituationSet>;
 }
 
 const outcomesText = ({ outcomes }: Ending): string => outcomes.map(outcomeKey).join(' or ');
@@ -34,7 +34,7 @@ export const endingsKey = ({ endings }: Pick<EndedScript, 'endings'>): string =>
   endings.map(outcomesText).join(' against ');
 
 /** A script is not continued if an earlier one has led both drafts to the same situations, and may be continued in the same ways. */
-export function searchDifferences([a, b]: Pair<Possibilities>, steps: readonly VectorStep[]): Search {
+export function searchDifferences([a, b]: Pair<Possibilities>, steps: readonly VectorStep[]): DifferenceSearch {
   const differences: EndedScript[] = [];
   const known = new Set<string>();
 

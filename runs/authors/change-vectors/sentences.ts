@@ -2,9 +2,9 @@
 
 import type { ChildOutcome, VectorStep } from '../../../properties/results/result.ts';
 import type { Position } from './child-machine.ts';
-import type { Fault } from './situation.ts';
+import type { VectorFault } from './situation.ts';
 
-const FAULTS: Readonly<Record<Fault, string>> = {
+const FAULTS: Readonly<Record<VectorFault, string>> = {
   'COMMIT before the write': "COMMIT will be written just before the child's next write",
   'ABORT before the write': "ABORT will be written just before the child's next write",
   'write lost': "the child's next write will be lost",

@@ -8,7 +8,7 @@ import { isAmong } from './situation.ts';
  * The sink's outcome after one vector, or why there is none. `seesWithdrawals` is true if the harness would have seen a reservation that was released without
  * a promise.
  */
-export type Seen =
+export type SinkAfterVector =
   { readonly outcome: ChildOutcome; readonly seesWithdrawals: boolean } | { readonly whyNotJudged: string };
 
 type VectorVerdict = SinkOnVectors['vectors'][number];
@@ -20,7 +20,7 @@ function followed({ allowed: [byA, byB] }: ChangeVector, outcome: ChildOutcome):
   return isAmong(outcome, byA) ? 'A' : 'neither';
 }
 
-function verdictOn(vector: ChangeVector, seen: Seen): VectorVerdict {
+function verdictOn(vector: ChangeVector, seen: SinkAfterVector): VectorVerdict {
   if ('whyNotJudged' in seen) return notJudged(seen.whyNotJudged);
   const { outcome, seesWithdrawals } = seen;
   const follows = followed(vector, outcome);
@@ -69,8 +69,8 @@ function overall(
 }
 
 /** `seen` has one entry for each vector. */
-export function sinkVerdict(target: string, vectors: ChangeVectors, seen: readonly Seen[]): SinkOnVectors {
-  const verdicts = vectors.list.map((vector, index) => verdictOn(vector, seen[index] as Seen));
+export function sinkVerdict(target: string, vectors: ChangeVectors, seen: readonly SinkAfterVector[]): SinkOnVectors {
+  const verdicts = vectors.list.map((vector, index) => verdictOn(vector, seen[index] as SinkAfterVector));
   return { target, ...overall(vectors, verdicts), vectors: verdicts };
 }
 

@@ -6,25 +6,25 @@
 import type { LogAccess } from '../../../model/outputs.ts';
 import type { ChildOutcome, VectorStep } from '../../../properties/results/result.ts';
 
-export type Fault = Extract<VectorStep, { readonly do: 'fault' }>['fault'];
+export type VectorFault = Extract<VectorStep, { readonly do: 'fault' }>['fault'];
 
-export interface Timer {
+export interface ChildTimer {
   readonly isRunning: boolean;
   /** For `retry`, the latest moment at which it may fire. Always 0 for `hold_limit`, whose length a sink chooses. */
   readonly dueInMs: number;
 }
 
-export interface Situation {
+export interface ChildSituation {
   /** The number of the state in the child's table. */
   readonly state: number;
-  readonly timers: Readonly<Record<string, Timer>>;
+  readonly timers: Readonly<Record<string, ChildTimer>>;
   /** The access to the log that the child has begun, and that has no reply yet. */
   readonly logAccess: LogAccess | null;
 
   readonly log: ChildOutcome['log'];
   readonly isLogAway: boolean;
   /** The fault that waits for a call of the child. */
-  readonly fault: Fault | null;
+  readonly fault: VectorFault | null;
   readonly isRevoked: boolean;
   readonly hasAnotherActStaged: boolean;
   /** Since its promise, the child was told to abort, or the log was away. The contract then lets it write ABORT before its timer fires. */
@@ -42,7 +42,7 @@ export interface Situation {
   readonly missingMessage: string | null;
 }
 
-export const situationAtStart = (state: number): Situation => ({
+export const situationAtStart = (state: number): ChildSituation => ({
   state,
   timers: {},
   logAccess: null,
@@ -62,7 +62,7 @@ export const situationAtStart = (state: number): Situation => ({
 });
 
 /** Returns a key that is equal for equal situations. It relies on the order of the fields, so make each situation as a changed copy of an earlier one. */
-export function keyOf(situation: Situation): string {
+export function keyOf(situation: ChildSituation): string {
   const { timers, logAccess } = situation;
   let key = logAccess === null ? '' : JSON.stringify(logAccess);
   for (const name of Object.keys(timers).sort()) key += ` ${name} ${timers[name]?.isRunning} ${timers[name]?.dueInMs}`;
@@ -70,19 +70,21 @@ export function keyOf(situation: Situation): string {
   return key;
 }
 
-export const withTimer = (before: Situation, name: string, timer: Timer): Situation => ({
+export const withTimer = (before: ChildSituation, name: string, timer: ChildTimer): ChildSituation => ({
   ...before,
   timers: { ...before.timers, [name]: timer },
 });
 
-export const runningTimers = ({ timers }: Situation): readonly { readonly name: string; readonly dueInMs: number }[] =>
+export const runningTimers = ({
+  timers,
+}: ChildSituation): readonly { readonly name: string; readonly dueInMs: number }[] =>
   Object.entries(timers).flatMap(([name, { isRunning, dueInMs }]) => (isRunning ? [{ name, dueInMs }] : []));
 
-export const hasOpenPromise = ({ hasPromised, isReserved, hasGivenUp }: Situation): boolean =>
+export const hasOpenPromise = ({ hasPromised, isReserved, hasGivenUp }: ChildSituation): boolean =>
   hasPromised && isReserved && !hasGivenUp;
 
 /** The contract lets a child that cannot post keep or release its reservation, so such a child has two outcomes. */
-function childOutcomesOf(situation: Situation): readonly ChildOutcome['child'][] {
+function childOutcomesOf(situation: ChildSituation): readonly ChildOutcome['child'][] {
   const { posts, hasPostedAnotherAct, isReserved, hasGivenUp, hasEverReserved, hasPromised } = situation;
   if (posts > 1) return ['posted twice'];
   if (posts === 1) return [hasPostedAnotherAct ? 'posted another act' : 'posted'];
@@ -92,7 +94,7 @@ function childOutcomesOf(situation: Situation): readonly ChildOutcome['child'][]
   return [hasPromised ? 'released' : 'withdrawn'];
 }
 
-export const outcomesOf = (situation: Situation): readonly ChildOutcome[] =>
+export const outcomesOf = (situation: ChildSituation): readonly ChildOutcome[] =>
   childOutcomesOf(situation).map((child) => ({ child, log: situation.log }));
 
 export const outcomeKey = ({ child, log }: ChildOutcome): string => `${child}, ${log}`;

@@ -5,7 +5,7 @@
 
 import type { VectorStep } from '../../../properties/results/result.ts';
 import { TTL_MS } from './child-machine.ts';
-import type { Fault } from './situation.ts';
+import type { VectorFault } from './situation.ts';
 
 export const MOST_STEPS = 8;
 
@@ -15,14 +15,14 @@ export const MOST_STEPS_WITH_A_FAULT = 5;
 export const DECISIONS = ['COMMIT', 'ABORT'] as const;
 
 /** These faults write to the log or answer in its place, so they cannot be combined with an outage of the log. */
-const FAULTS_AT_THE_LOG: readonly Fault[] = [
+const FAULTS_AT_THE_LOG: readonly VectorFault[] = [
   'COMMIT before the write',
   'ABORT before the write',
   'write lost',
   'reply to the write lost',
   'ABORT before the reservation',
 ];
-const FAULTS_AT_THE_PROVIDER: readonly Fault[] = ['reservation refused', 'post refused'];
+const FAULTS_AT_THE_PROVIDER: readonly VectorFault[] = ['reservation refused', 'post refused'];
 
 const PLAIN: readonly VectorStep['do'][] = ['prepare', 'tell', 'decide', 'advance', 'log away', 'log back'];
 

@@ -2,12 +2,12 @@
 
 import { TTL_MS } from './child-machine.ts';
 import type { ExactChild } from './exact-child.ts';
-import { keyOf, runningTimers, type Situation, withTimer } from './situation.ts';
+import { type ChildSituation, keyOf, runningTimers, withTimer } from './situation.ts';
 
 /** A timer fires after `ms`, and leaves the child in the situation `after`. */
 export interface Tick {
   readonly ms: number;
-  readonly after: Situation;
+  readonly after: ChildSituation;
   /** The timer is the limit of a HOLD, and does more than raise an alert. */
   readonly endsHold?: boolean;
 }
@@ -16,19 +16,19 @@ export interface Tick {
 const LONGEST_HOLD_LIMIT_MS = 3_600_000;
 
 /** As if the child had just retried. */
-const withFreshRetry = (now: Situation): Situation =>
+const withFreshRetry = (now: ChildSituation): ChildSituation =>
   now.timers.retry?.isRunning === true ? withTimer(now, 'retry', { isRunning: true, dueInMs: TTL_MS }) : now;
 
 /** Whether the running timer would change anything if it fired now. A retry while the log is away changes nothing. */
-const wouldChange = (child: ExactChild, now: Situation, name: string): boolean =>
+const wouldChange = (child: ExactChild, now: ChildSituation, name: string): boolean =>
   keyOf(withFreshRetry(child.afterTimer(now, name))) !== keyOf(withFreshRetry(now));
 
 /** Retries that change nothing are skipped, so that a long outage costs the search no more than a short one. */
-const hasIdleRetry = (child: ExactChild, now: Situation): boolean =>
+const hasIdleRetry = (child: ExactChild, now: ChildSituation): boolean =>
   now.timers.retry?.isRunning === true && !wouldChange(child, now, 'retry');
 
 /** The timers run down, and none fires. */
-export function withTimePassed(child: ExactChild, before: Situation, ms: number): Situation {
+export function withTimePassed(child: ExactChild, before: ChildSituation, ms: number): ChildSituation {
   const timers = Object.entries(before.timers).map(
     ([name, timer]) => [name, { ...timer, dueInMs: Math.max(0, timer.dueInMs - ms) }] as const,
   );
@@ -37,7 +37,7 @@ export function withTimePassed(child: ExactChild, before: Situation, ms: number)
 }
 
 /** The next timer that must fire, at the latest moment at which it may. Timers that are due together give one tick each. */
-export function nextTicks(child: ExactChild, now: Situation): readonly Tick[] {
+export function nextTicks(child: ExactChild, now: ChildSituation): readonly Tick[] {
   const withDeadline = runningTimers(now).filter(({ name }) =>
     name === 'retry' ? !hasIdleRetry(child, now) : child.machine.timerLengths.has(name),
   );
@@ -48,7 +48,7 @@ export function nextTicks(child: ExactChild, now: Situation): readonly Tick[] {
 }
 
 /** The next tick of a run in which every timer fires in the end, also the limit of a HOLD, which has no deadline. Undefined if none is left. */
-export function nextTickToTheEnd(child: ExactChild, now: Situation): Tick | undefined {
+export function nextTickToTheEnd(child: ExactChild, now: ChildSituation): Tick | undefined {
   const isLimitAhead = now.timers.hold_limit?.isRunning === true && wouldChange(child, now, 'hold_limit');
   if (!isLimitAhead) return nextTicks(child, now)[0];
   const after = child.afterTimer(now, 'hold_limit');

@@ -17,7 +17,7 @@ import type { Provable } from '../../../sims/prover/provable.ts';
 import type { ComparedEvidence } from '../comparison/judgment.ts';
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
 import { judge } from '../judge/judge.ts';
-import type { Answer, Question, Standing } from '../judge/plan.ts';
+import type { JudgeAnswer, Question, QuestionStatus } from '../judge/plan.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
 import type { WrittenTransitions } from '../judge/written-transitions.ts';
 import { type ClaimSearch, type ComparedViolation, type ComparisonCheck, checkOfSearches } from './search.ts';
@@ -37,7 +37,7 @@ export interface ClaimPlan {
   searchesOfBaseline?(claim: Question): readonly ClaimSearch[];
 }
 
-type ClaimJudged = Answer<ComparedSide, ComparedViolation>;
+type ClaimJudged = JudgeAnswer<ComparedSide, ComparedViolation>;
 
 /** Makes the checks for the claims about one kind of coordinator. */
 export class ClaimChecks {
@@ -64,7 +64,7 @@ export class ClaimChecks {
   proof(
     provableOf: (side: ComparedSide) => Provable,
     scope: string,
-    statuses: readonly Standing[] = ['open', 'cut off'],
+    statuses: readonly QuestionStatus[] = ['open', 'cut off'],
   ): ComparisonCheck {
     const { role, run } = proofCheck<ComparedSide, ComparedViolation>(provableOf);
     return {
@@ -87,7 +87,7 @@ export class ClaimChecks {
     };
   }
 
-  private taking(statuses: readonly Standing[], searches?: readonly ClaimSearch[]): ComparisonCheck['takes'] {
+  private taking(statuses: readonly QuestionStatus[], searches?: readonly ClaimSearch[]): ComparisonCheck['takes'] {
     return ({ property, coordinator }, status) =>
       coordinator === this.coordinator &&
       statuses.includes(status) &&

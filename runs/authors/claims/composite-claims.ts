@@ -311,4 +311,4 @@ export function compositeClaimPlan(drafts: Pair<Draft>, runs: ComparedRuns, opti
   };
 }
 
-const breaksAtomicity: NonNullable<ComparisonCheck['isSkipped']> = (soFar) => soFar.standingOf(atomicity) === 'broken';
+const breaksAtomicity: NonNullable<ComparisonCheck['isSkipped']> = (soFar) => soFar.statusOf(atomicity) === 'broken';

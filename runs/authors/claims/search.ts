@@ -8,11 +8,11 @@ import type { PropertyId } from '../../../properties/property.ts';
 import type { ComparedSide, SeparatingSchedule } from '../../../properties/results/result.ts';
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
 import { type ComparedDraft, separatingSchedule } from '../comparison/separating-schedule.ts';
-import { type Check, type Control, type Findings, interruptibly } from '../judge/plan.ts';
+import { type CheckFindings, interruptibly, type PlannedCheck, type WorkControl } from '../judge/plan.ts';
 import { searchingDraft } from '../search/search.ts';
 import { type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
 
-export interface Violation {
+export interface ClaimViolation {
   readonly steps: number;
   readonly run: SeparatingSchedule;
   /** The other draft was given the same seeded run, and violates the property too. */
@@ -20,7 +20,7 @@ export interface Violation {
 }
 
 export interface SearchFindings {
-  readonly violations: readonly Violation[];
+  readonly violations: readonly ClaimViolation[];
   readonly exercised: readonly string[];
   /** Why the search cannot pass the properties that it has not found violated. */
   readonly unfinished?: string | undefined;
@@ -68,7 +68,7 @@ export const specialisedSearch = (
 });
 
 /** A counterexample of a comparison. */
-export interface ComparedViolation extends Pick<Violation, 'failsInBoth'> {
+export interface ComparedViolation extends Pick<ClaimViolation, 'failsInBoth'> {
   readonly property: string;
   /** A property that says that something can happen is violated without a run, and `why` then says how. */
   readonly steps: number | null;
@@ -81,7 +81,7 @@ export interface ComparedViolation extends Pick<Violation, 'failsInBoth'> {
 }
 
 /** In a comparison, the judge knows each of the two drafts by its side. */
-export type ComparisonCheck = Check<ComparedSide, ComparedViolation>;
+export type ComparisonCheck = PlannedCheck<ComparedSide, ComparedViolation>;
 
 /**
  * Combines some searches into one check for the judge. A property that one search breaks is left out of the later ones. `gaps` says why a property is not
@@ -95,8 +95,8 @@ export function checkOfSearches(
   async function run(
     side: ComparedSide,
     properties: readonly string[],
-    { stop }: Control,
-  ): Promise<Findings<ComparedViolation>> {
+    { stop }: WorkControl,
+  ): Promise<CheckFindings<ComparedViolation>> {
     const counterexamples: ComparedViolation[] = [];
     const exercised: string[] = [];
     const tables: TablesAfterRun[] = [];

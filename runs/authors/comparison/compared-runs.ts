@@ -18,7 +18,7 @@ import { plainAct } from '../../../sims/systems/composite/model-checked/searchab
 import { scenariosWithin } from '../../../sims/systems/composite/proved/scenarios.ts';
 import { type CompositePlan, CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
-import type { ClaimSearch, SearchFindings, Violation } from '../claims/search.ts';
+import type { ClaimSearch, ClaimViolation, SearchFindings } from '../claims/search.ts';
 import { withFile } from './failure-files.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 import { sideBySide } from './side-by-side.ts';
@@ -78,7 +78,7 @@ export class ComparedRuns implements ClaimSearch {
     return this.totalsBySide[side];
   }
 
-  private async violationOf(id: PropertyId, side: ComparedSide): Promise<Violation | undefined> {
+  private async violationOf(id: PropertyId, side: ComparedSide): Promise<ClaimViolation | undefined> {
     // Shrinking one run costs as much as all the runs, so only the first failing run is shrunk.
     const failing = failingRunsOf(await this.totalsOf(side), id).slice(0, 1);
     const system = new CompositeSystem(this.drafts[side]);

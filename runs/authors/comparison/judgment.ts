@@ -8,7 +8,7 @@ import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
 import { type ClaimSearch, type ComparedViolation, type ComparisonCheck, checkOfSearches } from '../claims/search.ts';
 import type { KnownEvidence } from '../judge/evidence.ts';
 import { judge } from '../judge/judge.ts';
-import type { Answer, Check, Progression, Standing } from '../judge/plan.ts';
+import type { ChecksSoFar, JudgeAnswer, PlannedCheck, QuestionStatus } from '../judge/plan.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
 import type { ComparisonOptions } from './options.ts';
 import type { Survey, SurveyedSetting, SurveyFindings } from './surveys.ts';
@@ -60,7 +60,7 @@ export interface Effort {
 }
 
 export type ComparedEvidence = KnownEvidence<ComparedSide, ComparedViolation>;
-type SurveyCheck = Check<ComparedSide, ComparedViolation, SurveyFindings>;
+type SurveyCheck = PlannedCheck<ComparedSide, ComparedViolation, SurveyFindings>;
 
 /** `known` has what the claims have shown of this draft, so that nothing is proved twice, and no violation is forgotten. */
 export async function judgeDraft(
@@ -86,7 +86,7 @@ export async function judgeDraft(
   const judged = await judge(side, { questions, checks, doubtAbout }, options, known);
   const findings = [...repeats, ...surveys].flatMap((check) => judged.findingsOf(check) ?? []);
 
-  function judgedProperty(answer: Answer<ComparedSide, ComparedViolation>): JudgedProperty {
+  function judgedProperty(answer: JudgeAnswer<ComparedSide, ComparedViolation>): JudgedProperty {
     const { property } = answer.question;
     const isSurveyed = plan.surveys.some((survey) => survey.checks(property));
     const verdict = verdictOf(answer, {
@@ -117,7 +117,7 @@ const surveyCheck = (survey: Survey): SurveyCheck => ({
 });
 
 function repeatCheck(survey: Survey, first: SurveyCheck | undefined): SurveyCheck {
-  const settingsOf = (soFar: Progression<ComparedViolation>) => (first && soFar.findingsOf(first)?.settings) ?? [];
+  const settingsOf = (soFar: ChecksSoFar<ComparedViolation>) => (first && soFar.findingsOf(first)?.settings) ?? [];
   return {
     role: 'search',
     repeats: first,
@@ -165,7 +165,11 @@ function checksWithoutProof(
   { show }: ComparisonOptions,
 ): readonly ComparisonCheck[] {
   const onSearch = (name: string): void => show?.(`Searching the rules that have no proof (${name})`);
-  function check(role: ComparisonCheck['role'], searches: readonly ClaimSearch[], taken: Standing): ComparisonCheck {
+  function check(
+    role: ComparisonCheck['role'],
+    searches: readonly ClaimSearch[],
+    taken: QuestionStatus,
+  ): ComparisonCheck {
     const { run } = checkOfSearches(role, searches, onSearch);
     const isWanted = taken === 'open' ? searchesOpen : refutes;
     return {
@@ -189,7 +193,7 @@ function whyNotAttempted(provable: Provable, id: string): string | undefined {
 }
 
 function verdictOf(
-  answer: Answer<ComparedSide, ComparedViolation>,
+  answer: JudgeAnswer<ComparedSide, ComparedViolation>,
   { claimed, upTo, runs }: Pick<ComparedVerdict, 'claimed' | 'upTo' | 'runs'>,
 ): ComparedVerdict {
   const bare = { claimed, steps: null, upTo: null, runs: null };

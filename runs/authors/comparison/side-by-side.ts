@@ -72,7 +72,8 @@ function touchedAfter(
   violatingTrace: readonly Observation[],
   otherTrace: readonly Observation[],
 ): readonly string[] {
-  const from = sharedEvents === violatingTrace.length && sharedEvents >= otherTrace.length ? 0 : Math.max(0, sharedEvents - 1);
+  const from =
+    sharedEvents === violatingTrace.length && sharedEvents >= otherTrace.length ? 0 : Math.max(0, sharedEvents - 1);
   return touchedBy([...violatingTrace.slice(from), ...otherTrace.slice(from)]);
 }
 

@@ -10,7 +10,7 @@ import { mapConcurrently } from '../../../sims/run/campaign/concurrency.ts';
 import type { SentDraft } from '../../../sims/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
 import { type ComparedViolation, TOO_MANY_STATES } from '../claims/search.ts';
-import type { Findings } from '../judge/plan.ts';
+import type { CheckFindings } from '../judge/plan.ts';
 import type { SearchResult } from '../search/search.ts';
 import { type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
@@ -23,7 +23,7 @@ export interface SurveyedSetting {
   readonly upTo: number | null;
 }
 
-export interface SurveyFindings extends Findings<ComparedViolation> {
+export interface SurveyFindings extends CheckFindings<ComparedViolation> {
   readonly settings: readonly SurveyedSetting[];
   /** For each property that `--max-states` has left open: the length up to which no schedule violates it. */
   readonly depths?: ReadonlyMap<string, number>;

@@ -3,33 +3,42 @@
  * is the type of the command's counterexamples. A *gap* is the reason why a check has not settled a property.
  */
 
-import type { Answer, Check, Counterexample, FailedProof, Findings, Question, Standing, WhyUndecided } from './plan.ts';
+import type {
+  CheckFindings,
+  FailedProof,
+  JudgeAnswer,
+  JudgedCounterexample,
+  PlannedCheck,
+  Question,
+  QuestionStatus,
+  WhyUndecided,
+} from './plan.ts';
 
 /** The reasons from outside the checks that keep a property from passing: the plan's doubt, an untaken transition, or an interruption. */
-export interface Reservations {
+export interface ReasonsNotToPass {
   readonly doubt: string | undefined;
   readonly untaken: string | undefined;
   readonly isInterrupted: boolean;
 }
 
-export class Evidence<Draft, Shown extends Counterexample> {
+export class Evidence<Draft, Shown extends JudgedCounterexample> {
   private readonly property: string;
-  private violation: { readonly counterexample: Shown; readonly by: Check<Draft, Shown> } | undefined;
+  private violation: { readonly counterexample: Shown; readonly by: PlannedCheck<Draft, Shown> } | undefined;
   /** Each search that had to end and has not, with the limit that it has met. */
   private readonly limits = new Map<object, string>();
-  private proof: Check<Draft, Shown> | undefined;
+  private proof: PlannedCheck<Draft, Shown> | undefined;
   private failedProof: FailedProof<Draft, Shown> | undefined;
   private isChecked = false;
   private isExercisedInSearch = false;
   /** Each search that has taken the question, with whether it has ended. */
-  private readonly searches = new Map<Check<Draft, Shown>, boolean>();
+  private readonly searches = new Map<PlannedCheck<Draft, Shown>, boolean>();
 
   constructor(property: string) {
     this.property = property;
   }
 
   /** A counterexample outranks a proof, which may have had fewer faults. A proof outranks an unfinished search. */
-  get standing(): Standing {
+  get standing(): QuestionStatus {
     if (this.violation !== undefined) return 'broken';
     if (this.proof !== undefined) return 'proved';
     if (this.limits.size > 0) return 'cut off';
@@ -37,7 +46,7 @@ export class Evidence<Draft, Shown extends Counterexample> {
   }
 
   /** A later proof has other faults, and a later counterexample was sought because it is shorter. So each replaces the earlier one. */
-  add(by: Check<Draft, Shown>, { counterexamples = [], exercised = [], gaps }: Findings<Shown>): void {
+  add(by: PlannedCheck<Draft, Shown>, { counterexamples = [], exercised = [], gaps }: CheckFindings<Shown>): void {
     const { property } = this;
     const counterexample = counterexamples.find((each) => each.property === property);
     const gap = gaps?.get(property);
@@ -57,7 +66,7 @@ export class Evidence<Draft, Shown extends Counterexample> {
     if (by.role === 'search' && gap !== undefined) this.limits.set(by, gap);
   }
 
-  answer(question: Question, { doubt, untaken, isInterrupted }: Reservations): Answer<Draft, Shown> {
+  answer(question: Question, { doubt, untaken, isInterrupted }: ReasonsNotToPass): JudgeAnswer<Draft, Shown> {
     const { violation, proof, failedProof } = this;
     const [limit] = this.limits.values();
     const undecided = (why: WhyUndecided, detail = '') =>
@@ -85,7 +94,7 @@ export class Evidence<Draft, Shown extends Counterexample> {
 }
 
 /** The evidence on one draft. A plan that is given it goes on where an earlier plan has ended. */
-export class KnownEvidence<Draft, Shown extends Counterexample> {
+export class KnownEvidence<Draft, Shown extends JudgedCounterexample> {
   private readonly byQuestion = new Map<string, Evidence<Draft, Shown>>();
 
   about({ property, coordinator }: Question): Evidence<Draft, Shown> {

@@ -4,13 +4,23 @@
  */
 
 import { type Evidence, KnownEvidence } from './evidence.ts';
-import type { Answer, Check, Control, Counterexample, Findings, Judgment, Plan, Question, Standing } from './plan.ts';
+import type {
+  CheckFindings,
+  JudgeAnswer,
+  JudgedCounterexample,
+  Judgment,
+  Plan,
+  PlannedCheck,
+  Question,
+  QuestionStatus,
+  WorkControl,
+} from './plan.ts';
 
 /** Every question gets one answer, also after an interruption. `known` has what earlier plans have shown of the draft, and this one adds to it. */
-export async function judge<Draft, Shown extends Counterexample>(
+export async function judge<Draft, Shown extends JudgedCounterexample>(
   draft: Draft,
   plan: Plan<Draft, Shown>,
-  control: Control,
+  control: WorkControl,
   known = new KnownEvidence<Draft, Shown>(),
 ): Promise<Judgment<Draft, Shown>> {
   const judgment = new JudgmentInProgress(plan, control, known);
@@ -22,32 +32,32 @@ export async function judge<Draft, Shown extends Counterexample>(
   return judgment;
 }
 
-class JudgmentInProgress<Draft, Shown extends Counterexample> implements Judgment<Draft, Shown> {
-  readonly answers: Answer<Draft, Shown>[] = [];
+class JudgmentInProgress<Draft, Shown extends JudgedCounterexample> implements Judgment<Draft, Shown> {
+  readonly answers: JudgeAnswer<Draft, Shown>[] = [];
   private readonly plan: Plan<Draft, Shown>;
-  private readonly control: Control;
+  private readonly control: WorkControl;
   private readonly evidence: ReadonlyMap<Question, Evidence<Draft, Shown>>;
-  private readonly findings = new Map<object, Findings<Shown>>();
+  private readonly findings = new Map<object, CheckFindings<Shown>>();
 
-  constructor(plan: Plan<Draft, Shown>, control: Control, known: KnownEvidence<Draft, Shown>) {
+  constructor(plan: Plan<Draft, Shown>, control: WorkControl, known: KnownEvidence<Draft, Shown>) {
     this.plan = plan;
     this.control = control;
     this.evidence = new Map(plan.questions.map((question) => [question, known.about(question)]));
   }
 
-  standingOf(question: Question): Standing {
+  statusOf(question: Question): QuestionStatus {
     return this.evidence.get(question)?.standing ?? 'open';
   }
 
-  findingsOf<Found extends Findings<Shown>>(check: Check<never, Shown, Found>): Found | undefined {
+  findingsOf<Found extends CheckFindings<Shown>>(check: PlannedCheck<never, Shown, Found>): Found | undefined {
     return this.findings.get(check) as Found | undefined;
   }
 
-  answerOn(property: string): Answer<Draft, Shown> | undefined {
+  answerOn(property: string): JudgeAnswer<Draft, Shown> | undefined {
     return this.answers.find(({ question }) => question.property === property);
   }
 
-  async run(draft: Draft, check: Check<Draft, Shown>): Promise<void> {
+  async run(draft: Draft, check: PlannedCheck<Draft, Shown>): Promise<void> {
     const asked = this.unanswered().filter(([question, { standing }]) => check.takes(question, standing));
     if (check.isIndispensable !== true && (asked.length === 0 || this.skips(check))) return;
     const properties = asked.map(([{ property }]) => property);
@@ -58,11 +68,11 @@ class JudgmentInProgress<Draft, Shown extends Counterexample> implements Judgmen
   }
 
   /** An answer is final once no later check takes its question. If a transition is untaken, only a broken property is final before the end. */
-  async answerWhatIsFinal(later: readonly Check<Draft, Shown>[]): Promise<void> {
+  async answerWhatIsFinal(later: readonly PlannedCheck<Draft, Shown>[]): Promise<void> {
     const { plan, control } = this;
     const untaken = this.untakenText();
     const possible = later.filter(({ isForUntaken }) => isForUntaken !== true || untaken !== undefined);
-    const isFinal = (question: Question, status: Standing): boolean => {
+    const isFinal = (question: Question, status: QuestionStatus): boolean => {
       const waitsForTransitions = untaken !== undefined && status !== 'broken' && later.length > 0;
       return !waitsForTransitions && !possible.some((check) => check.takes(question, status));
     };
@@ -79,7 +89,7 @@ class JudgmentInProgress<Draft, Shown extends Counterexample> implements Judgmen
     return [...this.evidence].filter(([question]) => !this.answers.some((answer) => answer.question === question));
   }
 
-  private skips(check: Check<Draft, Shown>): boolean {
+  private skips(check: PlannedCheck<Draft, Shown>): boolean {
     const hasEnded = (earlier: object): boolean =>
       this.findings.has(earlier) && !this.findings.get(earlier)?.gaps?.size;
     if (this.control.stop() || (check.widens !== undefined && !hasEnded(check.widens))) return true;
@@ -93,11 +103,11 @@ class JudgmentInProgress<Draft, Shown extends Counterexample> implements Judgmen
 }
 
 /** Asks one check alone, whatever conditions it has in another plan. */
-export function judgeBy<Draft, Shown extends Counterexample>(
+export function judgeBy<Draft, Shown extends JudgedCounterexample>(
   draft: Draft,
-  check: Pick<Check<Draft, Shown>, 'role' | 'scope' | 'run'>,
+  check: Pick<PlannedCheck<Draft, Shown>, 'role' | 'scope' | 'run'>,
   properties: readonly string[],
-  control: Control,
+  control: WorkControl,
 ): Promise<Judgment<Draft, Shown>> {
   const { role, scope, run } = check;
   const questions = properties.map((property) => ({ property }));
@@ -108,10 +118,10 @@ export function judgeBy<Draft, Shown extends Counterexample>(
  * A proof is *lost* if the changed draft has only passed, and the same check proves the property of the baseline. Returns what blocks
  * the proof of each such question.
  */
-export async function lostProofs<Draft, Shown extends Counterexample>(
+export async function lostProofs<Draft, Shown extends JudgedCounterexample>(
   baseline: Draft,
-  answers: readonly Answer<Draft, Shown>[],
-  control: Control,
+  answers: readonly JudgeAnswer<Draft, Shown>[],
+  control: WorkControl,
 ): Promise<ReadonlyMap<Question, string>> {
   const failed = answers.flatMap((answer) =>
     answer.verdict === 'passed' && answer.failedProof !== undefined

@@ -14,15 +14,15 @@ export interface Question {
 }
 
 /** Each command extends this with what it prints of a counterexample, and with the failure file. */
-export interface Counterexample {
+export interface JudgedCounterexample {
   readonly property: string;
 }
 
 /** What the checks so far have shown. `unproved`: the last proof has failed. `cut off`: a search that had to end has not. */
-export type Standing = 'open' | 'proved' | 'unproved' | 'cut off' | 'broken';
+export type QuestionStatus = 'open' | 'proved' | 'unproved' | 'cut off' | 'broken';
 
 /** What one check has found about the properties that it was given. */
-export interface Findings<Shown extends Counterexample> {
+export interface CheckFindings<Shown extends JudgedCounterexample> {
   readonly counterexamples?: readonly Shown[];
   /** The properties that could have failed in the check. Only these can be proved or passed by it. */
   readonly exercised?: readonly string[];
@@ -33,41 +33,45 @@ export interface Findings<Shown extends Counterexample> {
 }
 
 /** One call of an engine, with its sizes, faults and limits. */
-export interface Check<Draft, Shown extends Counterexample, Found extends Findings<Shown> = Findings<Shown>> {
+export interface PlannedCheck<
+  Draft,
+  Shown extends JudgedCounterexample,
+  Found extends CheckFindings<Shown> = CheckFindings<Shown>,
+> {
   /** A `search` must end, or what it takes is undecided. An `extra search` need not. Seeded runs count as a search. */
   readonly role: 'proof' | 'search' | 'extra search';
   /** The sizes and faults that the check covers of a property, in words. */
   readonly scope?: ((property: string) => string) | undefined;
   /** Whether the check is about this question, given the question's status so far. */
-  takes(question: Question, status: Standing): boolean;
+  takes(question: Question, status: QuestionStatus): boolean;
   /** The check covers all that this earlier one does. It is tried only if that one has ended. */
   readonly widens?: object | undefined;
   /** The check finishes this earlier search, so the limit that the earlier one has met no longer counts. */
   readonly repeats?: object | undefined;
   /** The check has further faults, and is tried only if a written transition is still untaken. */
   readonly isForUntaken?: boolean;
-  isSkipped?(soFar: Progression<Shown>): boolean;
+  isSkipped?(soFar: ChecksSoFar<Shown>): boolean;
   /** The command needs the check's figures, so the check begins even after an interruption. */
   readonly isIndispensable?: boolean;
-  run(draft: Draft, properties: readonly string[], control: Control, soFar: Progression<Shown>): Promise<Found>;
+  run(draft: Draft, properties: readonly string[], control: WorkControl, soFar: ChecksSoFar<Shown>): Promise<Found>;
 }
 
-export interface Plan<Draft, Shown extends Counterexample> {
+export interface Plan<Draft, Shown extends JudgedCounterexample> {
   readonly questions: readonly Question[];
   /** The judge tries them in this order, so the cheap ones come first. */
-  readonly checks: readonly Check<Draft, Shown>[];
+  readonly checks: readonly PlannedCheck<Draft, Shown>[];
   /** Why a property cannot pass, whatever the checks find. */
   doubtAbout?(question: Question): string | undefined;
   /** Tracks which transitions of the draft's file the checks have taken. */
   readonly written?: WrittenTransitions | undefined;
   /** By default, nothing is proved or passed while a written transition is untaken. */
-  mayLeaveUntaken?(soFar: Progression<Shown>): boolean;
+  mayLeaveUntaken?(soFar: ChecksSoFar<Shown>): boolean;
   /** Receives the answers that no later check can change, as soon as they are known. */
-  onAnswers?(answers: readonly Answer<Draft, Shown>[]): Promise<void>;
+  onAnswers?(answers: readonly JudgeAnswer<Draft, Shown>[]): Promise<void>;
 }
 
 /** How the caller follows and interrupts the work. */
-export interface Control {
+export interface WorkControl {
   stop(): boolean;
   /** Is awaited between two slices of work, so that Ctrl-C can be handled. */
   readonly pause?: (() => Promise<unknown>) | undefined;
@@ -75,22 +79,22 @@ export interface Control {
 }
 
 /** What is known between two checks. */
-export interface Progression<Shown extends Counterexample> {
-  standingOf(question: Question): Standing;
+export interface ChecksSoFar<Shown extends JudgedCounterexample> {
+  statusOf(question: Question): QuestionStatus;
   /** Undefined if the check has not run. */
-  findingsOf<Found extends Findings<Shown>>(check: Check<never, Shown, Found>): Found | undefined;
+  findingsOf<Found extends CheckFindings<Shown>>(check: PlannedCheck<never, Shown, Found>): Found | undefined;
 }
 
 /** A proof that has failed, with what blocks it. */
-export interface FailedProof<Draft, Shown extends Counterexample> {
-  readonly by: Check<Draft, Shown>;
+export interface FailedProof<Draft, Shown extends JudgedCounterexample> {
+  readonly by: PlannedCheck<Draft, Shown>;
   readonly obstacle: string;
 }
 
 export type WhyUndecided =
   'doubt' | 'limit' | 'interruption' | 'untaken transition' | 'no proof' | 'never comes up' | 'no check';
 
-export type Answer<Draft, Shown extends Counterexample> = { readonly question: Question } & (
+export type JudgeAnswer<Draft, Shown extends JudgedCounterexample> = { readonly question: Question } & (
   | { readonly verdict: 'proved'; readonly scope: string }
   | {
       readonly verdict: 'passed';
@@ -99,7 +103,7 @@ export type Answer<Draft, Shown extends Counterexample> = { readonly question: Q
       readonly tooLarge: readonly string[];
       readonly failedProof: FailedProof<Draft, Shown> | undefined;
     }
-  | { readonly verdict: 'broken'; readonly counterexample: Shown; readonly by: Check<Draft, Shown> }
+  | { readonly verdict: 'broken'; readonly counterexample: Shown; readonly by: PlannedCheck<Draft, Shown> }
   | {
       readonly verdict: 'undecided';
       readonly why: WhyUndecided;
@@ -108,16 +112,16 @@ export type Answer<Draft, Shown extends Counterexample> = { readonly question: Q
     }
 );
 
-export interface Judgment<Draft, Shown extends Counterexample> extends Progression<Shown> {
+export interface Judgment<Draft, Shown extends JudgedCounterexample> extends ChecksSoFar<Shown> {
   /** One answer for each question, in the order in which they were known. */
-  readonly answers: readonly Answer<Draft, Shown>[];
-  answerOn(property: string): Answer<Draft, Shown> | undefined;
+  readonly answers: readonly JudgeAnswer<Draft, Shown>[];
+  answerOn(property: string): JudgeAnswer<Draft, Shown> | undefined;
 }
 
 /** Runs an engine in this thread. `slices` is a generator that yields its progress between slices of work, and is told there whether to stop. */
 export async function interruptibly<Result>(
   slices: Slices<Result>,
-  { stop, pause, onSlice }: Control,
+  { stop, pause, onSlice }: WorkControl,
 ): Promise<Result> {
   for (let slice = slices.next(); ; slice = slices.next(stop())) {
     if (slice.done !== true) onSlice?.(slice.value);

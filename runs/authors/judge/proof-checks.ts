@@ -7,23 +7,26 @@ import type { ReportedFailure } from '../../../sims/model-checker/counterexample
 import { type Attempt, attempting, type Unproved } from '../../../sims/prover/attempt.ts';
 import { isAttempted, isBeyondViews, type Provable } from '../../../sims/prover/provable.ts';
 import { refuting } from '../../../sims/prover/refutation.ts';
-import { type Check, type Counterexample, type Findings, interruptibly } from './plan.ts';
+import { type CheckFindings, interruptibly, type JudgedCounterexample, type PlannedCheck } from './plan.ts';
 
 /** A counterexample as `verify` and `prove` show it. */
-export type ShownFailure = ReportedFailure & Counterexample;
+export type ShownFailure = ReportedFailure & JudgedCounterexample;
 
-export const shown = (failure: ReportedFailure): ShownFailure => ({ ...failure, property: failure.summary.property });
+export const asShownFailure = (failure: ReportedFailure): ShownFailure => ({
+  ...failure,
+  property: failure.summary.property,
+});
 
 /** The prover gives up beyond this many views. A *view* is one child's state together with the shared state. */
 const MAX_VIEWS = 1_000_000;
 
-export interface ProofFindings extends Findings<never> {
+export interface ProofFindings extends CheckFindings<never> {
   readonly attempt: Attempt;
 }
 
 /** A check without the conditions under which it is tried. */
-type Unconditional<Draft, Shown extends Counterexample, Found extends Findings<Shown>> = Pick<
-  Check<Draft, Shown, Found>,
+type Unconditional<Draft, Shown extends JudgedCounterexample, Found extends CheckFindings<Shown>> = Pick<
+  PlannedCheck<Draft, Shown, Found>,
   'role' | 'run'
 >;
 
@@ -32,7 +35,7 @@ const obstacleText = ({ why, view }: Unproved): string =>
   view === null ? why : `this state blocks it: ${view.replace(/; perhaps under way: .*/, '').replaceAll('; ', ', ')}`;
 
 /** A property that the prover does not take has no proof, and no obstacle either. */
-export function proofCheck<Draft, Shown extends Counterexample>(
+export function proofCheck<Draft, Shown extends JudgedCounterexample>(
   provableOf: (draft: Draft) => Pick<Provable, 'settings' | 'beyond'> & Partial<Pick<Provable, 'summarize'>>,
   maxViews = MAX_VIEWS,
 ): Unconditional<Draft, Shown, ProofFindings> {
@@ -56,7 +59,7 @@ export function proofCheck<Draft, Shown extends Counterexample>(
 /** The view in which a proof has failed may be unreachable, so only a search can show a violation. */
 export function refutationCheck<Draft>(
   provableOf: (draft: Draft) => Provable,
-): Unconditional<Draft, ShownFailure, Findings<ShownFailure>> {
+): Unconditional<Draft, ShownFailure, CheckFindings<ShownFailure>> {
   return {
     role: 'extra search',
     async run(draft, ids, control) {
@@ -67,19 +70,19 @@ export function refutationCheck<Draft>(
         provable.refuting?.(properties) ?? refuting(system, properties, searches),
         control,
       );
-      return { counterexamples: [...found.values()].map(shown) };
+      return { counterexamples: [...found.values()].map(asShownFailure) };
     },
   };
 }
 
 export function crossCheck(
   runs: number,
-): Unconditional<Provable, ShownFailure, Findings<ShownFailure> & { readonly runs: number }> {
+): Unconditional<Provable, ShownFailure, CheckFindings<ShownFailure> & { readonly runs: number }> {
   return {
     role: 'extra search',
     async run(provable, _properties, control) {
       const checked = await interruptibly(provable.crossCheck(runs), control);
-      return { runs: checked.runs, counterexamples: [...checked.violated.values()].map(shown) };
+      return { runs: checked.runs, counterexamples: [...checked.violated.values()].map(asShownFailure) };
     },
   };
 }

@@ -11,7 +11,7 @@ import { systemOf } from '../../kinds/engines.ts';
 import type { Examples } from './examples.ts';
 import { measuredSteps } from './expectations.ts';
 import { type DraftWith, mutantOf } from './mutants.ts';
-import { bySimulator, type Hunt, type JudgedMutation, type TableOptions } from './seeded-runs.ts';
+import { bySimulator, type JudgedMutation, type MutantTest, type TableOptions } from './seeded-runs.ts';
 import { byLint, byVectors } from './static-checks.ts';
 
 export async function judgeMutation(
@@ -23,17 +23,20 @@ export async function judgeMutation(
   const expected = expectedVerdict(id);
   if (expected?.judgedBy === 'vectors') return { row: byVectors(expected), found: [] };
   if (expected?.judgedBy === 'lint') return { row: byLint(expected, examples.document), found: [] };
-  const mutantTest = expected === undefined ? familyMutantTest(id, examples) : compositeMutantTest(expected, examples, options.draftWith);
+  const mutantTest =
+    expected === undefined
+      ? familyMutantTest(id, examples)
+      : compositeMutantTest(expected, examples, options.draftWith);
   return bySimulator(runner, mutantTest, options);
 }
 
-function compositeMutantTest({ id, caughtBy }: ExpectedVerdict, { plan }: Examples, draftWith?: DraftWith): Hunt {
+function compositeMutantTest({ id, caughtBy }: ExpectedVerdict, { plan }: Examples, draftWith?: DraftWith): MutantTest {
   const { mutation, mutant, original } = mutantOf(id, draftWith);
   return { mutation, mutant: new CompositeSystem(mutant), original: new CompositeSystem(original), plan, caughtBy };
 }
 
 /** For a mutation of delegated tasks or sagas, the registry has a length only for the first expected property. */
-function familyMutantTest(id: string, { families, plan: { seed } }: Examples): Hunt {
+function familyMutantTest(id: string, { families, plan: { seed } }: Examples): MutantTest {
   for (const { family, scenarios, actFor, hasComparableLengths } of families) {
     const mutation = family.mutations.find((each) => each.id === id);
     if (mutation === undefined) continue;

@@ -31,7 +31,7 @@ export interface TableOptions extends BlockOptions {
 }
 
 /** A mutant, the same draft without the mutation, and the properties that must tell them apart. */
-export interface Hunt {
+export interface MutantTest {
   readonly mutation: Pick<FamilyMutation, 'id' | 'title' | 'clauses'>;
   readonly mutant: System;
   readonly original: System;
@@ -42,7 +42,7 @@ export interface Hunt {
 
 export async function bySimulator(
   runner: RunJobs,
-  { mutation: { id, title, clauses }, mutant, original, plan, caughtBy }: Hunt,
+  { mutation: { id, title, clauses }, mutant, original, plan, caughtBy }: MutantTest,
   options: Omit<TableOptions, 'enough'> & { readonly enough?: number },
 ): Promise<JudgedMutation> {
   const properties = caughtBy.map(({ by }) => by).filter(isPropertyId);

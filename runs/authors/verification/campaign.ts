@@ -11,7 +11,7 @@ import type { CampaignPreview } from '../../../sims/run/campaign/preview.ts';
 import type { Searched } from '../../../sims/run/campaign/search-campaign.ts';
 import type { AnyScenario, System } from '../../../sims/system.ts';
 import { judge } from '../judge/judge.ts';
-import type { Check, Counterexample, Findings } from '../judge/plan.ts';
+import type { CheckFindings, JudgedCounterexample, PlannedCheck } from '../judge/plan.ts';
 import type { WrittenTransitions } from '../judge/written-transitions.ts';
 import { findingsIn, verdictOfAnswer } from './one-engine.ts';
 
@@ -20,7 +20,7 @@ export async function simulationOf<Model extends Pick<System, 'properties'>>(
   system: Model,
   campaign: (system: Model) => Promise<Searched>,
 ): Promise<Searched> {
-  const runs: Check<Model, Counterexample, Findings<Counterexample> & Searched> = {
+  const runs: PlannedCheck<Model, JudgedCounterexample, CheckFindings<JudgedCounterexample> & Searched> = {
     role: 'search',
     takes: () => true,
     isIndispensable: true,

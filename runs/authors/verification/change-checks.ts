@@ -13,7 +13,7 @@ import { everyFaultOf } from '../../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { faultsAround, faultsAroundText, proofScope, setsToProve } from '../judge/faults-of-proofs.ts';
-import type { Progression, Question, Standing } from '../judge/plan.ts';
+import type { ChecksSoFar, Question, QuestionStatus } from '../judge/plan.ts';
 import { proofCheck, refutationCheck, type ShownFailure } from '../judge/proof-checks.ts';
 import type { CompositeCheck } from './composite-checks.ts';
 
@@ -46,7 +46,7 @@ export function changeChecks(
   changed: Draft,
   act: Act,
   focus: readonly string[],
-  isSettled: (soFar: Progression<ShownFailure>) => boolean,
+  isSettled: (soFar: ChecksSoFar<ShownFailure>) => boolean,
 ): readonly CompositeCheck[] {
   return roundsAround(focus).flatMap(({ isAbout, faults, setsOf, isForUntaken = false }) => {
     const provableOf = (draft: Draft) => provableComposite(draft, act, setsOf(draft), focus);
@@ -54,7 +54,7 @@ export function changeChecks(
     const isAsked = ({ property: id }: Question): boolean =>
       isAbout(id) && isRequired(property(id), changed) && isAttempted(provable, id);
     // The proof under all faults has only atomic accesses to the log, so it cannot make up for an earlier proof that has failed.
-    const statuses: readonly Standing[] = isForUntaken ? ['open', 'proved'] : ['open', 'proved', 'unproved'];
+    const statuses: readonly QuestionStatus[] = isForUntaken ? ['open', 'proved'] : ['open', 'proved', 'unproved'];
     const proof: CompositeCheck = {
       ...proofCheck(provableOf),
       scope: () => proofScope(faults),

@@ -4,7 +4,7 @@ import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { WrittenTransitions } from '../judge/written-transitions.ts';
 
-export interface Change {
+export interface VerifiedChange {
   /** Tracks which of the transitions in the draft's file have been taken. */
   readonly written: WrittenTransitions;
   /** The user has fixed the faults with `--allow`. */
@@ -16,5 +16,5 @@ export interface Change {
 }
 
 /** Returns a warning for each transition of the file that no search or proof has taken. */
-export const untakenRemarks = (change: Change | undefined): readonly Remark[] =>
+export const untakenRemarks = (change: VerifiedChange | undefined): readonly Remark[] =>
   change?.written.remarks(change.hasChosenFaults, change.missingFaultsOf) ?? [];

@@ -34,11 +34,17 @@ import { eachUpTo } from '../../../sims/systems/composite/proved/faults.ts';
 import { problemsOf } from '../../../sims/systems/composite/proved/problems.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
-import { type Check, type Findings, interruptibly, type Progression, type Question } from '../judge/plan.ts';
-import { type ProofFindings, proofCheck, type ShownFailure, shown } from '../judge/proof-checks.ts';
-import { type MainSearch, mainSearch, type OutcomeOfRuns, type Setting, withMonitors } from './main-search.ts';
+import {
+  type CheckFindings,
+  type ChecksSoFar,
+  interruptibly,
+  type PlannedCheck,
+  type Question,
+} from '../judge/plan.ts';
+import { asShownFailure, type ProofFindings, proofCheck, type ShownFailure } from '../judge/proof-checks.ts';
+import { type MainSearch, mainSearch, type OutcomeOfRuns, type VerifySetting, withMonitors } from './main-search.ts';
 
-export type CompositeCheck<More = object> = Check<Draft, ShownFailure, Findings<ShownFailure> & More>;
+export type CompositeCheck<More = object> = PlannedCheck<Draft, ShownFailure, CheckFindings<ShownFailure> & More>;
 
 export interface BoundedChecks {
   readonly seededRuns: CompositeCheck<{ readonly runs: number; readonly compiled: TablesAfterRun }>;
@@ -70,12 +76,12 @@ const proofFor = (acts: readonly Act[], faults: CompositeBounds) =>
 export const provedIn = (proof: ProofFindings | undefined): readonly string[] =>
   proof?.exercised?.filter((id) => !proof.attempt.unproved.has(id)) ?? [];
 
-export function boundedChecks(verified: Draft, setting: Setting): BoundedChecks {
+export function boundedChecks(verified: Draft, setting: VerifySetting): BoundedChecks {
   const { act, bounds, options } = setting;
   const isClaimed = (question: Question): boolean => isRequired(property(question.property), verified);
-  const failsInRuns = (soFar: Progression<ShownFailure>): boolean =>
+  const failsInRuns = (soFar: ChecksSoFar<ShownFailure>): boolean =>
     (soFar.findingsOf(seededRuns)?.counterexamples ?? []).length > 0;
-  function outcomeOfRuns(soFar: Progression<ShownFailure>): OutcomeOfRuns {
+  function outcomeOfRuns(soFar: ChecksSoFar<ShownFailure>): OutcomeOfRuns {
     if (options.runs === 0) return 'not run';
     return failsInRuns(soFar) ? 'failed' : 'passed';
   }
@@ -89,7 +95,7 @@ export function boundedChecks(verified: Draft, setting: Setting): BoundedChecks 
         counting('seeded runs', inSeededRuns(system, act, bounds, options.runs)),
         control,
       );
-      const counterexamples = [...violated.values()].map((run) => shown(sampledFailure(system, run, draft)));
+      const counterexamples = [...violated.values()].map((run) => asShownFailure(sampledFailure(system, run, draft)));
       // A transition that only a seeded run has taken is not covered, so the judge is not given these tables.
       return { runs, exercised, counterexamples, compiled: system.compiled };
     },
@@ -118,13 +124,22 @@ export function boundedChecks(verified: Draft, setting: Setting): BoundedChecks 
       const unsettled = ended === 'complete' ? unjudged : properties;
       const why = boundedBecause(found.search, options) ?? 'some run allows both verdicts';
       const gaps = new Map(unsettled.map((id) => [id, why]));
-      return { ...found, exercised, gaps, counterexamples: found.failures.map(shown), tables: [found.space.machines] };
+      return {
+        ...found,
+        exercised,
+        gaps,
+        counterexamples: found.failures.map(asShownFailure),
+        tables: [found.space.machines],
+      };
     },
   };
   return { seededRuns, proofOfMonitors, search, ...closureChecks(verified, setting) };
 }
 
-function closureChecks(verified: Draft, setting: Setting): Pick<BoundedChecks, 'proofOfClosure' | 'searchOfClosure'> {
+function closureChecks(
+  verified: Draft,
+  setting: VerifySetting,
+): Pick<BoundedChecks, 'proofOfClosure' | 'searchOfClosure'> {
   const { act, options } = setting;
   const special = countSpecialChildren(verified);
   const sizes = special === 0 ? [2] : [special + 1, special];
@@ -148,7 +163,7 @@ function closureChecks(verified: Draft, setting: Setting): Pick<BoundedChecks, '
       const gap = whyClosureIsNotJudged(closure);
       return {
         closure,
-        counterexamples: failuresOfClosure(withMonitors(draft), CLOSURE, closure).map(shown),
+        counterexamples: failuresOfClosure(withMonitors(draft), CLOSURE, closure).map(asShownFailure),
         exercised: closure.verdict === 'held' ? [CLOSURE.id] : [],
         gaps: new Map(gap === null ? [] : [[CLOSURE.id, gap]]),
         tables: closure.tables,
@@ -158,7 +173,11 @@ function closureChecks(verified: Draft, setting: Setting): Pick<BoundedChecks, '
   return { proofOfClosure, searchOfClosure };
 }
 
-function checkingTheorem2(draft: Draft, { act, bounds, options }: Setting, missesProof: boolean): Slices<Closure> {
+function checkingTheorem2(
+  draft: Draft,
+  { act, bounds, options }: VerifySetting,
+  missesProof: boolean,
+): Slices<Closure> {
   const { closure: scope, mostGraphStates, mostStates } = options;
   if (scope.kind !== 'within the bounds')
     return (missesProof ? checkingClosureWithoutProof : checkingSmallSettings)(draft, act, mostStates);

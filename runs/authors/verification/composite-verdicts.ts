@@ -13,12 +13,12 @@ import { canComeUp, isRequired, whyNotClaimed } from '../../../sims/systems/comp
 import type { Judgment } from '../judge/plan.ts';
 import type { ShownFailure } from '../judge/proof-checks.ts';
 import type { BoundedChecks, CompositeCheck } from './composite-checks.ts';
-import type { Setting } from './main-search.ts';
+import type { VerifySetting } from './main-search.ts';
 import { isUntaken, UNTAKEN_EXCUSE, verdictOfAnswer } from './one-engine.ts';
 
 interface Verification {
   readonly draft: Draft;
-  readonly setting: Setting;
+  readonly setting: VerifySetting;
   readonly judgment: Judgment<Draft, ShownFailure>;
   readonly checks: BoundedChecks;
   /** Why these bounds could not show that the draft violates a property. */
@@ -68,7 +68,7 @@ function reportOn(property: Property, verification: Verification): Omit<Explored
 }
 
 /** Theorem 2 is claimed only under all of its assumptions. A4 says that no child is stopped. */
-function droppedAssumptions({ bounds: { stops }, options: { closure } }: Setting): string | null {
+function droppedAssumptions({ bounds: { stops }, options: { closure } }: VerifySetting): string | null {
   if (closure.kind !== 'within the bounds') return null;
   const dropped = [
     ...(stops > 0 ? ['A4'] : []),

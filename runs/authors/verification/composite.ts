@@ -18,15 +18,15 @@ import type { Estimate } from '../../../sims/systems/composite/model-checked/est
 import { smallSettingsText } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
 import { judge, lostProofs } from '../judge/judge.ts';
-import type { Control, Judgment, Progression, Question } from '../judge/plan.ts';
+import type { ChecksSoFar, Judgment, Question, WorkControl } from '../judge/plan.ts';
 import type { ShownFailure } from '../judge/proof-checks.ts';
-import { type Change, untakenRemarks } from './change.ts';
+import { untakenRemarks, type VerifiedChange } from './change.ts';
 import { changeChecks } from './change-checks.ts';
 import { boundedChecks, type CompositeCheck, provedIn } from './composite-checks.ts';
 import { propertyReports } from './composite-verdicts.ts';
-import type { MainSearch, Setting } from './main-search.ts';
+import type { MainSearch, VerifySetting } from './main-search.ts';
 
-export interface CompositeChange extends Change {
+export interface CompositeChange extends VerifiedChange {
   /** The draft that the verified one changes, and the unusual faults that the change handles. Absent if the bounds are fixed. */
   readonly beyondBounds?: { readonly baseline: Draft; readonly focus: readonly string[] } | undefined;
 }
@@ -34,7 +34,7 @@ export interface CompositeChange extends Change {
 const SCOPE_OF_CLOSURE_PROOF = 'for any number of children, with crashes, outages, lost messages and refusals';
 
 /** Theorem 2 is checked within the bounds if the user asks for that, and otherwise only if the draft claims it. */
-function questionsOf(draft: Draft, { options: { closure } }: Setting): readonly Question[] {
+function questionsOf(draft: Draft, { options: { closure } }: VerifySetting): readonly Question[] {
   const asksClosure =
     closure.kind === 'within the bounds' || (closure.kind === 'small' && isRequired(property('T2'), draft));
   return PROPERTIES.filter((each) => !isLeftOut(each, draft) && (each.id !== 'T2' || asksClosure)).map(({ id }) => ({
@@ -44,8 +44,8 @@ function questionsOf(draft: Draft, { options: { closure } }: Setting): readonly 
 
 export async function verificationOfComposite(
   draft: Draft,
-  setting: Setting,
-  control: Control,
+  setting: VerifySetting,
+  control: WorkControl,
   change?: CompositeChange,
 ): Promise<Verified> {
   const { act, bounds, options } = setting;
@@ -53,10 +53,10 @@ export async function verificationOfComposite(
   const bounded = boundedChecks(draft, setting);
   const { seededRuns, proofOfMonitors, search, proofOfClosure, searchOfClosure } = bounded;
   // True once the exit code is decided: the main search was cut off, or a required property is violated.
-  const isSettled = (soFar: Progression<ShownFailure>): boolean =>
+  const isSettled = (soFar: ChecksSoFar<ShownFailure>): boolean =>
     soFar.findingsOf(search) !== undefined &&
     (soFar.findingsOf(search)?.search.ended !== 'complete' ||
-      questions.some((each) => soFar.standingOf(each) === 'broken' && isRequired(property(each.property), draft)));
+      questions.some((each) => soFar.statusOf(each) === 'broken' && isRequired(property(each.property), draft)));
   const beyond = change?.beyondBounds;
   const ofChange = beyond === undefined ? [] : changeChecks(draft, act, beyond.focus, isSettled);
   const checks = [seededRuns, proofOfMonitors, search, proofOfClosure, searchOfClosure, ...ofChange];
@@ -133,7 +133,7 @@ async function lostProofRemarks(
   baseline: Draft,
   { answers }: Judgment<Draft, ShownFailure>,
   ofChange: readonly CompositeCheck[],
-  control: Control,
+  control: WorkControl,
 ): Promise<readonly Remark[]> {
   const unproved = answers.filter(
     (answer) => answer.verdict === 'passed' && ofChange.some((check) => check === answer.failedProof?.by),

@@ -21,7 +21,7 @@ import type { VerificationOptions } from '../../../sims/systems/composite/model-
 import { isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
 
 /** The composite that is verified, the faults that it may meet, and the limits. */
-export interface Setting {
+export interface VerifySetting {
   readonly act: Act;
   readonly bounds: CompositeBounds;
   readonly options: VerificationOptions;
@@ -53,7 +53,7 @@ export const withMonitors = (draft: Draft) => ({
 
 export function* mainSearch(
   draft: Draft,
-  { act, bounds, options }: Setting,
+  { act, bounds, options }: VerifySetting,
   monitors: readonly Property[],
   runs: OutcomeOfRuns,
 ): Slices<MainSearch> {

@@ -11,15 +11,15 @@ import { splitFailures, type Verified } from '../../../sims/model-checker/verifi
 import type { CrossChecked } from '../../../sims/prover/cross-check.ts';
 import { judge } from '../judge/judge.ts';
 import {
-  type Answer,
-  type Check,
-  type Control,
-  type Counterexample,
-  type Findings,
+  type CheckFindings,
+  type ChecksSoFar,
   interruptibly,
-  type Progression,
+  type JudgeAnswer,
+  type JudgedCounterexample,
+  type PlannedCheck,
+  type WorkControl,
 } from '../judge/plan.ts';
-import { type Change, untakenRemarks } from './change.ts';
+import { untakenRemarks, type VerifiedChange } from './change.ts';
 
 export interface EnginePlan<Model> {
   readonly properties: readonly { readonly id: string }[];
@@ -28,13 +28,13 @@ export interface EnginePlan<Model> {
   readonly searchWithAllFaults?: ((model: Model) => Slices<Verified>) | undefined;
   /** Seeded runs, which reach what the bounds of the search leave out. */
   readonly seededRuns?: (() => Slices<CrossChecked>) | undefined;
-  readonly change?: Change | undefined;
+  readonly change?: VerifiedChange | undefined;
 }
 
 /** Converts the verdicts of an engine into findings for the judge. */
 export function findingsIn(
   rows: readonly { readonly property: string; readonly verdict: PropertyVerdict }[],
-): Findings<Counterexample> {
+): CheckFindings<JudgedCounterexample> {
   const idsWith = (wanted: PropertyVerdict) =>
     rows.filter(({ verdict }) => verdict === wanted).map(({ property }) => property);
   return {
@@ -45,13 +45,16 @@ export function findingsIn(
 }
 
 /** The word that the results of `verify` and `sim` have for an answer. */
-export function verdictOfAnswer<Draft, Shown extends Counterexample>(answer: Answer<Draft, Shown>): PropertyVerdict {
+export function verdictOfAnswer<Draft, Shown extends JudgedCounterexample>(
+  answer: JudgeAnswer<Draft, Shown>,
+): PropertyVerdict {
   if (answer.verdict === 'undecided') return answer.why === 'never comes up' ? 'not exercised' : 'not judged';
   return answer.verdict === 'broken' ? 'violated' : 'held';
 }
 
-export const isUntaken = <Draft, Shown extends Counterexample>(answer: Answer<Draft, Shown> | undefined): boolean =>
-  answer?.verdict === 'undecided' && answer.why === 'untaken transition';
+export const isUntaken = <Draft, Shown extends JudgedCounterexample>(
+  answer: JudgeAnswer<Draft, Shown> | undefined,
+): boolean => answer?.verdict === 'undecided' && answer.why === 'untaken transition';
 
 /** The note in a property's row. The warnings of the result name the transition. */
 export const UNTAKEN_EXCUSE = 'a written transition never ran';
@@ -59,10 +62,10 @@ export const UNTAKEN_EXCUSE = 'a written transition never ran';
 export async function verificationBy<Model>(
   model: Model,
   plan: EnginePlan<Model>,
-  control: Control,
+  control: WorkControl,
 ): Promise<Verified> {
-  type Found = Findings<Counterexample> & { readonly verified: Verified };
-  const checkOf = (search: EnginePlan<Model>['search']): Check<Model, Counterexample, Found> => ({
+  type Found = CheckFindings<JudgedCounterexample> & { readonly verified: Verified };
+  const checkOf = (search: EnginePlan<Model>['search']): PlannedCheck<Model, JudgedCounterexample, Found> => ({
     role: 'search',
     takes: () => true,
     async run(searched) {
@@ -73,14 +76,15 @@ export async function verificationBy<Model>(
   const { properties, search, searchWithAllFaults, seededRuns, change } = plan;
   const first = { ...checkOf(search), isIndispensable: true };
   const wider = searchWithAllFaults === undefined ? [] : [{ ...checkOf(searchWithAllFaults), isForUntaken: true }];
-  const latest = (soFar: Progression<Counterexample>): Verified =>
+  const latest = (soFar: ChecksSoFar<JudgedCounterexample>): Verified =>
     ([first, ...wider].flatMap((check) => soFar.findingsOf(check) ?? []).at(-1) as Found).verified;
-  const hasFailures = (soFar: Progression<Counterexample>): boolean => latest(soFar).result.failures.length > 0;
+  const hasFailures = (soFar: ChecksSoFar<JudgedCounterexample>): boolean => latest(soFar).result.failures.length > 0;
   /** A search that has failed or was cut off says nothing about what can be reached. */
-  const isSettled = (soFar: Progression<Counterexample>): boolean =>
+  const isSettled = (soFar: ChecksSoFar<JudgedCounterexample>): boolean =>
     hasFailures(soFar) || latest(soFar).result.bounded !== null || (sampled(soFar)?.violated.size ?? 0) > 0;
   const runs = seededRuns && { ...checkOfRuns<Model>(seededRuns), isSkipped: hasFailures };
-  const sampled = (soFar: Progression<Counterexample>): CrossChecked | undefined => runs && soFar.findingsOf(runs);
+  const sampled = (soFar: ChecksSoFar<JudgedCounterexample>): CrossChecked | undefined =>
+    runs && soFar.findingsOf(runs);
   const judgment = await judge(
     model,
     {
@@ -113,7 +117,7 @@ export async function verificationBy<Model>(
 
 function checkOfRuns<Model>(
   seededRuns: () => Slices<CrossChecked>,
-): Check<Model, Counterexample, Findings<Counterexample> & CrossChecked> {
+): PlannedCheck<Model, JudgedCounterexample, CheckFindings<JudgedCounterexample> & CrossChecked> {
   return {
     role: 'extra search',
     takes: () => true,

@@ -11,7 +11,7 @@ import { splitFailures } from '../../../sims/model-checker/verification-result.t
 import type { Attempt } from '../../../sims/prover/attempt.ts';
 import { isAttempted, type Provable, settingsWithout } from '../../../sims/prover/provable.ts';
 import { judge } from '../judge/judge.ts';
-import type { Answer, Check, Control, Question } from '../judge/plan.ts';
+import type { JudgeAnswer, PlannedCheck, Question, WorkControl } from '../judge/plan.ts';
 import {
   crossCheck,
   type ProofFindings,
@@ -19,7 +19,7 @@ import {
   refutationCheck,
   type ShownFailure,
 } from '../judge/proof-checks.ts';
-import { type Change, untakenRemarks } from './change.ts';
+import { untakenRemarks, type VerifiedChange } from './change.ts';
 import { isUntaken, UNTAKEN_EXCUSE } from './one-engine.ts';
 
 export interface ProofOptions {
@@ -28,7 +28,7 @@ export interface ProofOptions {
   readonly runs?: number;
   /** Only these properties are asked for, and no counterexample is sought. */
   readonly only?: readonly string[];
-  readonly change?: Change | undefined;
+  readonly change?: VerifiedChange | undefined;
 }
 
 export interface Proved {
@@ -44,19 +44,19 @@ const LEFT_TO_VERIFY = { verdict: 'left to verify', remark: null, view: null } a
 export async function proofOfDraft(
   provable: Provable,
   { maxViews, runs = 0, only, change }: ProofOptions,
-  control: Control,
+  control: WorkControl,
 ): Promise<Proved> {
   const { system, subject, assumptions, settings } = provable;
   const properties = system.properties.filter(({ id }) => only?.includes(id) ?? true);
   const claimed = properties.filter((each) => provable.unclaimed(each) === null).map(({ id }): string => id);
   const isClaimed = ({ property }: Question): boolean => claimed.includes(property);
   const questions = properties.map(({ id }) => ({ property: id }));
-  const proof: Check<Provable, ShownFailure, ProofFindings> = {
+  const proof: PlannedCheck<Provable, ShownFailure, ProofFindings> = {
     ...proofCheck((draft) => draft, maxViews),
     takes: ({ property }) => isAttempted(provable, property),
     isIndispensable: true,
   };
-  const refutation: Check<Provable, ShownFailure> = {
+  const refutation: PlannedCheck<Provable, ShownFailure> = {
     ...refutationCheck((draft) => draft),
     takes: (question, status) => only === undefined && isClaimed(question) && status === 'unproved',
   };
@@ -117,7 +117,7 @@ export async function proofOfDraft(
 /** A property that is proved is reported as proved even if the draft does not claim it. */
 function verdictOn(
   property: Property,
-  answer: Answer<Provable, ShownFailure> | undefined,
+  answer: JudgeAnswer<Provable, ShownFailure> | undefined,
   provable: Provable,
   attempt: Attempt,
 ): Verdict {

@@ -79,7 +79,7 @@ export class Database {
     } catch (error) {
       /** Closing the connection rolls the transaction back. */
       client.release(true);
-      throw explained(error);
+      throw asDatabaseProblem(error);
     }
   }
 
@@ -88,7 +88,7 @@ export class Database {
     try {
       return await this.pool.connect();
     } catch (error) {
-      throw explained(error);
+      throw asDatabaseProblem(error);
     }
   }
 }
@@ -103,7 +103,7 @@ export async function rowsOf<T>(
   try {
     response = await client.query(sql, [...values]);
   } catch (error) {
-    throw explained(error);
+    throw asDatabaseProblem(error);
   }
   return response.rows.map((each) => row.parse(each));
 }
@@ -155,7 +155,7 @@ function urlOf(text: string | undefined): Parsed<string> {
 const hasUser = (url: string): boolean => /^postgres(ql)?:\/\/[^/?#]*@/.test(url);
 
 /** Turns an error of `pg` into a `DatabaseProblem`. The codes are at https://www.postgresql.org/docs/current/errcodes-appendix.html */
-export function explained(error: unknown): unknown {
+export function asDatabaseProblem(error: unknown): unknown {
   if (error instanceof DatabaseProblem) return error;
   if (!(error instanceof Error) || error instanceof TypeError) return error;
   const { code } = error as { readonly code?: unknown };

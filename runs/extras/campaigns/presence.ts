@@ -46,7 +46,7 @@ export class Presence {
   }
 
   /** Records the id of the worker's graphile-worker pool, by which its jobs are locked. Call this before the worker takes its first job. */
-  async call(pool: string): Promise<void> {
+  async registerPool(pool: string): Promise<void> {
     await this.rows(z.unknown(), 'update finality.workers set pool = $2 where id = $1', [this.id, pool]);
   }
 
@@ -54,8 +54,8 @@ export class Presence {
     return this.inTurn(() => rowsOf(this.client, row, sql, values));
   }
 
-  async giveBackWhatTheDeadHold(): Promise<void> {
-    await this.inTurn(() => giveBackWhatTheDeadHold(this.client, this.id));
+  async requeueJobsOfDeadWorkers(): Promise<void> {
+    await this.inTurn(() => requeueJobsOfDeadWorkers(this.client, this.id));
   }
 
   /** Runs `work` after the earlier queries. It fails once the lock is lost, since other workers may have taken this worker's jobs. */
@@ -81,7 +81,7 @@ export class Presence {
 }
 
 /** Removes the workers whose lock is free, and returns their jobs to the queue. `own` is the caller's id: a session can always take its own lock again. */
-export async function giveBackWhatTheDeadHold(client: pg.Pool | pg.ClientBase, own: number = 0): Promise<void> {
+export async function requeueJobsOfDeadWorkers(client: pg.Pool | pg.ClientBase, own: number = 0): Promise<void> {
   const dead = `delete from finality.workers where id <> $1 and pg_try_advisory_xact_lock(${LOCKS}, id)`;
   await rowsOf(client, z.unknown(), dead, [own]);
   const held = `select distinct locked_by from ${QUEUE}.jobs where locked_by is not null

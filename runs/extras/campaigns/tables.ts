@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { bundledLibrary } from '../../../conformance/io/libraries/bundled.ts';
 import { notice } from '../../notices.ts';
-import { type Database, DatabaseProblem, explained, rowsOf } from './database.ts';
+import { asDatabaseProblem, type Database, DatabaseProblem, rowsOf } from './database.ts';
 
 const { Logger, runMigrations } = bundledLibrary('graphile-worker');
 
@@ -110,7 +110,7 @@ export async function install(database: Database): Promise<void> {
     await runMigrations({ pgPool: database.pool, schema: QUEUE, logger: QUIET });
     await client.query(TABLES);
   } catch (error) {
-    throw explained(error);
+    throw asDatabaseProblem(error);
   } finally {
     client.release(true);
   }

@@ -21,7 +21,7 @@ import { notice } from '../../notices.ts';
 import { saveFailures } from '../../store/results.ts';
 import { headerOf } from '../../store/run-header.ts';
 import { comparisonOfSystems } from './compared-systems.ts';
-import { openSystemOf, ownFrom, systemDefinitionIn } from './own-system.ts';
+import { genericSystemOf, ownFrom, systemDefinitionIn } from './own-system.ts';
 import { formOfSystem } from './system-form.ts';
 
 /** The default of `--max-states`. It is high, since a system has only one search. */
@@ -43,7 +43,7 @@ export function ownComparison(
 function comparedSystems(a: string, b: string, options: object): Pair<GenericSystem> | undefined {
   const [first, second] = [a, b].map((name) => {
     const own = systemDefinitionIn(name);
-    return own && orThrow(name, openSystemOf(own, own.more));
+    return own && orThrow(name, genericSystemOf(own, own.more));
   });
   if (first === undefined && second === undefined) return undefined;
   if (first === undefined || second === undefined) {

@@ -22,14 +22,14 @@ import { changeBetween } from '../../authors/comparison/difference.ts';
 import { withFile } from '../../authors/comparison/failure-files.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
 import { type Replayed, sideBySide } from '../../authors/comparison/side-by-side.ts';
-import type { Control } from '../../authors/judge/plan.ts';
+import type { WorkControl } from '../../authors/judge/plan.ts';
 import { verificationBy } from '../../authors/verification/one-engine.ts';
 
 /** Returns undefined after an interruption. */
 export async function comparisonOfSystems(
   systems: Pair<GenericSystem>,
   options: GenericVerificationOptions,
-  control: Control,
+  control: WorkControl,
 ): Promise<ComparisonResult | undefined> {
   const verified = (system: GenericSystem) =>
     verificationBy(
@@ -63,8 +63,8 @@ export async function comparisonOfSystems(
     schedules: properties.flatMap(({ property, change }) => {
       if (change === 'same') return [];
       return change === 'broken' || change === 'sooner'
-        ? telling(property, 1, second, systems)
-        : telling(property, 0, first, systems);
+        ? counterexampleOnBoth(property, 1, second, systems)
+        : counterexampleOnBoth(property, 0, first, systems);
     }),
     ...remarksField(b.remarks ?? []),
   };
@@ -87,7 +87,7 @@ function verdictOf(id: string, own: VerificationResult, other: VerificationResul
 }
 
 /** Replays the counterexample of a property on both systems, and returns the two runs side by side. The list is empty if no path was saved. */
-export function telling(
+export function counterexampleOnBoth(
   id: string,
   falls: 0 | 1,
   { result, files }: Verified,

@@ -23,7 +23,7 @@ import type { Setup } from '../../authors/comparison/generic-comparison.ts';
 import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
 import { sideBySide } from '../../authors/comparison/side-by-side.ts';
 import { interruptibly } from '../../authors/judge/plan.ts';
-import { telling } from './compared-systems.ts';
+import { counterexampleOnBoth } from './compared-systems.ts';
 import { NEEDS_CLOCK } from './generic-survey.ts';
 
 const RUNS = 1_000;
@@ -50,10 +50,12 @@ export function genericSearch(
     const verified = await interruptibly(verifyingGeneric(systemOf(drafts[side]), limits), options);
     const { failures, properties, bounded } = verified.result;
     const violations = failures.flatMap(({ property: id, steps }) =>
-      telling(id, side, verified, [systemOf(drafts[BASELINE]), systemOf(drafts[CHANGED])]).map((shownRun) => ({
-        steps,
-        run: { ...shownRun, setting: name },
-      })),
+      counterexampleOnBoth(id, side, verified, [systemOf(drafts[BASELINE]), systemOf(drafts[CHANGED])]).map(
+        (shownRun) => ({
+          steps,
+          run: { ...shownRun, setting: name },
+        }),
+      ),
     );
     const rest = ids.filter((id) => !failures.some((failure) => failure.property === id));
     /** The search ends at its first violation, so the other claims need another one. */

@@ -28,7 +28,7 @@ import { hasOneComposite, safetySettings } from '../../authors/comparison/compos
 import type { GenericSurvey, Setup } from '../../authors/comparison/generic-comparison.ts';
 import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
 import { interruptibly } from '../../authors/judge/plan.ts';
-import { telling } from './compared-systems.ts';
+import { counterexampleOnBoth } from './compared-systems.ts';
 
 /** A search that has found a violation ends at this many states, since a wrong draft may have endlessly many. */
 const AMPLE_STATES = 50_000;
@@ -159,7 +159,8 @@ function findingOn(property: Property, searched: readonly Searched[], draft: Dra
 
 type PropertyFinding = NonNullable<ReturnType<typeof findingOn>>;
 
-const whyOf = ({ verified, excuse }: PropertyFinding): string | undefined => verified.result.bounded ?? excuse ?? undefined;
+const whyOf = ({ verified, excuse }: PropertyFinding): string | undefined =>
+  verified.result.bounded ?? excuse ?? undefined;
 
 /** The steps of added roles count too, so this counterexample is not marked as a shortest one. */
 function violationOf(finding: PropertyFinding, side: ComparedSide, drafts: Pair<Draft>): ComparedViolation {
@@ -168,7 +169,7 @@ function violationOf(finding: PropertyFinding, side: ComparedSide, drafts: Pair<
     systemOfSearch(drafts[BASELINE], setup.search),
     systemOfSearch(drafts[CHANGED], setup.search),
   ] as const;
-  const [run] = telling(property, side, verified, systems);
+  const [run] = counterexampleOnBoth(property, side, verified, systems);
   return {
     property,
     steps,

@@ -12,7 +12,14 @@ import { OMIT } from '../../../model/machine/omissions.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
 import { withImported } from '../../fingerprints/imported-files.ts';
 import { textOf as textOfFile } from '../../fingerprints/target-files.ts';
-import { fileNamed, type NamedFile, readerProgram, type Said, said, saidHere } from '../../inputs/drafts/draft-file.ts';
+import {
+  type CompiledDefinition,
+  compileInChildProcess,
+  compileInThisProcess,
+  fileNamed,
+  type NamedFile,
+  readerProgram,
+} from '../../inputs/drafts/draft-file.ts';
 import { FILE_DETAILS, fileWarnings } from '../../inputs/drafts/file-details.ts';
 import { definitionIn, type Loaded } from '../../inputs/drafts/in-process.ts';
 
@@ -20,7 +27,7 @@ export const EXPORTS_A_DRAFT = 'it exports a draft, not a protocol of its own';
 
 export function protocolFromValue(name: string, definition: object): Parsed<SentProtocol> {
   const [path = '', ...more] = name.split('+');
-  return protocolIn(saidHere(definition, path, more), { path, file: path, more });
+  return protocolIn(compileInThisProcess(definition, path, more), { path, file: path, more });
 }
 
 type Code =
@@ -40,7 +47,7 @@ export function codeFromFile(name: string): Parsed<Code> {
   /** A file that looks like a system is loaded here at once. The separate process would only answer that it must be. */
   const early = looksLikeSystem(path, text.value) ? loadInThisProcess() : undefined;
   if (early?.ok === true && 'definition' in early.value && isSystem(early.value.definition)) return early;
-  const answer = said({ path, more, bytes: bytes.value }, readerProgram());
+  const answer = compileInChildProcess({ path, more, bytes: bytes.value }, readerProgram());
   return answer.ok && 'isOpen' in answer.value ? loadInThisProcess() : protocolIn(answer, { path, file, more });
 }
 
@@ -53,7 +60,10 @@ function looksLikeSystem(path: string, text: string): boolean {
   return imported.some((file) => definesSystem(textOfFile(file)));
 }
 
-function protocolIn(answer: Parsed<Said>, { path, file, more }: Omit<NamedFile, 'bytes'>): Parsed<SentProtocol> {
+function protocolIn(
+  answer: Parsed<CompiledDefinition>,
+  { path, file, more }: Omit<NamedFile, 'bytes'>,
+): Parsed<SentProtocol> {
   if (!answer.ok) return answer;
   if (!('protocol' in answer.value))
     return refused('', EXPORTS_A_DRAFT, `check a draft with finality verify --draft ${path}, or finality compare`);

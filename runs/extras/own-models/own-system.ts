@@ -32,10 +32,10 @@ export interface OwnDefinition {
   readonly definition: SystemDefinition;
 }
 
-export type Own = ProtocolSystem | (OwnDefinition & { readonly more: readonly string[] });
+export type OwnModel = ProtocolSystem | (OwnDefinition & { readonly more: readonly string[] });
 
 /** `value` is the definition, if the caller has made it in this process. `foundIn` is the system's name in a saved failure, whose parameters are taken over. */
-export function ownFrom(name: string, value?: object, foundIn?: string): Own {
+export function ownFrom(name: string, value?: object, foundIn?: string): OwnModel {
   refuseUnfitXState();
   if (value !== undefined && !isSystem(value)) return new ProtocolSystem(orThrow(name, protocolFromValue(name, value)));
   const [file = '', ...more] = name.split('+');
@@ -46,7 +46,7 @@ export function ownFrom(name: string, value?: object, foundIn?: string): Own {
 function systemIn(
   code: Loaded & { readonly file: string; readonly more: readonly string[] },
   foundIn?: string,
-): Exclude<Own, ProtocolSystem> {
+): Exclude<OwnModel, ProtocolSystem> {
   const built = orThrow(code.file, definitionWith(code.definition, code.more.filter(isSetting), foundIn));
   const file = [code.file, ...settingsOf(built)].join('+');
   const omissions = code.more.filter((each) => !isSetting(each));
@@ -55,7 +55,7 @@ function systemIn(
 
 export function ownSystemFrom(name: string, value?: object, foundIn?: string): ProtocolSystem | GenericSystem {
   const own = ownFrom(name, value, foundIn);
-  return own instanceof ProtocolSystem ? own : orThrow(name, openSystemOf(own, own.more));
+  return own instanceof ProtocolSystem ? own : orThrow(name, genericSystemOf(own, own.more));
 }
 
 /** Returns a user's protocol (`whole`), and one mutant for each piece that can be left out (`incomplete`). */
@@ -69,19 +69,19 @@ export function piecesFrom(file: string): {
   return { whole: new ProtocolSystem({ name: file, protocol }), incomplete };
 }
 
-export function openSystemOf(own: OwnDefinition, more: readonly string[] = []): Parsed<GenericSystem> {
+export function genericSystemOf(own: OwnDefinition, more: readonly string[] = []): Parsed<GenericSystem> {
   const made = mutantOf(own, more);
   return made.ok ? parsed(new GenericSystem({ ...made.value, digest: own.digest })) : made;
 }
 
-export interface Made {
+export interface BuiltModel {
   readonly name: string;
   readonly definition: SystemDefinition;
   readonly model: Model;
 }
 
 /** Builds the model without the pieces that `more` names, each as `omit=PIECE`. */
-export function mutantOf({ file, definition }: OwnDefinition, more: readonly string[]): Parsed<Made> {
+export function mutantOf({ file, definition }: OwnDefinition, more: readonly string[]): Parsed<BuiltModel> {
   const name = basename(file).replace(/\.[cm]?[jt]s([@+].*)?$/, '');
   /** Names are checked only in the complete system. The last argument of the later calls turns that check off. */
   let model = systemModel(definition, name);
@@ -104,7 +104,7 @@ export function mutantOf({ file, definition }: OwnDefinition, more: readonly str
 }
 
 /** For commands that also take drafts: undefined unless the name is that of a system's file. */
-export function systemDefinitionIn(name: string): Exclude<Own, ProtocolSystem> | undefined {
+export function systemDefinitionIn(name: string): Exclude<OwnModel, ProtocolSystem> | undefined {
   if (!isDraftFile(name) || isDocumentName(name)) return undefined;
   /** A draft is recognised by its text, so that it is not run twice. */
   const isDraft = fileOfDraft(name).some((path) => {

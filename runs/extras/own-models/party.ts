@@ -11,7 +11,7 @@ import type { Effort } from '../../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { type RunHeader, withOptions } from '../../../reports/index.ts';
 import { FAILURES, logPath } from '../../files.ts';
-import { asked, digestOfAll, filesOfOptions } from '../../fingerprints/asked-files.ts';
+import { digestedFiles, digestOfAll, filesOfOptions } from '../../fingerprints/asked-files.ts';
 import { formOfDefinition } from '../../fingerprints/system-form.ts';
 import { filesOfTarget } from '../../fingerprints/target-files.ts';
 import { badInput } from '../../input-error.ts';
@@ -28,7 +28,7 @@ import { finishTest, limitsOf, openTest, untilEnded } from '../../library/test-r
 import type { WarningOptions } from '../../library/warning-rules.ts';
 import { type CreateParty, PARTY, type PartyObject, type PartyResult } from '../../roles.ts';
 import type { OpenRun } from '../../store/open-run.ts';
-import { refuseOverwriting, written } from '../../store/results.ts';
+import { refuseOverwriting, writeOrNotice } from '../../store/results.ts';
 import { headerOfTest } from '../../store/run-header.ts';
 import { VERSION } from '../../version.ts';
 import { type GivenSystem, type SystemOptions, systemGiven, testedRoleOf } from './tested-role.ts';
@@ -102,7 +102,7 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
     });
     const { schedules } = found;
     const logs = conceal(found.logs);
-    if (run.isStored) for (const each of logs) written(logPath(each.id), logText(each));
+    if (run.isStored) for (const each of logs) writeOrNotice(logPath(each.id), logText(each));
     const again = withOptions({ 'power-loss': powerLoss, 'call-timeout': options.callTimeout?.toString() });
     const result = { ...conceal(found.result), target: naming.shown, ...again };
     return { ...finishTest(run, { result, schedules }, options), logs, schedules };
@@ -138,7 +138,7 @@ function headerFor(
   const plan = {
     role: PARTY.name,
     target: shown,
-    digest: digestOfAll(asked(files)),
+    digest: digestOfAll(digestedFiles(files)),
     suite: PARTY.suite,
     level: 'MUST',
     system: system.name,

@@ -30,7 +30,7 @@ import {
   type AskedProof,
   type GenericSearches,
   isOfGenericEngine,
-  type Search,
+  type PreparedVerification,
   type Searches,
   unfitForWalk,
   type Walkable,
@@ -84,7 +84,7 @@ function systemSearch(
   system: GenericSystem,
   { symmetry, closure, deadlock = false, runs }: VerifySettings,
   limits: Limits,
-): Search {
+): PreparedVerification {
   if (deadlock && system.properties.some(({ id }) => id === NO_DEADLOCK.id))
     throw usageError(`--deadlock adds the property ${NO_DEADLOCK.id}: give the one in ${system.name} another name`);
   const settings = { symmetry, liveness: closure, ...limits };
@@ -113,7 +113,7 @@ function protocolSearch(
   system: ProtocolSystem,
   { children, symmetry, deadMessages }: VerifySettings,
   limits: Limits,
-): Search {
+): PreparedVerification {
   const participants =
     children === undefined
       ? system.sent.protocol.participants

@@ -13,7 +13,7 @@ import { draftGiven } from '../../library/given.ts';
 import { DEFAULT_MAX_STATES, type ModelOptions } from '../../library/tester.ts';
 import { freshSeed } from '../../store/results.ts';
 import { EXPORTS_A_DRAFT } from './own-file.ts';
-import { mutantOf, type Own, ownFrom } from './own-system.ts';
+import { mutantOf, type OwnModel, ownFrom } from './own-system.ts';
 
 export interface SystemOptions extends ModelOptions, SettingOptions {
   /** The most states of the system that are searched. A larger model is tested on seeded runs. */
@@ -53,7 +53,7 @@ export function systemGiven(options: SystemOptions, foundIn?: string): GivenSyst
 }
 
 /** The reader of own models advises `--draft` for the file of a draft, and the commands for a party have no such option. */
-function partyModelFrom(name: string, value?: object, foundIn?: string): Own {
+function partyModelFrom(name: string, value?: object, foundIn?: string): OwnModel {
   try {
     return ownFrom(name, value, foundIn);
   } catch (error) {

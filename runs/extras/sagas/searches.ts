@@ -23,7 +23,7 @@ import { formOfDraft } from '../../fingerprints/system-form.ts';
 import { changeOf, familyChange } from '../../inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
 import { FILE_DETAILS, withRemarks } from '../../inputs/drafts/file-details.ts';
-import type { AskedComparison, ComparedFamily, Search, Searches } from '../../kinds/searches.ts';
+import type { AskedComparison, ComparedFamily, PreparedVerification, Searches } from '../../kinds/searches.ts';
 import { unfitForWalk, walkableIn } from '../../kinds/searches.ts';
 import { refuseProof } from '../../library/prove-options.ts';
 import { refuseAllBut, type VerifySettings } from '../../library/verify-options.ts';
@@ -53,7 +53,7 @@ export const SAGA_SEARCHES: Searches = {
   comparison: sagaComparison,
 };
 
-function sagaSearch(options: VerifySettings, limits: Limits, hasChosenFaults: boolean): Search {
+function sagaSearch(options: VerifySettings, limits: Limits, hasChosenFaults: boolean): PreparedVerification {
   const settings = { ...limits, closure: options.closure };
   const { plan, remarks } = sagaUnder(options.file, { ...options, holdsExpire: holdsExpireUnder(options.allow) });
   const bounds = withLapses(sagaBoundsOf(options.allow), plan);

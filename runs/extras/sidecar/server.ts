@@ -36,7 +36,12 @@ interface HttpResponse {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-const problem = (status: number, detail: string, members: object = {}, headers: HttpResponse['headers'] = {}): HttpResponse => ({
+const problem = (
+  status: number,
+  detail: string,
+  members: object = {},
+  headers: HttpResponse['headers'] = {},
+): HttpResponse => ({
   status,
   body: { type: 'about:blank', title: STATUS_CODES[status], status, detail, kind: 'definite', ...members },
   headers: { 'content-type': 'application/problem+json', ...headers },
@@ -60,7 +65,9 @@ function problemOf(error: RpcError): HttpResponse {
   const { code, message, data } = error;
   if (code === ERROR_CODES.methodNotFound) return problem(404, message);
   if (code === ERROR_CODES.invalidParams || code === ERROR_CODES.parseError) return problem(400, message);
-  return isDefinite(error) ? problem(503, message, data, RETRY_SOON) : problem(500, message, { ...data, kind: 'indefinite' });
+  return isDefinite(error)
+    ? problem(503, message, data, RETRY_SOON)
+    : problem(500, message, { ...data, kind: 'indefinite' });
 }
 
 /** The result or the error of a call. */
@@ -69,7 +76,12 @@ type CallOutcome = { readonly result: JsonObject } | { readonly error: RpcError 
 function plainReply(outcome: CallOutcome): HttpResponse {
   if ('error' in outcome) return problemOf(outcome.error);
   if (outcome.result.decision !== 'HOLD') return { status: 200, body: outcome.result };
-  return problem(503, 'the decision log cannot be reached; the promise stands', { ...HOLD, ...outcome.result }, RETRY_SOON);
+  return problem(
+    503,
+    'the decision log cannot be reached; the promise stands',
+    { ...HOLD, ...outcome.result },
+    RETRY_SOON,
+  );
 }
 
 /** Reads the body, or returns undefined if it is too long. The rest is then read and dropped, so that the caller gets its response. */

@@ -11,7 +11,7 @@ import { MachineRefused } from '../../../model/machine/table.ts';
 import type { ModelNote } from '../../../model/model-note.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
 import { familyOf, READERS } from '../../kinds/definitions.ts';
-import { type ClosedDraft, closedDraft, type DraftContext, type OpenDraft } from './composite-draft.ts';
+import { type ClosedDraft, closedDraft, type DraftContext, type DraftWithFunctions } from './composite-draft.ts';
 
 export interface DraftText {
   readonly path: string;
@@ -27,7 +27,7 @@ export type DraftAnswer =
   | { readonly protocol: object; readonly warnings: readonly ModelNote[] }
   | CompiledForActs
   | ClosedDraft
-  | OpenDraft
+  | DraftWithFunctions
   /** The file defines a system. The generic engine needs its functions, so the caller must run the file itself. */
   | { readonly isOpen: true }
   | { readonly problems: readonly InputProblem[] };

@@ -44,7 +44,7 @@ export interface ClosedDraft {
 }
 
 /** The draft has functions that the generic engine needs, so the caller must run the file itself. */
-export interface OpenDraft {
+export interface DraftWithFunctions {
   readonly isOpenDraft: true;
 }
 
@@ -64,7 +64,7 @@ export interface DraftContext {
 export function closedDraft(
   value: unknown,
   { path, more, say, digest, keepsCharts = false }: DraftContext,
-): ClosedDraft | OpenDraft | { readonly problems: readonly InputProblem[] } {
+): ClosedDraft | DraftWithFunctions | { readonly problems: readonly InputProblem[] } {
   const read = readDefinition(value);
   if (!read.ok) return read;
   const {

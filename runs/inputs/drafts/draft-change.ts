@@ -25,7 +25,7 @@ import { beyondTheUsual } from '../../../sims/systems/composite/proved/faults.ts
 import type { DraftChange } from '../../authors/comparison/comparison.ts';
 import { needsGenericEngine } from '../../authors/comparison/composite-settings.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
-import type { Change } from '../../authors/verification/change.ts';
+import type { VerifiedChange } from '../../authors/verification/change.ts';
 import { type WarningOptions, warningRulesFrom } from '../../library/warning-rules.ts';
 import { FILE_DETAILS, transitionsWrittenIn } from './file-details.ts';
 
@@ -110,7 +110,7 @@ export const focusOfChange = (
 ): readonly string[] => beyondTheUsual(faultsOfChange(withTables(drafts[0]), withTables(drafts[1]), transitions));
 
 /** What `verify` and `prove` must know of the transitions that the draft's file has written. */
-export function changeOf(draft: Draft | FamilyDraft, options: WarningOptions, hasChosenFaults = false): Change {
+export function changeOf(draft: Draft | FamilyDraft, options: WarningOptions, hasChosenFaults = false): VerifiedChange {
   return {
     written: transitionsWrittenIn(draft),
     hasChosenFaults,

@@ -74,7 +74,7 @@ export function draftFromFile(name: string, reader = readerProgram(), keepsChart
       ? withDetails(draftOf(definition.value, {}, file, more), definition.value, { file, outlines: {}, notes: [] })
       : definition;
   }
-  const answer = said({ path, more, bytes: bytes.value }, reader);
+  const answer = compileInChildProcess({ path, more, bytes: bytes.value }, reader);
   const isOpen = answer.ok && ('isOpenDraft' in answer.value || (keepsCharts && 'machines' in answer.value));
   return draftIn(isOpen ? runHere(path, bytes.value, more) : answer, { path, file, more });
 }
@@ -82,16 +82,16 @@ export function draftFromFile(name: string, reader = readerProgram(), keepsChart
 /** A definition that the caller made in this process, under the name of a file. */
 export function draftFromValue(name: string, definition: object, keepsCharts = false): Parsed<Draft> {
   const [path = '', ...more] = name.split('+');
-  return draftIn(saidHere(definition, path, more, undefined, { keepsCharts }), { path, file: path, more });
+  return draftIn(compileInThisProcess(definition, path, more, undefined, { keepsCharts }), { path, file: path, more });
 }
 
 /** Runs a file in this process, after the separate process has shown that it ends. */
-function runHere(path: string, bytes: Uint8Array, more: readonly string[]): Parsed<Said> {
+function runHere(path: string, bytes: Uint8Array, more: readonly string[]): Parsed<CompiledDefinition> {
   const text = programTextOf(bytes);
   if (!text.ok) return text;
   const loaded = definitionIn(path, text.value);
   return loaded.ok
-    ? saidHere(Object(loaded.value.definition), path, more, undefined, {
+    ? compileInThisProcess(Object(loaded.value.definition), path, more, undefined, {
         ...loaded.value,
         text: text.value,
         keepsCharts: true,
@@ -100,13 +100,13 @@ function runHere(path: string, bytes: Uint8Array, more: readonly string[]): Pars
 }
 
 /** Compiles a definition in this process. */
-export function saidHere(
+export function compileInThisProcess(
   definition: object,
   path: string,
   more: readonly string[],
   acts?: DraftText['acts'],
   file: { readonly digest?: string; readonly text?: string; readonly keepsCharts?: boolean } = {},
-): Parsed<Said> {
+): Parsed<CompiledDefinition> {
   const digest = () => file.digest ?? loadedValue(definition).digest;
   try {
     return withoutProblems(
@@ -118,10 +118,10 @@ export function saidHere(
   }
 }
 
-const withoutProblems = (answer: DraftAnswer): Parsed<Said> =>
+const withoutProblems = (answer: DraftAnswer): Parsed<CompiledDefinition> =>
   'problems' in answer ? { ok: false, problems: answer.problems } : parsed(answer);
 
-function draftIn(answer: Parsed<Said>, { path, file, more }: Omit<NamedFile, 'bytes'>): Parsed<Draft> {
+function draftIn(answer: Parsed<CompiledDefinition>, { path, file, more }: Omit<NamedFile, 'bytes'>): Parsed<Draft> {
   if (!answer.ok) return answer;
   if ('protocol' in answer.value)
     return refused('', 'it exports a protocol of its own, not a draft', `give it as the FILE: finality sim ${path}`);
@@ -160,14 +160,14 @@ function withDetails(
   return parsed(own);
 }
 
-export type Said = Exclude<DraftAnswer, { readonly problems: unknown }>;
+export type CompiledDefinition = Exclude<DraftAnswer, { readonly problems: unknown }>;
 
 /** Runs the file in a separate process, and returns what that has compiled. */
-export function said(
+export function compileInChildProcess(
   { path, more, bytes }: Omit<NamedFile, 'file' | 'bytes'> & { readonly bytes: Uint8Array },
   reader: readonly string[],
   acts?: DraftText['acts'],
-): Parsed<Said> {
+): Parsed<CompiledDefinition> {
   const text = programTextOf(bytes);
   const answer = text.ok ? run({ path: resolve(path), text: text.value, more, acts }, reader) : text;
   return answer.ok ? withoutProblems(answer.value) : answer;

@@ -15,7 +15,7 @@ import { orThrow } from '../../input-error.ts';
 import { familyOf } from '../../kinds/definitions.ts';
 import { notice } from '../../notices.ts';
 import { refuseUnfitXState } from '../xstate-version.ts';
-import { fileNamed, isDraftFile, readerProgram, said, saidHere } from './draft-file.ts';
+import { compileInChildProcess, compileInThisProcess, fileNamed, isDraftFile, readerProgram } from './draft-file.ts';
 import { FILE_DETAILS, fileWarnings } from './file-details.ts';
 import { readCheckingMutation } from './idle-mutation.ts';
 
@@ -26,9 +26,9 @@ function compileFamilyDraft(name: string, acts?: Acts, definition?: object): Par
     return readDocument(bytes.value, { name: 'draft', kind: /^draft$/, maxBytes: LIMITS.draftBytes, read: switchesIn });
   const answer =
     definition !== undefined
-      ? saidHere(definition, path, more, acts)
+      ? compileInThisProcess(definition, path, more, acts)
       : bytes.ok
-        ? said({ path, more, bytes: bytes.value }, readerProgram(), acts)
+        ? compileInChildProcess({ path, more, bytes: bytes.value }, readerProgram(), acts)
         : bytes;
   return answer.ok ? parsed('closed' in answer.value ? answer.value : undefined) : answer;
 }

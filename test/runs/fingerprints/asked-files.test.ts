@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { RunRecord } from '../../../reports/index.ts';
-import { asked, digestOfAll, since } from '../../../runs/fingerprints/asked-files.ts';
+import { digestedFiles, digestOfAll, fileChangesSince } from '../../../runs/fingerprints/asked-files.ts';
 import { filesOfTarget } from '../../../runs/fingerprints/target-files.ts';
 import { headerOf } from '../../../runs/store/run-header.ts';
 
@@ -23,26 +23,26 @@ test('a sink is another one as soon as any file that its command names is, and n
   const compiled = `stdio:./${program}`;
   const imported = `stdio:MODE=test ${process.execPath} --import=${loader} "${main}"`;
   expect([filesOfTarget(compiled).files, filesOfTarget(imported).files]).toEqual([[`./${program}`], [loader, main]]);
-  const digests = () => [compiled, imported].map((target) => digestOfAll(asked(filesOfTarget(target).files)));
+  const digests = () => [compiled, imported].map((target) => digestOfAll(digestedFiles(filesOfTarget(target).files)));
   const before = digests();
   write('sink', '2');
   write("mein 'Ä' sink.mjs", '2');
   for (const [index, digest] of digests().entries()) expect(digest).not.toBe(before[index]);
   expect(filesOfTarget(`module:${main}`).files).toEqual([main]);
   for (const none of ['stdio:/usr/bin/python3.11 -m sink', 'http://127.0.0.1:8080/rpc', 'builtin:reference'])
-    expect(digestOfAll(asked(filesOfTarget(none).files)), none).toBeNull();
+    expect(digestOfAll(digestedFiles(filesOfTarget(none).files)), none).toBeNull();
 });
 
 test('a record is of files as they were: changed, gone, and the same with the line ends of another system', () => {
   const [text, binary, gone] = [write('act.json', '{\n}\n'), write('sink.jar', '\0\n'), write('gone.json', '{}')];
   const record = recordOf(text, binary, gone);
-  expect(since('a.ndjson', record)).toEqual({ changed: [], absent: [] });
+  expect(fileChangesSince('a.ndjson', record)).toEqual({ changed: [], absent: [] });
   const older = { ...record, header: { ...record.header, release: '0.0.9' } };
-  expect(since('a.ndjson', older)).toEqual({ changed: [], absent: [], otherRelease: '0.0.9' });
+  expect(fileChangesSince('a.ndjson', older)).toEqual({ changed: [], absent: [], otherRelease: '0.0.9' });
   write('act.json', '{\r\n}\r\n');
   write('sink.jar', '\0\r\n');
   rmSync(join(folder, 'gone.json'));
-  expect(since('a.ndjson', record)).toEqual({ changed: [binary], absent: [gone] });
+  expect(fileChangesSince('a.ndjson', record)).toEqual({ changed: [binary], absent: [gone] });
 });
 
 test('of a folder it is said which files are new, changed or gone, and what this package writes there is none of them', () => {
@@ -54,7 +54,7 @@ test('of a folder it is said which files are new, changed or gone, and what this
   const name = relative('', source);
   const record = recordOf(name);
   const changes = () => {
-    const { changed, absent } = since('a.ndjson', record);
+    const { changed, absent } = fileChangesSince('a.ndjson', record);
     return [changed.map((path) => path.replace(`${name}/`, '')), absent];
   };
   mkdirSync(join(source, '__pycache__'));
@@ -75,9 +75,9 @@ test('files are looked for around the .finality that holds the record, and then 
   const { header, ...rest } = recordOf(write('sink.py', 'old'));
   const record = { ...rest, header: { ...header, files: header.files.map((file) => ({ ...file, path: 'sink.py' })) } };
   const kept = join(part, '.finality', 'runs', 'a.events.ndjson');
-  expect(since(kept, record)).toEqual({ changed: [], absent: ['sink.py'] });
+  expect(fileChangesSince(kept, record)).toEqual({ changed: [], absent: ['sink.py'] });
   write(join('part', 'sink.py'), 'new');
-  expect(since(kept, record)).toEqual({ changed: ['sink.py'], absent: [] });
+  expect(fileChangesSince(kept, record)).toEqual({ changed: ['sink.py'], absent: [] });
 });
 
 test('a ladder of folders that each link twice to the next is walked once, and a change at its foot is seen', () => {
@@ -86,7 +86,7 @@ test('a ladder of folders that each link twice to the next is walked once, and a
     for (const link of ['a', 'b']) symlinkSync(`../rung-${rung + 1}`, join(folder, `rung-${rung}`, link));
   write(join('rung-20', 'sink.py'), '1');
   const record = recordOf(relative('', join(folder, 'rung-0')));
-  expect(since('a.ndjson', record).changed).toEqual([]);
+  expect(fileChangesSince('a.ndjson', record).changed).toEqual([]);
   write(join('rung-20', 'sink.py'), '2');
-  expect(since('a.ndjson', record).changed).toContainEqual(expect.stringMatching(/a\/sink\.py$/));
+  expect(fileChangesSince('a.ndjson', record).changed).toContainEqual(expect.stringMatching(/a\/sink\.py$/));
 });

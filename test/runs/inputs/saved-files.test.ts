@@ -10,7 +10,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { readCardKey } from '../../../extras/a2a/agent/card-key.ts';
 import { LIMITS, parsed } from '../../../model/input.ts';
 import { runLines } from '../../../reports/run/index.ts';
-import { asked } from '../../../runs/fingerprints/asked-files.ts';
+import { digestedFiles } from '../../../runs/fingerprints/asked-files.ts';
 import { streamInto } from '../../../runs/inputs/stream.ts';
 import { readRun } from '../../../runs/store/run-file.ts';
 import { commented, ENCODINGS, LAYOUTS, packedOnWindows } from '../../model/saved-forms.ts';
@@ -77,7 +77,7 @@ test('a card key is the same as PEM and as JWK, however it is saved', () => {
 });
 
 test('the digest of a large text does not depend on its line ends, wherever they fall in a chunk', () => {
-  const digests = ['\n', '\r\n'].map((end) => asked([saved(`${`a${end}`.repeat(300_000)}\r`)])[0]?.digest);
+  const digests = ['\n', '\r\n'].map((end) => digestedFiles([saved(`${`a${end}`.repeat(300_000)}\r`)])[0]?.digest);
   expect(digests).toEqual(
     Array(2).fill(
       `sha256:${createHash('sha256')

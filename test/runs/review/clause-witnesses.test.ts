@@ -13,7 +13,7 @@ import {
 import { lint } from '../../../properties/lint/index.ts';
 import { VECTORS } from '../../../properties/vectors/index.ts';
 import {
-  breachName,
+  knownViolationName,
   needsWitness,
   type Witness,
   whyUnnoticed,
@@ -85,7 +85,7 @@ function falseClaims(witness: Witness): readonly string[] {
   const noticed = noticedBy(witness);
   return witness.by
     .filter((by) => !noticed.includes(by))
-    .map((by) => `${breachName(witness.breach)} is not noticed by ${by}`);
+    .map((by) => `${knownViolationName(witness.breach)} is not noticed by ${by}`);
 }
 
 const obliging = CLAUSES.map(({ id }) => id).filter(needsWitness);
@@ -115,7 +115,9 @@ it.each<KnownViolation>([
   { kind: 'trace', trace: 'no operator is called', by: 'RCPT' },
   { kind: 'receipt', receipt: 'no such receipt', by: 'settlement' },
 ])('a claim that the results do not bear out is seen: $kind $by', (breach) => {
-  expect(falseClaims({ breach, by: [breach.by] })).toEqual([`${breachName(breach)} is not noticed by ${breach.by}`]);
+  expect(falseClaims({ breach, by: [breach.by] })).toEqual([
+    `${knownViolationName(breach)} is not noticed by ${breach.by}`,
+  ]);
 });
 
 it('breaches are listed for clauses that oblige a party', () => {
@@ -123,7 +125,7 @@ it('breaches are listed for clauses that oblige a party', () => {
 });
 
 it('a property that is named by a clause and does not notice that it is left out is not claimed to', () => {
-  expect(witnessesOf('CEF-HLD-05').map(({ breach, by }) => `${breachName(breach)}: ${by}`)).toEqual([
+  expect(witnessesOf('CEF-HLD-05').map(({ breach, by }) => `${knownViolationName(breach)}: ${by}`)).toEqual([
     'omit=child.HOLD.entry/REPORT: HOLD',
     'omit=child.HOLD.waiting.TIMER.retry: T2',
     'omit=child.HOLD.entry/alert: HOLD',

@@ -8,7 +8,7 @@ import { missingText } from '../../../../reports/index.ts';
 import { EXIT } from '../../../../runs/exit-code.ts';
 import { plannedCampaign, unitsOf } from '../../../../runs/extras/campaigns/campaigns.ts';
 import { type Database, type DatabaseChoice, withDatabase } from '../../../../runs/extras/campaigns/database.ts';
-import { giveBackWhatTheDeadHold } from '../../../../runs/extras/campaigns/presence.ts';
+import { requeueJobsOfDeadWorkers } from '../../../../runs/extras/campaigns/presence.ts';
 import { throughRestarts } from '../../../../runs/extras/campaigns/restarts.ts';
 import { codeAt } from '../../../../runs/fingerprints/work-tree.ts';
 import { InputError } from '../../../../runs/input-error.ts';
@@ -63,7 +63,7 @@ async function allDone(database: Database, name: string, wait: boolean, reached:
       const now = doing === 0 ? 'no worker is running: start `finality campaign work`' : `${doing} being done`;
       line.show(`${name}: ${done} of ${blocks} blocks done, ${now}`);
       await pause(POLL_MS);
-      await giveBackWhatTheDeadHold(database.pool);
+      await requeueJobsOfDeadWorkers(database.pool);
     }
   } finally {
     line.done();

@@ -9,7 +9,7 @@ import {
   DatabaseProblem,
   withDatabase,
 } from '../../../../runs/extras/campaigns/database.ts';
-import { giveBackWhatTheDeadHold } from '../../../../runs/extras/campaigns/presence.ts';
+import { requeueJobsOfDeadWorkers } from '../../../../runs/extras/campaigns/presence.ts';
 import { isInstalled } from '../../../../runs/extras/campaigns/tables.ts';
 import { note, paint, print } from '../../../output/terminal.ts';
 
@@ -19,7 +19,7 @@ const workerRow = z.object({ host: z.string(), process: z.int(), threads: z.int(
 export async function status(name: string | undefined, options: DatabaseChoice & { readonly json?: boolean }) {
   const queue = await withDatabase(options, 1, async (database) => {
     if (!(await isInstalled(database))) return { campaigns: [], workers: [] };
-    await giveBackWhatTheDeadHold(database.pool);
+    await requeueJobsOfDeadWorkers(database.pool);
     const campaigns = name === undefined ? await progressOf(database) : [await progressOfOne(database, name)];
     const workers = 'select host, process, threads, release from finality.workers order by host, process';
     return { campaigns, workers: await database.rows(workerRow, workers) };

@@ -15,11 +15,11 @@ import {
   taskOf,
 } from '../../../../runs/extras/campaigns/campaigns.ts';
 import {
+  asDatabaseProblem,
   CONNECTION_FAILED,
   type Database,
   type DatabaseChoice,
   DatabaseProblem,
-  explained,
   withDatabase,
 } from '../../../../runs/extras/campaigns/database.ts';
 import { Presence } from '../../../../runs/extras/campaigns/presence.ts';
@@ -113,7 +113,7 @@ class Worker {
     const presence = await Presence.enter(this.database, threads);
     try {
       reached();
-      await presence.giveBackWhatTheDeadHold();
+      await presence.requeueJobsOfDeadWorkers();
       await refuseOtherReleases(presence);
       const queue = await this.begin(threads, presence);
       /** The queue shuts itself down after one failure to mark a job as done. Connecting anew gives that job back. */
@@ -130,7 +130,7 @@ class Worker {
           if (open === 0 && !stay) break;
           this.show(`blocks done here: ${this.done}, open: ${open}`);
           await this.pause(POLL_MS);
-          await presence.giveBackWhatTheDeadHold();
+          await presence.requeueJobsOfDeadWorkers();
         }
       } finally {
         await queue.stop().catch(() => {});
@@ -159,7 +159,7 @@ class Worker {
             {
               name: 'PresencePlugin',
               version: VERSION,
-              worker: { hooks: { startWorker: (_, { worker }) => presence.call(worker.workerPool.id) } },
+              worker: { hooks: { startWorker: (_, { worker }) => presence.registerPool(worker.workerPool.id) } },
             },
           ],
         },
@@ -167,7 +167,7 @@ class Worker {
       this.listen(queue.events);
       return queue;
     } catch (error) {
-      throw explained(error);
+      throw asDatabaseProblem(error);
     }
   }
 

@@ -15,9 +15,9 @@ import { integerFrom } from '../../../../runs/inputs/documents.ts';
 import { isOwnModel } from '../../../../runs/inputs/drafts/draft-file.ts';
 import { refuseIdle } from '../../../../runs/library/given.ts';
 import type { SavedRunFailure } from '../../../../sims/run/failures/failure.ts';
-import { type Exploration, tunedExploration } from '../../explore/exploration.ts';
+import { type Exploration, specialisedExploration } from '../../explore/exploration.ts';
+import { type OpenedFailure, originOf, originOfWalk, replaySavedRun } from '../../explore/failure-origin.ts';
 import { BUDGETS } from '../../explore/nearest-violation.ts';
-import { type OpenedFailure, originOf, originOfWalk, playedAgain } from '../../explore/played-failure.ts';
 import type { Explorer } from '../../kind-adapter.ts';
 
 const OWN_OPTIONS = ['children', 'port', 'json'];
@@ -29,24 +29,30 @@ export const OWN_EXPLORER: Explorer = {
     const system = ownSystemFrom(file);
     if (!(system instanceof ProtocolSystem)) {
       refuseIdle(options, "a system of one's own", (option) => option === 'children');
-      return openExploration(new GenericExplorer(system));
+      return genericExploration(new GenericExplorer(system));
     }
     const { children } = options;
     const count =
       children === undefined ? system.sent.protocol.participants : integerFrom('--children', children, 1, 8);
-    return tunedExploration(protocolExplorable(system, count));
+    return specialisedExploration(protocolExplorable(system, count));
   },
   openedWalk(system, saved) {
     if (!(system instanceof GenericSystem)) return undefined;
     const places = new GenericExplorer(system, saved.setting);
     const { walk, divergedAt: parted } = openWalkAgain(places.space, saved.schedule);
-    return { exploration: openExploration(places), taken: places.numbersOf(walk), origin: originOfWalk(saved, parted) };
+    return {
+      exploration: genericExploration(places),
+      taken: places.numbersOf(walk),
+      origin: originOfWalk(saved, parted),
+    };
   },
   openedRun: (system, failure) =>
-    system instanceof GenericSystem ? openSimulatedRun(failure as SavedRunFailure<object, GenericScenario>, system) : undefined,
+    system instanceof GenericSystem
+      ? openSimulatedRun(failure as SavedRunFailure<object, GenericScenario>, system)
+      : undefined,
 };
 
-export function openExploration(places: GenericExplorer): Exploration {
+export function genericExploration(places: GenericExplorer): Exploration {
   const { properties, compiled } = places.system;
   const parties = compiled.tables.actors.flatMap(({ id, host }) => (host === undefined ? id : []));
   return {
@@ -61,11 +67,11 @@ export function openExploration(places: GenericExplorer): Exploration {
 }
 
 function openSimulatedRun(failure: SavedRunFailure<object, GenericScenario>, system: GenericSystem): OpenedFailure {
-  const { cut, isFixed } = playedAgain(failure, system);
+  const { cut, isFixed } = replaySavedRun(failure, system);
   const places = new GenericExplorer(system);
   const { walk, stray } = followedRun(places, cut);
   return {
-    exploration: openExploration(places),
+    exploration: genericExploration(places),
     taken: places.numbersOf(walk),
     origin: originOf(failure.id, isFixed, stray),
   };

@@ -10,7 +10,7 @@ import { SystemRefused } from '../../../../model/system/model.ts';
 import type { TestForm } from '../../../../properties/results/test-form.ts';
 import { mutationMatrixText } from '../../../../reports/index.ts';
 import { classified, type PlanOf } from '../../../../reports/policy/plan-members.ts';
-import { openSystemOf, ownFrom, piecesFrom } from '../../../../runs/extras/own-models/own-system.ts';
+import { genericSystemOf, ownFrom, piecesFrom } from '../../../../runs/extras/own-models/own-system.ts';
 import {
   judgingPieces,
   type Mutants,
@@ -43,7 +43,10 @@ export async function mutateOwn(
   const only = options.only?.split(',').map((each) => each.trim().replace(OMIT, ''));
   const unknownPrefix = only?.find((each) => !all.some(({ piece }) => piece.startsWith(each)));
   if (unknownPrefix !== undefined)
-    throw usageError(`--only ${unknownPrefix}: no piece begins so`, `there is ${all.map(({ piece }) => piece).join(', ')}`);
+    throw usageError(
+      `--only ${unknownPrefix}: no piece begins so`,
+      `there is ${all.map(({ piece }) => piece).join(', ')}`,
+    );
   const mutants = all.filter(({ piece }) => only?.some((each) => piece.startsWith(each)) ?? true);
   const asked = { draft: file, ...plan, mostStates, ...(only && { only }) };
   const run = new OpenRun({ ...headerOf('matrix', filesOfOptions({ draft: file }), asked), test }, options);
@@ -75,10 +78,10 @@ function mutantsOf(
       ...protocolMutants(whole, incomplete, { ...settings, ...plan, deadMessages: true }),
     };
   }
-  const whole = orThrow(file, openSystemOf(own, own.more));
+  const whole = orThrow(file, genericSystemOf(own, own.more));
   if (own.more.length > 0) throw usageError(`${file}: mutate leaves out each piece itself; give it ${own.file}`);
   const without = (piece: string) => {
-    const made = openSystemOf(own, [`${OMIT}${piece}`]);
+    const made = genericSystemOf(own, [`${OMIT}${piece}`]);
     if (made.ok) return made.value;
     throw new SystemRefused(made.problems[0]?.reason);
   };

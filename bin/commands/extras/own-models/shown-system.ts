@@ -6,7 +6,7 @@
 import type { RoleDefinition } from '../../../../model/system/definition.ts';
 import { machineDefinition, machineDot, machineMermaid } from '../../../../model/system/drawing.ts';
 import { tableText } from '../../../../reports/index.ts';
-import { type Made, mutantOf, systemDefinitionIn } from '../../../../runs/extras/own-models/own-system.ts';
+import { type BuiltModel, mutantOf, systemDefinitionIn } from '../../../../runs/extras/own-models/own-system.ts';
 import { orThrow } from '../../../../runs/input-error.ts';
 import type { ShownModel } from '../../kind-adapter.ts';
 
@@ -20,7 +20,7 @@ export function shownOwn(name: string): ShownModel | undefined {
   );
 }
 
-function shownSystem({ name, model, definition }: Made): ReturnType<ShownModel['shown']> {
+function shownSystem({ name, model, definition }: BuiltModel): ReturnType<ShownModel['shown']> {
   const written = Object.entries<RoleDefinition>(definition.roles);
   const roles = written.map(([role, { count = 1, symmetric = false, durable = [], atomic, unhandled }]) => {
     const own = model.happenings.filter(({ party }) => party === model.parties.find((each) => each.role === role)?.id);

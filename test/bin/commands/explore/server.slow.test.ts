@@ -1,7 +1,7 @@
 /** The server of `finality explore`, asked over HTTP: by the person whom it serves, and by others. */
 import { request } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { tunedExploration } from '../../../../bin/commands/explore/exploration.ts';
+import { specialisedExploration } from '../../../../bin/commands/explore/exploration.ts';
 import { ExplorationServer } from '../../../../bin/commands/explore/server.ts';
 import type { ExploredPlace } from '../../../../properties/results/exploration.ts';
 import { systemNamed } from '../../../../runs/kinds/engines.ts';
@@ -16,7 +16,7 @@ let address = '';
 
 beforeAll(async () => {
   const bounds = { ...FAULT_FREE, logAccess: 'late', impatience: 2 } as const;
-  server.add(tunedExploration(compositeExplorable(draftNamed('reference+M-20'), actOf(2), bounds)));
+  server.add(specialisedExploration(compositeExplorable(draftNamed('reference+M-20'), actOf(2), bounds)));
   address = await server.start();
 });
 afterAll(() => server.stop());

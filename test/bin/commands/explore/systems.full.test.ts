@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openedFailure } from '../../../../bin/commands/explore/opened-failure.ts';
 import { ExplorationServer } from '../../../../bin/commands/explore/server.ts';
-import { openExploration } from '../../../../bin/commands/extras/own-models/explore.ts';
+import { genericExploration } from '../../../../bin/commands/extras/own-models/explore.ts';
 import unfenced from '../../../../examples/systems/lease-unfenced.ts';
 import inMemory from '../../../../examples/systems/quorum-log-in-memory.ts';
 import partitioned from '../../../../examples/systems/three-phase-partitioned.ts';
@@ -32,7 +32,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-const served = (system: object): string => server.add(openExploration(new GenericExplorer(made(system))));
+const served = (system: object): string => server.add(genericExploration(new GenericExplorer(made(system))));
 const page = async (path: string): Promise<string> => (await fetch(`${address}${path}`)).text();
 const link = (text: string, label: string): string =>
   new RegExp(`href="([^"]*)"[^>]*>${label}`).exec(text)?.[1]?.replaceAll('&amp;', '&') ?? '/missing';

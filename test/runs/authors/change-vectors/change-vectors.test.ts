@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ChildOutcome } from '../../../../properties/results/result.ts';
-import { type Seen, sinkVerdict } from '../../../../runs/authors/change-vectors/sink-verdict.ts';
+import { type SinkAfterVector, sinkVerdict } from '../../../../runs/authors/change-vectors/sink-verdict.ts';
 import { vectorsOf } from './drafts.ts';
 
 const RESTART = vectorsOf('reference', 'reference+ttl_on_reprepare=restart');
@@ -38,7 +38,7 @@ test('a vector after which the child still has its reservation goes on, with the
 
 describe('the verdict on a sink', () => {
   const TWO_VECTORS = { ...RESTART, list: RESTART.list.slice(0, 2) };
-  const seen = (child: ChildOutcome['child'], log: ChildOutcome['log']): Seen => ({
+  const seen = (child: ChildOutcome['child'], log: ChildOutcome['log']): SinkAfterVector => ({
     outcome: { child, log },
     seesWithdrawals: true,
   });

@@ -5,15 +5,15 @@ import { machineOf } from '../../../../model/composite/machines.ts';
 import { rowsUsedIn } from '../../../../model/machine/outline.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
 import { judge, lostProofs } from '../../../../runs/authors/judge/judge.ts';
-import type { Check, Counterexample, Findings, Plan } from '../../../../runs/authors/judge/plan.ts';
+import type { CheckFindings, JudgedCounterexample, Plan, PlannedCheck } from '../../../../runs/authors/judge/plan.ts';
 import { WrittenTransitions } from '../../../../runs/authors/judge/written-transitions.ts';
 import { UNINTERRUPTED } from '../control.ts';
 
-type TestCheck = Check<string, Counterexample>;
+type TestCheck = PlannedCheck<string, JudgedCounterexample>;
 
 const check = (
   role: TestCheck['role'],
-  findings: Findings<Counterexample>,
+  findings: CheckFindings<JudgedCounterexample>,
   more: Partial<TestCheck> = {},
 ): TestCheck => ({
   role,
@@ -26,7 +26,7 @@ const HOLDS = { exercised: ['P'] };
 const GAP = { exercised: ['P'], gaps: new Map([['P', 'too many states']]) };
 const BREAKS = { counterexamples: [{ property: 'P' }] };
 
-async function answerOf(checks: readonly TestCheck[], more: Partial<Plan<string, Counterexample>> = {}) {
+async function answerOf(checks: readonly TestCheck[], more: Partial<Plan<string, JudgedCounterexample>> = {}) {
   const { answers } = await judge('changed', { questions: [{ property: 'P' }], checks, ...more }, UNINTERRUPTED);
   expect(answers).toHaveLength(1);
   return answers[0];
@@ -62,7 +62,7 @@ test('a doubt withdraws a proof, and not a counterexample', async () => {
 });
 
 test('a wider search is tried only after the narrower one has ended, and then replaces its scope', async () => {
-  const after = (findings: Findings<Counterexample>) => {
+  const after = (findings: CheckFindings<JudgedCounterexample>) => {
     const narrow = check('extra search', findings, { scope: () => 'pairs' });
     return answerOf([narrow, check('extra search', HOLDS, { scope: () => 'triples', widens: narrow })]);
   };
@@ -87,7 +87,7 @@ const written = (unreachable?: Record<string, string[]>) => ({
 
 test('further faults are tried only while a written transition is untaken', async () => {
   const further = check('proof', TAKES_IT, { scope: () => 'all faults', isForUntaken: true });
-  const usual = (findings: Findings<Counterexample>) => check('proof', findings, { scope: () => 'usual' });
+  const usual = (findings: CheckFindings<JudgedCounterexample>) => check('proof', findings, { scope: () => 'usual' });
   expect(await answerOf([usual(HOLDS), further], written())).toMatchObject({ verdict: 'proved', scope: 'all faults' });
   expect(await answerOf([usual(TAKES_IT), further], written())).toMatchObject({ verdict: 'proved', scope: 'usual' });
 });
@@ -102,7 +102,7 @@ test('a transition that stays untaken leaves the answer undecided, unless the dr
 test('an answer is given as soon as no later check takes its question', async () => {
   const events: string[] = [];
   const later = check('search', {}, { run: async () => ({ exercised: [String(events.push('later check'))] }) });
-  const onAnswers: Plan<string, Counterexample>['onAnswers'] = async (answers) =>
+  const onAnswers: Plan<string, JudgedCounterexample>['onAnswers'] = async (answers) =>
     void events.push(...answers.map(({ question }) => question.property));
   await judge(
     'changed',

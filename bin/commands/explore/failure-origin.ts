@@ -24,7 +24,7 @@ export const originOfWalk = ({ id }: SavedPath, divergedAt: number | undefined):
   `This is the failure ${id}.${divergedAt === undefined ? '' : ` From step ${divergedAt} on it goes another way than it is in the file.`}`;
 
 /** Replays a simulated failure from its recorded choices (`tape`). `cut` is the trace up to the violation, and `isFixed` says that there was none. */
-export function playedAgain<A, S extends AnyScenario>(
+export function replaySavedRun<A, S extends AnyScenario>(
   { act, scenario, tape, property }: SavedRunFailure<A, S>,
   system: System<A, S>,
 ) {

@@ -7,7 +7,7 @@ import { type ChoiceSequence, ReplayedChoices, SeededChoices } from '../../sims/
 import { recordedRun, type SimulatedRunRecord } from '../../sims/run/run.ts';
 import type { AnyScenario, Simulation, System } from '../../sims/system.ts';
 
-export class Player {
+export class ScheduleSimulator {
   readonly system: System;
   private readonly act: unknown;
   private readonly simulations = new Map<string, Simulation>();
