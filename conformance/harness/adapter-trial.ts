@@ -21,17 +21,17 @@ import { type Check, Trial, type TrialOptions } from './trial.ts';
 const JUDGEMENT = monitorSettingsFor(REFERENCE_SWITCHES, 'harness');
 
 export interface Monitors {
-  /** The ids of the properties to watch. A role that has its own monitor for a property gives the property in place of its id. */
+  /** The ids of the properties to watch. A role that has a special monitor for a property gives the property in place of its id. */
   readonly properties: readonly (PropertyId | Property)[];
-  /** The assumptions under which the monitors judge, where they differ from the default. */
-  readonly judgement?: Partial<MonitorSettings>;
+  /** The assumptions under which the monitors check the trace, where they differ from the default. */
+  readonly judgement?: Partial<Judgement>;
   /** True if more time could have avoided a violation of the property. By default it could not. */
   readonly mayBeLate?: (id: PropertyId) => boolean;
   readonly traceFormat: TraceFormat;
 }
 
 export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
-  /** The target over all its starts in this trial's folder. A role makes this with `connect`. */
+  /** Starts, kills and restarts the target in this trial's folder. Each process of the target is one *incarnation*. A role creates this with `connect`. */
   abstract readonly incarnations: Incarnations<M>;
   readonly recorder: Recorder;
   readonly dataDir: string;
@@ -60,7 +60,9 @@ export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
     super.check(check.ok ? check : { ...check, after: check.after ?? this.recorder.trace.length });
   }
 
-  /** Without `serve`, the target may call no method of the harness. */
+  /**
+   * Creates the object that runs the target and talks to it. `surroundings.serve` handles the target's calls. By default each call gets an error and a warning.
+   */
   protected connect(contract: Contract<M>, surroundings: Partial<Surroundings<M>> = {}): Incarnations<M> {
     const onAnomaly = (what: string) => this.remark('outside-contract', what);
     const serve = (method: string) => {

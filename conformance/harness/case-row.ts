@@ -1,20 +1,20 @@
-/** What the runner knows of a case, named or generated. */
+/** One row of a role's table of test cases. The runner reads it to select, schedule and report the case, whether that is hand-written or generated. */
 export interface CaseRow {
-  /** Permanent. */
+  /** Users and stored results refer to the case by this id, so never change it. */
   readonly id: string;
-  /** What is done, in a sentence. */
+  /** One sentence that says what the case does. */
   readonly title: string;
-  /** Every clause of the draft and rule of the contract that it judges. */
+  /** The ids of all clauses of the draft and rules of the contract that the case checks. */
   readonly clauses: readonly string[];
-  /** The usual fix. */
+  /** The usual fix, which a report prints if the case fails. */
   readonly hint: string;
-  /** It belongs to a run only with `--power-loss`. */
+  /** The case runs only with `--power-loss`, or if the user names it. */
   readonly needsPowerLoss?: true;
-  /** Once the case has passed, it is played again with a loss of power at each kill, if the target writes to its data folder. */
+  /** Once the case has passed, it runs again with a loss of power at each kill, if the target writes to its data folder. */
   readonly hasDefaultPowerCut?: true;
   /** The case moves the clocks of real processes ahead. Its kills stay plain ones under `--power-loss`. */
   readonly skipsTime?: boolean;
-  /** The case may take much of the suite's time. With lanes it begins early, so that the other lanes do not wait for it at the end. */
+  /** The case may take much of the suite's time. If cases run in parallel, it begins early, so that the other workers do not wait for it at the end. */
   readonly isLong?: true;
 }
 

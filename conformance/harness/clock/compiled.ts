@@ -1,4 +1,7 @@
-/** The library and the launcher, which give a process the clock. They are compiled at their first use, and kept in the user's cache. */
+/**
+ * Compiles the C programs that put a process on the virtual clock: the preloaded library (`library/`) and the launcher (`launcher/`). `SharedClock` asks for
+ * both. They are compiled at their first use, and kept in the user's cache.
+ */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,13 +20,13 @@ const librarySources = (): string => (IS_SOURCE ? packaged('conformance/harness/
 const launcherSources = (): string =>
   IS_SOURCE ? packaged('conformance/harness/clock/launcher') : builtFile('launcher');
 
-/** Runs `check_conditions` of `library/locks.c`. */
+/** Whether the compiled library can read the condition variables of the installed glibc. The variable makes it run `check_conditions` of `library/locks.c`. */
 function fits(path: string): boolean {
   const env = { LD_PRELOAD: path, FINALITY_CHECK_CONDITIONS: '1' };
   return spawnSync('/bin/sh', ['-c', ':'], { env }).status === 0;
 }
 
-/** Puts it at `path`. Returns why that cannot be done, if so. */
+/** Puts the compiled library at `path`. Returns undefined on success, and otherwise the reason for the failure. */
 export function provideLibrary(path: string): string | undefined {
   if (process.platform !== 'linux') return 'the clock needs Linux';
   const folder = librarySources();
@@ -40,7 +43,7 @@ export function provideLibrary(path: string): string | undefined {
   }
 }
 
-/** Puts the launcher and its vDSO at these paths. Returns why that cannot be done, if so. The library then finds no launcher. */
+/** Puts the launcher and its vDSO at these paths. On a failure, it returns the reason and leaves no file at `path`, so the library finds no launcher. */
 export function provideLauncher(path: string, vdsoPath: string): string | undefined {
   if (process.arch !== 'x64')
     return `the launcher for such a program needs x86-64, and this machine is ${process.arch}`;

@@ -23,7 +23,7 @@ export interface Timer {
 const MAX_ROUNDS = 400;
 /** Turns of the event loop in which the harness accepts, reads and passes on what a process has sent. */
 const PASSING_TURNS = 4;
-/** The timers of a process are examined once the clock has jumped by so much, and again whenever that has grown fourfold. */
+/** The timers of a process are examined once the clock has jumped by this much, and again whenever the sum of the jumps has grown fourfold. */
 const FIRST_LOOK_AT_TIMERS_MS = 5 * SECOND;
 /** The servers that the harness starts. Their timers end the waits of their clients, as that of a blocking pop does. */
 const STORE = /^(postgres|mariadbd|mysqld|redis-server)\n/;
@@ -38,7 +38,7 @@ interface Broker {
 }
 
 interface Follower {
-  /** By id. */
+  /** The process's threads, by thread id. */
   readonly threads: Map<number, WatchedThread>;
   readonly parent: number;
   readonly broker: Broker | undefined;
@@ -49,7 +49,7 @@ interface Follower {
    * round, and only in an active process are the parked threads polled.
    */
   isActive: boolean;
-  /** The clock's offset when the process was added, and after how much more its timers are examined next. */
+  /** The clock's offset when the process was added. Its timers are examined next when the offset has grown by `timersDueAfterMs` from there. */
   readonly firstOffset: number;
   timersDueAfterMs: number;
 }
@@ -68,25 +68,25 @@ export class Followers {
   runsSeen = 0;
   /** The caller adds each broker that it starts. */
   readonly brokers: Broker[] = [];
-  private readonly strays: Strays;
+  private readonly offClock: Strays;
   private readonly processes = new Map<number, Follower>();
   /** Deadlines that have passed without their thread waking. The `WatchedThread`s fill this set, and ignore what is in it. */
   private readonly overdueDeadlines = new Set<number>();
-  /** The number of the clock's changes of which the sleepers have been told. */
-  private toldChanges = 0;
+  /** The value of `clock.changes` when the sleepers were last woken. */
+  private announcedChanges = 0;
   /** Resolves when the sleepers have been woken after the latest jump. */
   private waking: Promise<unknown> | undefined;
   private reminder: NodeJS.Timeout | undefined;
 
   constructor(clock: SharedClock) {
     this.clock = clock;
-    this.strays = new Strays(clock);
+    this.offClock = new Strays(clock);
   }
 
   /** Why the virtual clock does not work for these processes, if so. It first reads the reports of new processes, and adds them. */
   get whyNot(): string | undefined {
     this.addNewProcesses();
-    return this.clock.whyNot ?? this.strays.first;
+    return this.clock.whyNot ?? this.offClock.first;
   }
 
   add(pid: number | undefined): void {
@@ -99,14 +99,14 @@ export class Followers {
   }
 
   /**
-   * Resolves when every thread sleeps, none is due, and none has run between two polls. So a slow machine takes longer, and
-   * sees the same. It also resolves with true after `MAX_ROUNDS`, and with false if `shouldGiveUp` says so first.
+   * Resolves when every thread sleeps, none is due, and none has run between two polls. So a slow machine takes longer, but gets the same result. It also
+   * resolves with true after `MAX_ROUNDS`, and with false if `shouldGiveUp` says so first.
    */
   async rest(shouldGiveUp: () => boolean): Promise<boolean> {
     /** Calls may overlap. If another one is still waking the sleepers, a poll from this one would upset their order. */
     await this.waking;
-    if (this.toldChanges !== this.clock.changes) {
-      this.toldChanges = this.clock.changes;
+    if (this.announcedChanges !== this.clock.changes) {
+      this.announcedChanges = this.clock.changes;
       this.waking = this.wakeInOrder(shouldGiveUp);
       await this.waking;
     }
@@ -146,7 +146,7 @@ export class Followers {
       .map(({ thread, deadline, lengthMs }) => ({ tid: thread.tid, dueInMs: deadline - now, lengthMs }));
   }
 
-  /** As they were at the last poll. */
+  /** The threads that were in a timed wait at the last poll. */
   private get sleepers(): readonly Sleeper[] {
     const sleepers: Sleeper[] = [];
     for (const { threads, role, broker } of this.processes.values()) {
@@ -179,7 +179,7 @@ export class Followers {
     }
   }
 
-  /** One jump is mostly followed by another, so those that are not due hear of it only when the first of their deadlines comes. */
+  /** Another jump usually follows, so the sleepers that are not due are woken only when the first of their deadlines comes in real time. */
   private remindLater(sleepers: readonly Sleeper[]): void {
     const { clock } = this;
     clearTimeout(this.reminder);
@@ -257,10 +257,10 @@ export class Followers {
       threads.set(tid, new WatchedThread(new Thread(pid, tid), this.clock, this.overdueDeadlines));
   }
 
-  /** Sets the role of a process, as soon as `strays` could examine its program. */
+  /** Sets the role of a process, as soon as `offClock` could examine its program. */
   private classify(pid: number, follower: Follower): void {
     const main = follower.threads.get(pid)?.thread;
-    if (main === undefined || !this.strays.examineProcess(main)) return;
+    if (main === undefined || !this.offClock.examineProcess(main)) return;
     if (!STORE.test(procFile(`${pid}/comm`))) follower.role = 'program';
     else if (!HOUSEKEEPING.test(procFile(`${pid}/cmdline`))) follower.role = 'store';
     else {
@@ -272,7 +272,7 @@ export class Followers {
 
   /** A wait is suspect if it has lasted through a long jump without a published deadline: it may have a timeout in real time. */
   private examineSuspectWaits({ threads }: Follower): void {
-    for (const watched of threads.values()) if (watched.takeSuspectWait()) this.strays.examineWait(watched.thread);
+    for (const watched of threads.values()) if (watched.takeSuspectWait()) this.offClock.examineWait(watched.thread);
   }
 
   private examineTimersIfDue(pid: number, follower: Follower): void {
@@ -281,10 +281,10 @@ export class Followers {
     follower.timersDueAfterMs = 4 * jumpedMs;
     const armed = armedTimersOf(pid);
     this.addNewProcesses();
-    this.strays.examineTimers(pid, armed);
+    this.offClock.examineTimers(pid, armed);
   }
 
   private addNewProcesses(): void {
-    for (const pid of [...this.brokers.flatMap(({ pids }) => pids), ...this.strays.readReports()]) this.add(pid);
+    for (const pid of [...this.brokers.flatMap(({ pids }) => pids), ...this.offClock.readReports()]) this.add(pid);
   }
 }

@@ -1,4 +1,7 @@
-/** Finds out before a start whether the launcher works on this machine. A user's program needs no such trial, since the launcher reports. */
+/**
+ * Finds out whether the launcher works on this machine, by letting it start a shell. A caller can so decide before it starts a program. The user's program
+ * needs no such test, since the launcher reports its own failures (a line that begins with `stray`).
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,7 +10,7 @@ import { SharedClock } from './shared-clock.ts';
 
 let outcome: boolean | undefined;
 
-/** The same for the life of this process. */
+/** The result is computed once for each process of the harness. */
 export function doesLauncherWork(): boolean {
   outcome ??= launchesShell();
   return outcome;

@@ -18,7 +18,7 @@ const [WAKES_ITSELF, KEEPS_TIMERS, IS_LAUNCHED] = [1, 2, 4];
 
 /** A timed wait of one thread. */
 export interface Sleep {
-  /** When it ends, as `now` counts. */
+  /** When the wait ends, on the scale of `SharedClock.now`. */
   readonly deadline: number;
   /** The thread cannot be woken, and looks at the clock every few ms. */
   readonly wakesItself: boolean;
@@ -31,11 +31,11 @@ export interface Sleep {
 const nanoseconds = (ms: number): bigint => BigInt(ms) * 1_000_000n;
 
 export class SharedClock {
-  /** How far it is ahead of the machine, in ms. */
+  /** How far the virtual clock is ahead of the machine's, in ms. */
   offset = 0;
   readonly path: string;
   readonly environment: { readonly LD_PRELOAD: string; readonly FINALITY_CLOCK: string };
-  /** Why no process can have it on this machine. */
+  /** Why the virtual clock cannot be used on this machine. Undefined if it can. */
   readonly whyNot: string | undefined;
   /** The path of the launcher, where the library looks for it. */
   readonly launcher: string;
@@ -70,7 +70,7 @@ export class SharedClock {
     this.whyNoLauncher = this.whyNot ?? provideLauncher(this.launcher, `${this.path}.vdso`);
   }
 
-  /** On the monotonic clock of its processes, in ms. */
+  /** The time that the monotonic clock of the program's processes shows, in ms. */
   get now(): number {
     return Number(process.hrtime.bigint()) / 1e6 + this.offset;
   }

@@ -41,7 +41,7 @@ export class SkippingClock {
     return onClock(this.routed, work);
   }
 
-  /** Puts all code of this process on this clock, for good. */
+  /** Puts all code of this process on this clock, permanently. */
   takeWholeProcess(): void {
     putProcessOn(this.routed);
   }

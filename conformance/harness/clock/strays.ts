@@ -1,4 +1,7 @@
-/** Finds a process that does not follow the clock: by its program, by its environment, or by a wait that the library does not see. */
+/**
+ * Finds a process that is off the virtual clock, and so would keep the real time. `Followers` calls it as it polls. The cause may be the process's program, its
+ * environment, or a wait that the library does not see. A test must not trust its skips of time once such a process is found.
+ */
 import { existsSync, readlinkSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { attempt, procFile } from '../../io/launch/tree.ts';
@@ -17,7 +20,7 @@ const programOf = (pid: number): string | undefined => attempt(() => readlinkSyn
 const startTickOf = (pid: number): number => Number(procFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[22 - 3]);
 
 export class Strays {
-  /** What is wrong with the first that was found. */
+  /** Describes the first process that was found off the clock. */
   first: string | undefined;
   private readonly clock: SharedClock;
   private readonly examinedPrograms = new Set<string>();
@@ -51,7 +54,7 @@ export class Strays {
       if (pidOrKind === 'timeout') this.noteSocketTimeout(fields);
       else if (pidOrKind === 'timerfd') this.movedTimers.add(fields[0] ?? '');
       else if (pidOrKind === 'loader') this.goTools.add(program);
-      else if (pidOrKind === 'stray') this.found(program, why);
+      else if (pidOrKind === 'stray') this.noteOffClock(program, why);
       else {
         this.examineStart(fields);
         if (!this.mayBelongToOthers(Number(pidOrKind))) return Number(pidOrKind);
@@ -101,14 +104,14 @@ export class Strays {
     return true;
   }
 
-  /** Takes a thread that has published no deadline, and has slept through a long jump. */
+  /** Checks whether a thread waits with a timeout in real time. The thread has published no deadline, and has slept through a long jump. */
   examineWait(thread: Thread): void {
     const { usage } = thread;
     const [call, program] = [timedCallOf(thread, this.socketTimeouts), programOf(thread.pid)];
     if (call === undefined || program === undefined || this.isExcused(program)) return;
     const isStillThere = thread.state === 'S' && this.clock.sleepOf(thread.tid) === undefined && usage === thread.usage;
     if (!isStillThere) return;
-    this.found(
+    this.noteOffClock(
       program,
       `it waits with a timeout in the system call ${call}, past the functions that the clock replaces`,
     );
@@ -118,7 +121,7 @@ export class Strays {
   examineTimers(pid: number, armed: readonly string[]): void {
     const program = armed.some((each) => !this.movedTimers.has(each)) ? programOf(pid) : undefined;
     if (program !== undefined && !this.isExcused(program))
-      this.found(program, 'it sets a timerfd past the functions that the clock replaces');
+      this.noteOffClock(program, 'it sets a timerfd past the functions that the clock replaces');
   }
 
   /** The path of the clock's folder may lead through symbolic links, so only the last two names are compared. */
@@ -132,12 +135,12 @@ export class Strays {
     return isLoader(path) || this.goTools.has(path) || this.isLauncher(path);
   }
 
-  /** Takes a program that the launcher does not serve. */
+  /** Checks a program that the launcher does not run. `hasClock` is true if its process has the clock's variables. */
   private examineProgram(path: string, hasClock: boolean): void {
     if (this.isExcused(path) || (hasClock && this.examinedPrograms.has(path))) return;
     this.examinedPrograms.add(path);
     const why = this.whyOutOfReach(path) ?? (hasClock ? undefined : WITHOUT_VARIABLES);
-    if (why !== undefined) this.found(path, why);
+    if (why !== undefined) this.noteOffClock(path, why);
   }
 
   private whyOutOfReach(path: string): string | undefined {
@@ -146,7 +149,7 @@ export class Strays {
     return why && `${why}, and ${this.clock.whyNoLauncher ?? NOT_LAUNCHED}`;
   }
 
-  private found(program: string, why: string): void {
+  private noteOffClock(program: string, why: string): void {
     this.first ??= `${basename(program)} does not follow the clock: ${why}`;
   }
 }

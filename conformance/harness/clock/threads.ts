@@ -1,4 +1,7 @@
-/** What /proc shows of one thread. A search reads that many thousand times, so the files stay open. */
+/**
+ * Reads the state of threads from /proc, so that `Followers` can tell when a program is idle. A search does this many thousand times, so a `Thread` keeps its
+ * files open until it is closed.
+ */
 import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
 import { attempt, procFile } from '../../io/launch/tree.ts';
 
@@ -10,14 +13,14 @@ export const threadIdsOf = (pid: number): readonly number[] =>
 /** The state follows the name of the program, which is in brackets and may have any character. */
 const stateIn = (stat: string): string => (stat === '' ? 'Z' : stat.charAt(stat.lastIndexOf(')') + 2));
 
-/** It runs, waits for a processor, or waits for a disk. */
+/** Whether a thread in this state runs, waits for a processor (R), or waits for a disk (D). */
 export const isAwake = (state: string): boolean => state === 'R' || state === 'D';
 
-/** Undefined if the thread is not traced. */
+/** Returns the id of the process that traces the thread by `ptrace`, if any. */
 export const tracerOf = (tid: number): number | undefined =>
   Number(/^TracerPid:\s*(\d+)/m.exec(procFile(`${tid}/status`))?.[1]) || undefined;
 
-/** A tracer must run for the processes that it traces to stop, or to go on. */
+/** Leaves out each process that traces another one of the list. A tracer must keep running, or the processes that it traces can neither stop nor go on. */
 export function withoutTracers(pids: readonly number[]): readonly number[] {
   const tracers = new Set(pids.map(tracerOf));
   return pids.filter((pid) => !tracers.has(pid));
@@ -30,7 +33,7 @@ export class Thread {
   readonly pid: number;
   readonly tid: number;
   private readonly files = new Map<string, number | undefined>();
-  /** From then on it counts as gone, since its id may be that of another. */
+  /** A closed thread counts as gone, since another thread may have got its id. */
   private isClosed = false;
 
   constructor(pid: number, tid: number) {

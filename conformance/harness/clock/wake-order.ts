@@ -1,11 +1,11 @@
-/** The order in which sleeping threads notice a jump. Pure. */
+/** Decides in which order sleeping threads are woken after a jump of the virtual clock. `Followers` calls `wakeOrder`, and sends the signals. */
 import { SECOND } from '../effects-file/lengths.ts';
 import type { Sleep } from './shared-clock.ts';
 import type { Thread } from './threads.ts';
 
 /** Deadlines that are so close have no order that a program could rely on. */
 const SAME_MOMENT_MS = 5;
-/** No parent process minds a heartbeat that is late by less. */
+/** A parent process is assumed to tolerate a heartbeat that is late by less than this. */
 const LATE_MS = SECOND;
 
 export interface Sleeper extends Sleep {

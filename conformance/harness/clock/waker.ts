@@ -1,4 +1,7 @@
-/** The harness's side of `library/waker.c`: tells sleeping threads that the clock has jumped. */
+/**
+ * Wakes sleeping threads after a jump of the clock. Node cannot signal a single thread, so a helper process (`library/waker.c`) sends the signals. The two must
+ * agree on the format of a request: three 32-bit integers for each thread.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { tracerOf } from './threads.ts';
@@ -14,7 +17,7 @@ export class Waker {
   private readonly library: string;
   private readonly sleepOf: SleepOf;
   private child: ChildProcess | undefined;
-  /** One for each request that has no answer yet, in their order. */
+  /** Each entry resolves one call of `wake` that the helper has not yet acknowledged, the oldest first. */
   private readonly waiting: (() => void)[] = [];
 
   constructor(library: string, sleepOf: SleepOf) {
@@ -53,7 +56,7 @@ export class Waker {
     const child = spawn('/bin/sh', ['-c', ':'], { env, stdio: ['pipe', 'pipe', 'ignore'], detached: true });
     const answer = (count: number) => {
       for (const resolve of this.waiting.splice(0, count)) resolve();
-      /** It keeps the harness running only while that waits for it. */
+      /** The pipe keeps the harness running only while a request is open. */
       if (this.waiting.length === 0) (child.stdout as Socket).unref();
     };
     const forget = () => {

@@ -1,4 +1,7 @@
-/** Rules that cases judge: clauses of the drafts, and what the contract itself demands. */
+/**
+ * Looks up the text and the level (MUST, SHOULD or MAY) of a rule that test cases check. A rule is a clause of a draft, a property, or a demand of the JSON-RPC
+ * contract between the harness and a target (`CONTRACT-…`). Reports print these texts.
+ */
 import { CLAUSES } from '../../../model/registry/index.ts';
 import { isPropertyId, property } from '../../../properties/registry.ts';
 import type { ConformanceLevel } from '../../../properties/results/result.ts';
@@ -23,8 +26,8 @@ export interface NamedRule {
 }
 
 /**
- * `own`: rules of the contract, which are judged like a MUST. Definitions and theorems bind like what follows from
- * them.
+ * `own` has the rules of the role's contract by their ids, and each counts as a MUST. A clause whose level is neither SHOULD nor MAY, such as a theorem, does
+ * too.
  */
 export function ruleNamed(id: string, own: Readonly<Record<string, string>>): NamedRule {
   if (Object.hasOwn(own, id)) return { level: 'MUST', statement: own[id] ?? '' };

@@ -1,4 +1,7 @@
-/** The member `allow` of an effects file: the servers outside that a contained program may reach. */
+/**
+ * The schema of the field `allow` of an effects file. A *contained* program runs in a network of its own, and `allow` lists the servers outside that network
+ * which it may still reach. The `describe` texts are copied into the reference in docs/.
+ */
 import * as z from 'zod';
 import { matching } from './parts.ts';
 

@@ -1,4 +1,7 @@
-/** The members of an effects file that say what the answers of a server mean. */
+/**
+ * The schemas by which an effects file says what a server's response means. A *matcher* is a pattern for a response: `done: { "/state": "paid" }` says that a
+ * response whose field `state` is "paid" is a success. The `describe` texts are copied into the reference in docs/.
+ */
 import * as z from 'zod';
 import { oneOrMore } from './parts.ts';
 
@@ -11,8 +14,8 @@ const NAMED = {
   location: z.string().min(1).optional().describe('A string that the header Location contains.'),
 };
 
-/** Every other member is a JSON pointer, with the values that it may have. */
-const sign = z
+/** The schema of a matcher. Each key that is not in `NAMED` is a JSON pointer, with the values that the response may have there. */
+const matcher = z
   .object(NAMED)
   .catchall(oneOrMore(z.union([z.string(), z.number(), z.boolean(), z.null()])))
   .refine((each) => Object.keys(each).every((member) => member in NAMED || member.startsWith('/')), {
@@ -23,16 +26,16 @@ const sign = z
     message: 'This fits every answer',
     params: { remedy: 'Write what the answer has, as in { "/state": "paid" }.' },
   });
-export type Sign = z.infer<typeof sign>;
+export type Sign = z.infer<typeof matcher>;
 
-const signs = oneOrMore(sign).optional();
+const matchers = oneOrMore(matcher).optional();
 
-/** The more cautious meaning comes first, and wins. */
+/** If a response matches several meanings, the first one wins. So the more cautious meanings come first. */
 export const MEANINGS = {
-  unknown: signs.describe('Matchers for responses after which the effect may or may not exist.'),
-  pending: signs.describe('Matchers for responses that accept the request, and leave its outcome for later.'),
-  failed: signs.describe('Matchers for responses that say that nothing has happened.'),
-  done: signs.describe('Matchers for responses that say that the request was carried out.'),
+  unknown: matchers.describe('Matchers for responses after which the effect may or may not exist.'),
+  pending: matchers.describe('Matchers for responses that accept the request, and leave its outcome for later.'),
+  failed: matchers.describe('Matchers for responses that say that nothing has happened.'),
+  done: matchers.describe('Matchers for responses that say that the request was carried out.'),
 };
 export type Meaning = keyof typeof MEANINGS;
 export type Meanings = { readonly [Each in Meaning]?: Sign | readonly Sign[] | undefined };

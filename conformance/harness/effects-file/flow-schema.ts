@@ -1,4 +1,8 @@
-/** The fields that describe an application by its actions. docs/extras/effects/applications.md explains them. */
+/**
+ * The schemas of the fields that describe an application: the steps that prepare a test (`given`), the requests under test (`actions`), the invariants
+ * (`always`) and a database. `system-schema.ts` puts them together. The `describe` texts are copied into the reference in docs/, and
+ * docs/extras/effects/applications.md explains the fields.
+ */
 import * as z from 'zod';
 import { MEANINGS } from './answer-schema.ts';
 import { command, matching, name, oneOrMore, pointer, request, sql, variable, without } from './parts.ts';

@@ -7,7 +7,7 @@ import type { Spec } from './spec.ts';
 
 export const DEFAULT_HORIZON_MS = 10 * MINUTE;
 
-/** Under the clock. In real time, the horizon is `limits.repairMs`. */
+/** Returns the horizon in ms on the virtual clock. In real time, the horizon is `limits.repairMs`. */
 export const horizonOf = ({ clock, limits }: Spec): number =>
   Math.max(clock === undefined ? DEFAULT_HORIZON_MS : msOf(clock), limits.settleMs, limits.repairMs);
 

@@ -19,7 +19,7 @@ import type { Effect, Route } from './spec.ts';
 export const isForOneOrder = (list: Route): boolean =>
   /\{order\}|\{id\}|:id\b/.test(JSON.stringify([list.call, list.run, list.sql, list.with, list.body, list.form]));
 
-function ofOrder(list: Route, items: readonly unknown[], values: Values): readonly unknown[] {
+function filterByOrder(list: Route, items: readonly unknown[], values: Values): readonly unknown[] {
   if (list.count !== undefined) return items;
   if (list.where !== undefined) {
     const conditions = Object.entries(list.where).map(([pointer, wanted]) => ({
@@ -34,7 +34,7 @@ function ofOrder(list: Route, items: readonly unknown[], values: Values): readon
 }
 
 export const itemsOfOrder = (list: Route, answer: Answered, values: Values): readonly unknown[] =>
-  ofOrder(list, itemsIn(list, answer, values), values);
+  filterByOrder(list, itemsIn(list, answer, values), values);
 
 export interface Listed {
   /** One change for each item that is held or applied, as if it had just been made. */
@@ -44,7 +44,7 @@ export interface Listed {
   /** How many items were not counted only because they name no order. */
   readonly unnamedItems: number;
   readonly revertedItems?: number;
-  /** Only the number of items and their states. */
+  /** The number of items and their states, without the effect's name and the order. */
   readonly summary: SightedValue;
 }
 
@@ -113,7 +113,7 @@ export function listed(counted: Effect, list: Route, answer: Answered, values: V
   const { name: effect, place } = counted;
   const all = itemsIn(list, answer, values);
   lookUpNames(pathOfList(counted), list, all, lookups);
-  const items = ofOrder(list, all, values);
+  const items = filterByOrder(list, all, values);
   if (items.length > 0) lookups.find(whereOf(counted));
   const isUnnamed = (item: unknown) => !items.includes(item) && !ORDER_NAME.test(JSON.stringify(item));
   const unnamedItems = list.where === undefined ? all.filter(isUnnamed).length : 0;

@@ -1,6 +1,6 @@
 /**
- * The names of a file that only a run can look up, such as the field of `same`. A name that one run of the search finds is
- * fine; one that is missed and never found is reported.
+ * Reports misspelt names in an effects file that only a run can check, such as the field of a request that `same` names. Each run notes, by the name's path in
+ * the file, whether it has found the name (`find`) or looked for it in vain (`miss`). A name is reported only if some run misses it and no run finds it.
  */
 import * as z from 'zod';
 import { pointerOf } from '../../../model/input.ts';
@@ -11,9 +11,9 @@ const missSchema = z.object({
   /** The JSON pointer of the name in the file. */
   id: z.string(),
   text: z.string(),
-  /** The verdict could be another with the name that was meant, so nothing passes. */
+  /** True if the right name could change the verdict. No run passes then. */
   isDecisive: z.boolean(),
-  /** It only concerns the set-up, and leaves nothing untested. */
+  /** True if the miss only concerns the set-up, and leaves nothing untested. */
   isHint: z.literal(true).optional(),
   /** The name of the store, if the miss is a store that the program has not used. */
   store: z.string().optional(),
@@ -69,7 +69,7 @@ export function placeOf({ lineOf, source }: Spec, path: Path): string {
   return line === undefined ? pointerInSource(source, pointerOf(path)) : `line ${line} of the file`;
 }
 
-/** What no run has found, the decisive misses first. */
+/** Returns each miss once whose name no run has found, the decisive misses first. */
 export function missedIn(runs: readonly LookedUp[]): readonly Miss[] {
   const found = new Set(runs.flatMap((run) => run.found));
   return runs
@@ -92,7 +92,7 @@ export const isPartOf = (part: string, whole: string): boolean =>
 export const meantName = (name: string, known: readonly string[]): string | undefined =>
   misspeltName(name, known) ?? known.find((each) => isPartOf(name, each) || isPartOf(each, name));
 
-/** For the end of a sentence. */
+/** Returns an ending for a message, such as `; the nearest is "order"`, or an empty string. */
 export function nearestOf(name: string, known: readonly string[]): string {
   const nearest = meantName(name, known) ?? nearestName(name, known);
   return nearest === undefined ? '' : `; the nearest is "${nearest}"`;

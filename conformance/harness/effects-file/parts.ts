@@ -1,4 +1,7 @@
-/** The kinds of values that an effects file is made of. */
+/**
+ * The small zod schemas from which the schemas of the effects file are built: names, commands, routes, durations and so on. Each refusal has a message and a
+ * `remedy`, which the user sees. The `describe` texts are copied into the reference in docs/.
+ */
 import * as z from 'zod';
 import { faultNameSchema } from '../../harness/search/faults.ts';
 import { LENGTH, LONGEST, msOf } from './lengths.ts';
@@ -11,7 +14,7 @@ export const matching = (pattern: RegExp, message: string, remedy: string) =>
     .meta({ pattern: pattern.source });
 
 export const name = matching(/^[A-Za-z][\w-]{0,39}$/, 'This is no name', 'Use a letter, then letters, digits, - or _.');
-/** The system ends a command, a variable and a path at a NUL. */
+/** The operating system ends a command, a variable and a path at a NUL. */
 export const text = z.string().refine((each) => !each.includes('\0'), {
   message: 'This text has a NUL character',
   params: { remedy: 'Remove it: no program can be given one.' },

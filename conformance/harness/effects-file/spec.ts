@@ -115,11 +115,11 @@ export interface OwnService extends Pick<ServerSpec, 'ready' | 'headers'> {
   readonly name: string;
   /** A server listens on a port, a worker takes its jobs from elsewhere, and a script makes its calls and exits. */
   readonly kind: 'server' | 'worker' | 'script';
-  /** Undefined if it is running already, or if all actions are commands. */
+  /** The command that starts the service. Undefined if the service is running already, or if all actions are commands. */
   readonly run: string | undefined;
   readonly env: Readonly<Record<string, string>>;
   readonly cwd?: string | undefined;
-  /** Only if the file gives its number. */
+  /** The service's port, if the file gives a number for it. */
   readonly port?: number | undefined;
   /** The other ports on which it listens. */
   readonly ports?: readonly number[];
@@ -137,7 +137,7 @@ export interface OwnService extends Pick<ServerSpec, 'ready' | 'headers'> {
 /** A store or a broker, which the harness starts. */
 export interface InstalledService extends WrittenInstalledService {
   readonly name: string;
-  /** Where the file has it. */
+  /** The service's path in the file, such as `['services', 'db']`. */
   readonly place: readonly string[];
 }
 
@@ -163,9 +163,9 @@ export function pointerInSource({ origins }: Source, pointer: string): string {
 type Completed = 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'books' | 'always' | 'allow';
 
 export interface Spec extends Omit<CoreFile, Completed> {
-  /** The first is the one that the client drives, unless a request says otherwise. */
+  /** The user's own services. The first one gets each request that names no other. */
   readonly ownServices: readonly [OwnService, ...OwnService[]];
-  /** In the order in which they are started. */
+  /** The stores and brokers, in the order in which they are started. */
   readonly installed: readonly InstalledService[];
   /** The command of a script, or of hooks. */
   readonly run: string | undefined;

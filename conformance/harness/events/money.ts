@@ -1,4 +1,4 @@
-/** Amounts of money, as providers count them. */
+/** Reads, adds and compares the amounts of money in requests to a provider. An amount stays in the provider's own unit, such as cents or euros. */
 import { asText, fieldOf } from '../../io/values.ts';
 
 /** Both are undefined where a request does not say them, or the file counts no amounts. */

@@ -12,7 +12,7 @@ export function queryFor(name: string | null, { books, always, effects }: Spec):
   return [...books, ...always, ...effects].find((each) => each.name === name && isReadFromProgram(each));
 }
 
-/** Its query does not pass through the program, so it can be asked at any moment. */
+/** Whether the record is read by SQL. Such a query does not pass through the program, so it can be sent at any moment. */
 export const isSql = (record: Effect): boolean => routeOf(record, 'list')?.sql !== undefined;
 
 /** `from` and `to` are the times at which the reading began and ended. */

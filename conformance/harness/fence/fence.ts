@@ -1,4 +1,8 @@
-/** The harness's side of the fence. A clock asks `allowsLead` before it moves, and gives `variables` to each process that is on it. */
+/**
+ * The harness's side of the fence, which keeps a program from changing files or reaching servers outside the test while its clock is far ahead. The *lead* is
+ * how far the clock is ahead of real time. A clock asks `allowsLead` before it moves, and gives `variables` to each process that is on it. The rules are
+ * enforced elsewhere, by the supervisor (a C program) or by `javascript/`. This class tells them through the journal file what the test owns.
+ */
 import { lookup } from 'node:dns/promises';
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -58,7 +62,7 @@ export class Fence implements Enclosure {
   private guard: Guard | undefined;
   private whyNoGuard: string | undefined;
   private isRaised = false;
-  /** Why the clock must not move any further. */
+  /** The first way past the fence that `inspect` has found. Once it is set, the clock must not move any further. */
   private found: string | undefined;
 
   constructor(setting: FenceSetting) {
@@ -143,7 +147,7 @@ export class Fence implements Enclosure {
   allowsLead(leadMs: number): boolean {
     if (leadMs <= UNFENCED_LEAD_MS || this.setting.isLifted) return true;
     if (this.isRaised) return this.found === undefined;
-    /** The flag comes first, so that no process can map a file between the look and the rise. */
+    /** The flag file is written first, so that no process can map a file between the inspection and the raising of the fence. */
     writeFileSync(this.journal.flag, '');
     this.isRaised = this.inspect() === undefined;
     if (!this.isRaised) rmSync(this.journal.flag);

@@ -23,7 +23,7 @@ const FILE_WIDTH = 32;
 class Follower {
   nextTimerMs = Infinity;
   readonly socket: Socket;
-  /** One for each line that has no answer yet, in their order. */
+  /** Each entry resolves the wait for one response of the process, in the order of the requests. */
   private readonly waiting: (() => void)[] = [];
 
   constructor(socket: Socket) {
@@ -52,7 +52,7 @@ export class NodeFollowers {
   readonly runsSeen = 0;
   readonly clock = {
     whyNot: undefined,
-    /** The fence's variable leads a process to the file of the clock. */
+    /** The processes need no variable of the clock: they find its file through FINALITY_FENCE. */
     environment: {},
     advance: (ms: number): void => this.setLead(this.leadMs + Math.ceil(ms)),
     reset: (): void => this.setLead(0),

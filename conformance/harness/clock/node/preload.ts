@@ -1,6 +1,7 @@
 /**
- * Node loads this script into each process of a program that the parts in C cannot serve, and into a function's threads and children. It puts the process behind the fence, and on a
- * clock in JavaScript if the library is missing too.
+ * Node preloads this script into each process of a program that the C library and the supervisor cannot serve, and into the threads and child processes of a
+ * user's function. The script puts the process behind the fence, which blocks changes outside the test. If the C library is missing, the script also puts the
+ * process on a virtual clock in JavaScript. It reports to the harness by appending lines to the fence's journal.
  */
 import { existsSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';

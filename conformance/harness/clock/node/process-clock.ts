@@ -9,7 +9,7 @@ import { SkippingClock } from '../skipping-clock.ts';
 /** The wait for the work of the due timers ends after so long, since a job may be waiting for another timer. */
 const JOBS_MS = 200;
 
-/** `file` is that of `clock-file.ts`. */
+/** Connects to the harness, and follows its clock. `file` holds the harness's port and the *lead*, which is how many ms the clock is ahead of real time. */
 export function followClock(file: string): void {
   const [port = 0, firstLeadMs = 0] = readFileSync(file, 'utf8').split(' ').map(Number);
   const clock = new SkippingClock();

@@ -1,11 +1,14 @@
-/** Notes what a Node program uses that its clock in JavaScript cannot move. Child processes are noted by the fence. */
+/**
+ * Finds what still reads the real time in a Node program whose virtual clock is in JavaScript: SQLite's date functions, worker threads and `node:vm`. Each
+ * finding becomes a line `real-time` in the fence's journal, and later a warning. The fence itself notes child processes.
+ */
 import { subscribe } from 'node:diagnostics_channel';
 import vm from 'node:vm';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { type Call, type Guard, wrap, wrapIfPossible } from '../../fence/javascript/guard.ts';
 import { sqlite } from '../../fence/javascript/sqlite.ts';
 
-/** Such as `CURRENT_TIMESTAMP`, `datetime('now')` and `unixepoch()`. */
+/** Matches SQL that reads the time, such as `CURRENT_TIMESTAMP`, `datetime('now')` and `unixepoch()`. */
 const TIME_IN_SQL =
   /\bcurrent_(timestamp|date|time)\b|\b(date|time|datetime|julianday|unixepoch|strftime|timediff)\s*\((\s*|[^)]*'(now|subsec)'[^)]*|\s*'%[^']*'\s*)\)/i;
 

@@ -1,4 +1,7 @@
-/** The one place at which an effects file of any version becomes one of the current version. */
+/**
+ * Turns an effects file of any version into one of the current version, 3. It validates an older file by its own schema, and then converts version 1 to 2, and
+ * 2 to 3. The result's `source` says where each moved field came from, so that later problems can point into the user's file.
+ */
 import { type Parsed, parsed } from '../../../../model/input.ts';
 import { isObject } from '../../../io/values.ts';
 import { problemsFoundBy } from '../problem.ts';
@@ -10,7 +13,7 @@ import { fromVersion1 } from './version-1.ts';
 import { fromVersion2 } from './version-2.ts';
 
 export interface Migrated {
-  /** It has yet to be validated. */
+  /** The file in version 3. The caller must still validate it. */
   readonly file: unknown;
   readonly source: Source;
 }

@@ -1,4 +1,7 @@
-/** Version 2 has all fields of version 1, and differs in three defaults. This file writes those of version 1 out. */
+/**
+ * Converts an effects file of version 1 into one of version 2, for `migrated.ts`. Version 2 has all fields of version 1, but differs in three defaults. So the
+ * conversion writes out the three defaults of version 1, and the file keeps its meaning.
+ */
 import type { WrittenEffect } from '../schema.ts';
 import { EVENTS_PATH, routeFrom, WEBHOOK_PATH } from '../spec.ts';
 import type { OlderFile } from './older-schema.ts';
@@ -15,13 +18,13 @@ export function fromVersion1(file: OlderFile): OlderFile {
   return {
     ...file,
     version: 2,
-    // Each schedule has a server of its own.
+    // In version 1, each schedule starts the server anew.
     ...(serve?.run !== undefined && { serve: { ...serve, fresh: true } }),
     effects: Object.fromEntries(migratedEffects),
   };
 }
 
-/** A path such as `/stripe/events` is not taken for a webhook's. */
+/** Version 2 takes a `commit` and an `abort` at a path such as `/stripe/events` for webhooks. Version 1 does not, so both get `event: false`. */
 function withoutImpliedEvents(effect: WrittenEffect): WrittenEffect {
   const { at, list, commit, abort } = effect;
   if (at !== undefined || list === undefined || commit === undefined || abort === undefined) return effect;
@@ -31,7 +34,7 @@ function withoutImpliedEvents(effect: WrittenEffect): WrittenEffect {
   return { ...effect, commit: plain(commit), abort: plain(abort) };
 }
 
-/** A variable that names the order tells the command of a `list` which order it is asked for. */
+/** In version 1, a variable with the value `{order}` or `{id}` tells the command of a `list` which order to list. So the command exports that variable. */
 function withOrderForList(effect: WrittenEffect, env: Readonly<Record<string, string>>): WrittenEffect {
   const { list } = effect;
   if (typeof list !== 'object' || list.run === undefined) return effect;

@@ -1,4 +1,7 @@
-/** Fills in what an effects file leaves to defaults and presets. */
+/**
+ * Turns a validated effects file into a `Spec`, by filling in what the file leaves to defaults and presets. `read.ts` calls `specOf`, and checks the result
+ * afterwards. So this code must not throw on a file whose parts do not fit together.
+ */
 
 import { PRESETS, presetAt } from '../../mocks/presets/index.ts';
 import { MINUTE } from '../lengths.ts';
@@ -87,7 +90,7 @@ function effectFrom(name: string, written: WrittenEffect, file: CoreFile): Effec
 /** The server that `sandbox` starts has no address yet. This one only marks it as an upstream: the harness connects to it directly. */
 const UPSTREAM_OF_SANDBOX = 'http://localhost';
 
-/** Six minutes outlast a timeout of five. No right design may assume that a call is faster than that. */
+/** By default, two days pass in a test, and a message is delayed for at most six minutes, which outlasts a timeout of five. */
 const DEFAULT_TIME = { clock: '2d', holdMs: 6 * MINUTE } as const;
 
 /** Later spreads override earlier ones: first come the defaults, then what the file writes, then the completed lists. */

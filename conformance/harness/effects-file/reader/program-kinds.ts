@@ -1,14 +1,17 @@
-/** The kinds of programs that a file can name, and what each demands of the file beyond its schema. */
+/**
+ * Says for each kind of program (a script, an HTTP server, an MCP server) what an effects file must have beyond its schema. `checks.ts` looks up the file's
+ * kind in `PROGRAM_KINDS`. `problem(isWrong, path, reason, remedy)` reports only if `isWrong` is true.
+ */
 import type { Problem } from '../problem.ts';
 import type { Spec, SubjectKind } from '../spec.ts';
 import { checkSigning } from './provider-checks.ts';
 
 interface ProgramKind {
-  /** What a result calls it. */
+  /** The name of this kind in a result. */
   readonly title: string;
-  /** What an error in the file calls it. */
+  /** The name of this kind in a message about a mistake in the file. */
   readonly description: string;
-  /** The fields of the file that do nothing beside it, each with its remedy. */
+  /** The fields of the file that this kind of program ignores, each with the remedy that is printed if the file has it. */
   readonly idle: Readonly<Partial<Record<keyof Spec, string>>>;
   check(spec: Spec, problem: Problem, isOfHooks: boolean): void;
 }

@@ -1,4 +1,7 @@
-/** What the description of a provider must have beyond its schema. */
+/**
+ * Finds the mistakes in the description of a mocked provider that the schema cannot, such as a fault under `has` that could never be injected. `checks.ts`
+ * calls `checkProvider` for each provider. `problem(isWrong, path, reason, remedy)` reports only if `isWrong` is true.
+ */
 
 import { PRESETS } from '../../mocks/presets/index.ts';
 import { eventTypesOf, signingOf } from '../../mocks/webhooks.ts';

@@ -1,4 +1,7 @@
-/** What the services of a file must have in common with each other, and with its requests. */
+/**
+ * Checks that the services of a file fit each other and the file's requests: names are unique, each field suits its kind of service, and each request has a
+ * service to go to. `checks.ts` calls `checkSystem`. `problem(isWrong, path, reason, remedy)` reports only if `isWrong` is true.
+ */
 import { nearestName } from '../../../../model/nearest-name.ts';
 import { CLIENT, CLOCK } from '../../events/events.ts';
 import type { Problem } from '../problem.ts';
@@ -15,14 +18,14 @@ import {
 } from '../spec.ts';
 import { type EffectsFile, isOwn, type WrittenOwnService } from '../system-schema.ts';
 
-/** Traces, placeholders and the hosts have these names already. */
+/** No service may have these names, since traces, placeholders and host names use them. */
 export const RESERVED = [CLIENT, CLOCK, 'env', 'localhost'];
 
 export function checkSystem(spec: Spec, file: EffectsFile, problem: Problem, isOfHooks: boolean): void {
   const names = Object.keys(file.services);
   const ofReplicas = spec.ownServices.flatMap((each) => instanceNamesOf(each).filter((name) => name !== each.name));
   for (const [index, name] of names.entries()) {
-    /** A host name has no case. */
+    /** Host names ignore case. */
     const isTaken = [...RESERVED, ...ofReplicas, ...names.slice(0, index)].some(
       (other) => other.toLowerCase() === name.toLowerCase(),
     );

@@ -1,4 +1,7 @@
-/** Finds the connections that an addon has made, such as those of a native database client. Node knows all others. */
+/**
+ * Finds the connections that a native addon has made, such as those of a database client in C. The fence in JavaScript cannot block them, so `addons.ts` asks
+ * whether one leads outside the test. A socket counts as an addon's if Node's diagnostic report has no handle for it.
+ */
 import { fstatSync } from 'node:fs';
 import { addressText } from '../../../io/address.ts';
 import { fieldsOf } from '../../../io/fields.ts';
@@ -23,7 +26,7 @@ function openSockets(): readonly OpenSocket[] {
   });
 }
 
-/** Node only polls the sockets of an addon. */
+/** Returns the descriptors of Node's own handles. A handle of the type `poll` is left out, since Node watches an addon's socket through such a handle. */
 function descriptorsOfNode(): readonly unknown[] {
   const report = processReport();
   const handles = [report, ...report.workers].flatMap(({ libuv }) => libuv.map(fieldsOf));

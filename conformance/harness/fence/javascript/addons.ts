@@ -18,7 +18,7 @@ const STDERR = 2;
 const watched = new WeakSet<object>();
 let hasWatchedAddon = false;
 let onCall: (call: Call) => void = () => {};
-let isLookDue = false;
+let isCheckScheduled = false;
 
 interface OpenFile {
   readonly name: string;
@@ -80,18 +80,18 @@ function refuseOutsideDatabase({ guard: { journal }, values }: Call): void {
   }
 }
 
-function look(guard: Guard): void {
-  isLookDue = false;
+function reportAddonOutside(guard: Guard): void {
+  isCheckScheduled = false;
   const addon = addonOutside(guard);
   if (addon !== undefined) guard.journal.add('unfenced', addon);
 }
 
-function answer(call: Call): unknown {
+function handleAddonCall(call: Call): unknown {
   const { guard, proceed } = call;
   onCall(call);
   if (!guard.journal.isRaised) {
-    if (!isLookDue) setImmediate(look, guard).unref();
-    isLookDue = true;
+    if (!isCheckScheduled) setImmediate(reportAddonOutside, guard).unref();
+    isCheckScheduled = true;
     return proceed();
   }
   refuseOutsideDatabase(call);
@@ -105,7 +105,7 @@ function wrapMethodsOf(owner: object): void {
   if (watched.has(owner)) return;
   watched.add(owner);
   for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner)))
-    if (typeof value === 'function' && name !== 'constructor') wrapIfPossible(owner, name, answer);
+    if (typeof value === 'function' && name !== 'constructor') wrapIfPossible(owner, name, handleAddonCall);
 }
 
 function wrapClassesIn(exported: unknown): void {

@@ -27,7 +27,7 @@ const USUAL_STREAMS = 3;
 
 const OLDER_CHILD = 'a child process that has started before the case';
 
-function inheriting({ journal }: Guard, start: Start, script: string): Start {
+function withFenceVariables({ journal }: Guard, start: Start, script: string): Start {
   const given = Object.fromEntries((start.envPairs ?? []).map((pair) => pair.split(/=(.*)/s, 2)));
   const envPairs = Object.entries(withPreload({ ...given, FINALITY_FENCE: journal.folder }, script)).map((pair) =>
     pair.join('='),
@@ -79,7 +79,7 @@ function onStart({ guard, self, values, proceed }: Call, findScript: () => strin
   const needsFence = (isRaised || (child !== undefined && !isNode)) && !isLoader(given.file) && !isMissing(given);
   const underSupervisor = needsFence ? supervised(guard, given) : undefined;
   const isUnfenced = needsFence && underSupervisor === undefined && !fencesItself;
-  const start = underSupervisor ?? (isNode || isWholeProcess ? inheriting(guard, given, findScript()) : given);
+  const start = underSupervisor ?? (isNode || isWholeProcess ? withFenceVariables(guard, given, findScript()) : given);
   const result = proceed([isUnfenced && isRaised ? refused(guard, start, command) : start]);
   const pid = Number(fieldsOf(child ?? result).pid) || undefined;
   if (child !== undefined) notePipesOf(guard, child);
