@@ -1,4 +1,7 @@
-/** Which files belong to the test. `supervisor/fence-files.c` has the same rules. */
+/**
+ * Decides for the fence in JavaScript which files belong to the test, and so may be changed while the fence is raised. They are the paths below an `own` line
+ * of the journal. `io/power/supervisor/fence-files.c` has the same rules, so change both together.
+ */
 import { lstatSync, readdirSync, readlinkSync, realpathSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { attempt } from '../../io/launch/tree.ts';

@@ -1,4 +1,8 @@
-/** Which servers belong to the test. `supervisor/fence-servers.c` has the same rules. */
+/**
+ * Decides for the fence in JavaScript whether the server at an address belongs to the test, and so may be reached while the fence is raised. It does if the
+ * journal lists it, or if it listens in the harness or in a descendant of the harness. `io/power/supervisor/fence-servers.c` has the same rules, so change both
+ * together.
+ */
 import { type Address, remoteHostOf } from '../../io/address.ts';
 import { fieldsOf } from '../../io/fields.ts';
 import { localServers, socketsOf } from '../../io/launch/sockets.ts';
@@ -21,7 +25,7 @@ const socketPath = (path: string): string => (/^[\0@]/.test(path) ? `@${path.sli
 
 const plainHost = (host: string): string => host.replace(/^::ffff:(?=\d+\.)/, '');
 
-/** How the journal names a server. */
+/** Returns the form in which the journal names a server: the path of a socket, or a host and a port such as `localhost 5432`. */
 export function serverEntry(address: Address): string {
   if ('path' in address) return socketPath(address.path);
   return `${remoteHostOf({ ...address, host: plainHost(address.host) }) ?? 'localhost'} ${address.port}`;

@@ -1,4 +1,4 @@
-/** What a report says if the fence has kept something from a program. */
+/** Words what a report says if the fence has ignored or refused something that the program did. A check that fails afterwards may be the fence's fault. */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Fence } from './fence.ts';
 
@@ -14,8 +14,8 @@ export function ignoredText({ ignored: [first, ...further] }: Interference): str
 }
 
 /**
- * The warning for a violation that the fence may have caused, as it does for a program that keeps a part of its books outside the test. A
- * real bug looks the same, so the warning cannot be accepted.
+ * The warning for a violation that the fence may have caused, as it does for a program that keeps a part of its books outside the test. A real bug looks the
+ * same, so the warning cannot be accepted. `saw` is the message of the failed check.
  */
 export function violationBehindFence(interference: Interference, saw: string, remedy: string): Remark {
   const { refused } = interference;

@@ -1,5 +1,5 @@
 /**
- * Keeps what outlasts the call that has caused it. Every call for an effect passes through here on its way to the `Backend`.
+ * Keeps the faults and outcomes that outlast the call which has caused them. Every call for an effect passes through here on its way to the `Backend`.
  * - Three faults last for a while: a key stays in use (`key-busy`), a search is behind (`search-lags`), a task stalls (`task-stalls`).
  * - A response may leave its outcome pending. The provider decides after the program's next read, or in `passTime`.
  */
@@ -11,7 +11,7 @@ import { isQuirk } from './quirks.ts';
 import type { Call } from './request.ts';
 import type { Resource } from './resource.ts';
 
-/** What the aftermath needs of the run. */
+/** What `LastingFaults` needs of the test run. */
 export interface AftermathRun extends PagesRun {
   readonly phase: Phase | undefined;
   /** Says that a fault lasts for `ms` from now. The program's time limit counts only from then on. */

@@ -1,4 +1,7 @@
-/** The fields in the body of a request: JSON, a form, multipart or XML, each possibly compressed. */
+/**
+ * Parses the body of a request to a mock into fields, whatever its format: JSON, a form, multipart or XML, each possibly compressed. `request.ts` calls
+ * `bodyOf`. It never throws: a body that cannot be parsed has no fields, and `unread` says why.
+ */
 import type { IncomingHttpHeaders } from 'node:http';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
 import { bundledLibrary } from '../../io/libraries/bundled.ts';
@@ -7,10 +10,10 @@ import { isObject, jsonIn, withField } from '../../io/values.ts';
 type Fields = Readonly<Record<string, unknown>>;
 
 export interface Body {
-  /** Unpacked. */
+  /** The body as text, after decompression. */
   readonly text: string;
   readonly fields: Fields;
-  /** Why it may have fields that were not found, as a clause. */
+  /** Why the body could not be parsed, as a clause such as "cannot be read as XML". */
   readonly unread?: string;
 }
 
@@ -58,7 +61,7 @@ function xmlBody(text: string): Body {
   }
 }
 
-/** Undefined if it is damaged, too large, or packed in an unknown way. */
+/** Decompresses a body. Returns undefined if the body is damaged or too large, or if the encoding is unknown. */
 function unpacked(bytes: Buffer, encoding: string): Buffer | undefined {
   try {
     if (/^(x-)?gzip$|^deflate$/.test(encoding)) return unzipSync(bytes, LIMIT);

@@ -1,4 +1,7 @@
-/** When a hold or a payment page expires at its provider, under a clock. */
+/**
+ * Computes when a mocked provider lets a hold or a payment page expire. That matters only on the virtual clock, where days can pass. A resource's `created` and
+ * `pageEnd` are in seconds since 1970, and `lifetimeOf` gives ms.
+ */
 import { lifetimeOf } from '../effects-file/lifetimes.ts';
 import type { Service } from '../effects-file/spec.ts';
 import type { Resource } from './resource.ts';

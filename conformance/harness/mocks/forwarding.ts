@@ -1,4 +1,7 @@
-/** The rules that every relay of HTTP follows: what it refuses to pass on, and which header fields end at the relay. */
+/**
+ * The rules that the harness follows wherever it forwards HTTP to a real server. It refuses a body that is too large, and a request with a *live* key or host,
+ * which would move real money. It also drops the header fields that concern only one connection.
+ */
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { isLiveHost, PRESETS } from './presets/index.ts';
 import type { RawRequest } from './request.ts';

@@ -1,4 +1,7 @@
-/** MCP over streamable HTTP, as far as tools go: a call of a tool as a request, and a reply as its result. */
+/**
+ * Lets a mocked provider speak MCP (the Model Context Protocol) over streamable HTTP. A call of a tool becomes a request with the method `tool` and the tool's
+ * name as its path, and the mock's response becomes the tool's result. `toolResult` goes the other way, and reads the result of a real MCP server.
+ */
 
 import { jsonText } from '../../io/exact-json.ts';
 import { asText, fieldOf, isObject, jsonIn, leavesOf, withField } from '../../io/values.ts';
@@ -10,7 +13,7 @@ export const MCP_VERSION = '2025-06-18';
 export const STATELESS_VERSION = '2026-07-28';
 export const VERSION_KEY = 'io.modelcontextprotocol/protocolVersion';
 
-/** Undefined if the message is something else than the call of a tool. */
+/** Converts a `tools/call` message into a request. Returns undefined for any other message. */
 export function toolRequest(raw: RawRequest): Request | undefined {
   const text = raw.body.toString();
   const message = jsonIn(text);
@@ -25,7 +28,7 @@ export function toolRequest(raw: RawRequest): Request | undefined {
   };
 }
 
-/** `stateless`: what the result has only in that revision. */
+/** Builds the JSON-RPC response to `raw`. `stateless` has the fields that a result gets only if the request speaks the stateless revision. */
 function responseTo(raw: RawRequest, member: { result?: object; error?: object }, stateless: object = {}): RawReply {
   const message = jsonIn(raw.body.toString());
   const meta = fieldOf(message, 'params._meta');

@@ -23,11 +23,11 @@ export interface CallResult extends Pick<CallEvent, 'failure' | 'caveat'> {
   /** The effects that the request has had so far. */
   readonly changes: readonly Change[];
   readonly resource?: Resource | undefined;
-  /** Present if the outcome is still pending. `aftermath.ts` or `pages.ts` calls it later, and it returns the effects that happen then. */
+  /** Present if the outcome is still pending. `lasting-faults.ts` or `pages.ts` calls it later, and it returns the effects that happen then. */
   readonly decide?: () => readonly Change[];
 }
 
-/** An injected fault that changes what the provider decides. `refused` declines the request, and `quirks.ts` describes the others. */
+/** An injected fault that changes what the provider decides. `refused` declines the request, and `provider-faults.ts` describes the others. */
 export type MockFault = Quirk | 'refused' | undefined;
 
 /** Moves a resource into the state that a request asks for. */

@@ -1,7 +1,7 @@
 /**
- * A *quirk* is a fault that only some providers have. This file says at which calls each quirk can be injected. What a quirk then
- * does is described in `../search/faults.ts`. Most are carried out by `mock.ts`, `backend.ts` and `aftermath.ts`, and those of an agent
- * also by `presets/a2a.ts`. `falls-silent` drops calls before they reach the mock.
+ * Says at which calls each *provider-specific fault* can be injected. Such a fault is one that only some providers have, such as a capture that stays pending.
+ * `../search/faults.ts` describes what each does. Most are carried out by `mock.ts`, `backend.ts` and `lasting-faults.ts`, and those of an agent also by
+ * `presets/a2a.ts`. `falls-silent` drops calls before they reach the mock.
  */
 import { type FaultName, QUIRKS, type Quirk } from '../../harness/search/faults.ts';
 import { allowed, isCreating, type Service, type Spec } from '../effects-file/spec.ts';
@@ -10,10 +10,10 @@ import { returnsAtOnce } from './presets/a2a.ts';
 import { PRESETS } from './presets/index.ts';
 import type { Call } from './request.ts';
 
-interface QuirkRule {
-  /** The ordinary fault of which this quirk is a harder form. */
+interface FaultRule {
+  /** The ordinary fault of which this one is a harder form. */
   readonly harderFormOf?: FaultName;
-  /** The harness can inject the quirk in front of a sandbox too, because it need not change the sandbox's state or memory. */
+  /** The harness can inject the fault in front of a sandbox too, because it need not change the sandbox's state or memory. */
   readonly worksWithUpstream?: true;
   fits(call: Call, backend: Backend): boolean;
 }
@@ -34,7 +34,7 @@ function createsCountedEffect(call: Call, backend: Backend): boolean {
 const canBePending = (call: Call, backend: Backend): boolean =>
   call.route.verb === 'commit' || (createsCountedEffect(call, backend) && !backend.dialect.awaitsCustomer(call));
 
-const RULES: Readonly<Record<Quirk, QuirkRule>> = {
+const RULES: Readonly<Record<Quirk, FaultRule>> = {
   // The request takes effect and gets 500, and so does every retry under its idempotency key.
   'error-stored': { harderFormOf: 'error-after', worksWithUpstream: true, fits: hasKey },
   // The request takes effect and its response is lost. Retries under its key get 409 for a while.
@@ -66,27 +66,27 @@ const RULES: Readonly<Record<Quirk, QuirkRule>> = {
 
 export const isQuirk = (fault: FaultName | null): fault is Quirk => fault !== null && Object.hasOwn(RULES, fault);
 
-const quirksOfPreset = ({ preset }: Service): readonly Quirk[] => (preset === undefined ? [] : PRESETS[preset].quirks);
+const faultsOfPreset = ({ preset }: Service): readonly Quirk[] => (preset === undefined ? [] : PRESETS[preset].quirks);
 
-/** Whether the file or the preset gives the provider this quirk. `quirksAt` says where it is injected. */
-export const mayHaveQuirk = (service: Service, quirk: Quirk): boolean =>
-  [...(service.has ?? []), ...quirksOfPreset(service)].includes(quirk);
+/** Whether the file or the preset gives the provider this fault. `providerFaultsAt` says where it is injected. */
+export const mayHaveQuirk = (service: Service, providerFault: Quirk): boolean =>
+  [...(service.has ?? []), ...faultsOfPreset(service)].includes(providerFault);
 
 /**
- * Returns the quirks that can be injected at this call. A quirk that the file lists under `without` never is. Of the others, a
- * provider has those that the file lists under `has`, and by default those of its preset, `search-lags`, and the `further` ones.
+ * Returns the provider-specific faults that can be injected at this call. A fault that the file lists under `without` never is. Of the others, a provider has
+ * those that the file lists under `has`, and by default those of its preset, `search-lags`, and the `further` ones.
  */
 export function quirksAt(call: Call, backend: Backend, spec: Spec, further: readonly Quirk[] = []): readonly Quirk[] {
   const { service } = backend;
-  const defaults = [...quirksOfPreset(service), 'search-lags', ...further];
+  const defaults = [...faultsOfPreset(service), 'search-lags', ...further];
   // A file that leaves out an ordinary fault also leaves out its harder form, unless the user has selected the faults by name.
-  const isOnByDefault = (quirk: Quirk) => {
-    const ordinaryFault = RULES[quirk].harderFormOf ?? quirk;
+  const isOnByDefault = (providerFault: Quirk) => {
+    const ordinaryFault = RULES[providerFault].harderFormOf ?? providerFault;
     const isWanted = spec.isSelected === true || allowed([ordinaryFault], spec, call.effect).length > 0;
-    return defaults.includes(quirk) && isWanted;
+    return defaults.includes(providerFault) && isWanted;
   };
   return allowed(QUIRKS, spec, call.effect)
-    .filter((quirk) => service.has?.includes(quirk) === true || isOnByDefault(quirk))
-    .filter((quirk) => service.upstream === undefined || RULES[quirk].worksWithUpstream === true)
-    .filter((quirk) => RULES[quirk].fits(call, backend) && backend.isNew(call));
+    .filter((providerFault) => service.has?.includes(providerFault) === true || isOnByDefault(providerFault))
+    .filter((providerFault) => service.upstream === undefined || RULES[providerFault].worksWithUpstream === true)
+    .filter((providerFault) => RULES[providerFault].fits(call, backend) && backend.isNew(call));
 }

@@ -1,4 +1,7 @@
-/** A request of the program, whether it came as HTTP or as the call of a tool, and the route that it is for. */
+/**
+ * The types and helpers for a request that a program sends to a mock, and for the response. A request arrives as bytes (`RawRequest`), is parsed into fields
+ * (`ProviderRequest`), and is matched to a route of the effects file (`callOf`, which gives a `ProviderCall`). A call of an MCP tool takes the same forms.
+ */
 
 import type { IncomingHttpHeaders, ServerResponse } from 'node:http';
 import { decoded } from '../../../model/lenient.ts';
@@ -9,7 +12,7 @@ import { type Body, bodyOf, formFields } from './body.ts';
 
 export interface RawRequest {
   readonly method: string;
-  /** Path and query. */
+  /** The path with its query. */
   readonly url: string;
   readonly headers: IncomingHttpHeaders;
   readonly body: Buffer;
@@ -19,7 +22,7 @@ export interface Request extends Body {
   readonly raw: RawRequest;
   readonly method: string;
   readonly path: string;
-  /** Of the query and the body, or the arguments of the tool. */
+  /** The fields of the query and the body, or the arguments of the tool. */
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
@@ -32,7 +35,7 @@ export interface RawReply {
 export interface Reply {
   readonly status: number;
   readonly json: unknown;
-  /** In place of the JSON. */
+  /** If set, this text is sent in the place of the JSON. */
   readonly text?: string | undefined;
   readonly headers?: IncomingHttpHeaders;
   /** What the response means, for a report, if its status does not tell: for example, the error of JSON-RPC in a 200. */
@@ -123,7 +126,10 @@ export function callOf({ effects }: Service, request: Request): Call | undefined
   return fitting.sort((a, b) => a.rank - b.rank)[0]?.call;
 }
 
-/** `place`: `header:NAME`, `body:FIELD` or `argument:NAME`. A header may be a quoted string, as in the IETF's draft for `Idempotency-Key`. */
+/**
+ * Returns the request's idempotency key, or null. `place` is `header:NAME`, `body:FIELD` or `argument:NAME`. A header may be a quoted string, as in the IETF's
+ * draft for `Idempotency-Key`.
+ */
 export function keyOf(place: string | undefined, { raw, fields }: Request): string | null {
   if (place === undefined) return null;
   const name = place.slice(place.indexOf(':') + 1);

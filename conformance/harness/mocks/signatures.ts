@@ -1,11 +1,14 @@
-/** How a provider signs a webhook, and with which secret. */
+/**
+ * The two general schemes by which a mock signs its webhooks: a plain HMAC of the body, and Standard Webhooks. A preset brings its own `Scheme`. `secretOf`
+ * chooses the secret, which the program must get too in order to verify the signature.
+ */
 import { createHmac, hash } from 'node:crypto';
 import { jsonText } from '../../io/exact-json.ts';
 import type { Signing } from '../effects-file/provider-schema.ts';
 import type { Spec } from '../effects-file/spec.ts';
 
 export interface Signed {
-  /** It is sent as `jsonText` writes it. */
+  /** The body. The signature holds only if the body is serialised by `jsonText`. */
   readonly json: unknown;
   readonly headers: Readonly<Record<string, string>>;
 }
@@ -13,14 +16,14 @@ export interface Signed {
 export interface Scheme {
   /** A secret of the right form, for a program that is given none. */
   readonly madeUp: string;
-  /** `time`: in seconds since 1970. */
+  /** Signs one event. `time` is in seconds since 1970, and `signing` has the options from the effects file. */
   sign(json: unknown, secret: string, time: number, signing: Signing): Signed;
 }
 
 export const hmac = (key: string | Buffer, text: string, encoding: 'hex' | 'base64'): string =>
   createHmac('sha256', key).update(text).digest(encoding);
 
-/** The same for every delivery of one event. */
+/** Returns a short digest of an event, which is the same for every delivery of that event. */
 export const digestOf = (json: unknown): string => hash('sha256', jsonText(json)).slice(0, 24);
 
 export const MADE_UP = `whsec_${Buffer.from('made up for this test run').toString('base64')}`;
@@ -45,7 +48,10 @@ export const STANDARD: Scheme = {
 
 export const variableOf = ({ secret }: Signing): string | undefined => /^env:(.+)/.exec(secret ?? '')?.[1];
 
-/** For `env:NAME`, the value that the file gives the program there, or else one that is made up. */
+/**
+ * Returns the signing secret. For `env:NAME`, that is the value which the file gives the program in this variable. Without a value, the scheme's made-up secret
+ * is used.
+ */
 export function secretOf({ server, env, passEnv }: Spec, signing: Signing, { madeUp }: Scheme): string {
   const name = variableOf(signing);
   if (name === undefined) return signing.secret ?? madeUp;

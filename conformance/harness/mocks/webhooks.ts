@@ -1,4 +1,7 @@
-/** What a change in the ledger becomes on the wire: the events of a service, and their signature. */
+/**
+ * Turns an event of the ledger into the webhooks that a mocked provider sends, and signs them. A preset has its own events. Any other provider sends one event
+ * such as `pay.held`, whose body the effects file may describe.
+ */
 import { wallTime } from '../../io/clock.ts';
 import { filled } from '../../io/values.ts';
 import type { Signing } from '../effects-file/provider-schema.ts';

@@ -1,4 +1,7 @@
-/** Finds out whether a case has failed because of a power cut, and which sync was missing. */
+/**
+ * Finds out whether a case has failed because of a simulated power cut, and which sync was missing. It replays the case with less loss: a *control* says that
+ * nothing is lost, or that one path is spared. A *suspect* is one loss of one cut. `explainPowerFailure` at the end is the entry point.
+ */
 
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';

@@ -1,4 +1,8 @@
-/** The fence at `node:fs`. A change outside the test is skipped, or made to a private copy, so that a logger goes on working. */
+/**
+ * The part of the fence that wraps the native functions behind `node:fs`. While the fence is raised, a change to a file outside the test is skipped, or made to
+ * a private copy, so that a logger goes on working. Each `on…` function handles one intercepted call: `values` are its arguments, and `proceed` calls the real
+ * function. The supervisor's `fence-files.c` has the same rules for other programs, so change both together.
+ */
 import { createHash } from 'node:crypto';
 import fs, {
   accessSync,
@@ -58,7 +62,10 @@ function ignore(call: Call, path: string): unknown {
   return settle(call);
 }
 
-/** Returns the path of a file in the fence's folder that takes the place of this one. The files that have these suffixes are copied with it. */
+/**
+ * Returns the path of a file in the fence's folder that takes the place of `path`. By `content`, that file is missing, empty, or a copy. Neighbouring files
+ * with one of the `suffixes`, such as `-wal`, are copied too.
+ */
 export function privateCopyOf(
   { journal }: Guard,
   path: string,
@@ -75,7 +82,10 @@ export function privateCopyOf(
   return copy;
 }
 
-/** Takes a path that is about to be written or created. Returns its real path if the fence must stop that. */
+/**
+ * Takes a path that is about to be written or created. Returns its real path if the fence must stop the write. With `followsLast`, a symbolic link at the end
+ * of the path is followed.
+ */
 export function stoppedPath(guard: Guard, written: unknown, followsLast = true): string | undefined {
   const { journal } = guard;
   const path = resolved(textOf(written), followsLast);
@@ -124,7 +134,7 @@ function onChangeOfDescriptor(call: Call): unknown {
   return path === undefined ? call.proceed() : ignore(call, path);
 }
 
-/** The program takes a file for real whose creation was ignored. */
+/** A file whose creation the fence has ignored still exists as far as the program knows. */
 const seemsToExist = ({ journal }: Guard, path: string): boolean => exists(path) || journal.has('ignored', path);
 
 function onChange(call: Call, followsLast: boolean): unknown {
@@ -134,11 +144,14 @@ function onChange(call: Call, followsLast: boolean): unknown {
   return isOwn(guard.journal, path) || !seemsToExist(guard, path) ? proceed() : ignore(call, path);
 }
 
-/** So many removals of one file, each within `ONE_LOOP_MS` of the last, are a loop that waits for the file to go. */
+/** This many removals of one file, each within `ONE_LOOP_MS` of the last, count as a loop that waits for the file to disappear. */
 const [MOST_REMOVALS, ONE_LOOP_MS] = [1_000, 1_000];
 const removals = new WeakMap<Guard, Map<string, { readonly count: number; readonly at: number }>>();
 
-/** Such a loop would never end, so it gets an error. The time is that of the program's clock here. */
+/**
+ * Handles the removal of a file or folder. A loop that removes a file until it is gone would never end, so it gets an error. `machineTime` reads the program's
+ * clock here.
+ */
 function onRemoval(call: Call): unknown {
   const { guard, values } = call;
   const { journal } = guard;
@@ -155,7 +168,10 @@ function onRemoval(call: Call): unknown {
   return settle(call, fenceError('EROFS', path));
 }
 
-/** A job may have listed what seemed old, and remove it at its leisure. So it never gets to remove a file that is older than its case. */
+/**
+ * Handles a removal after the test case has ended. A job may have listed what seemed old, and remove it much later. So it never gets to remove a file that is
+ * older than its case.
+ */
 function onLateRemoval(call: Call): unknown {
   const { journal, beganAt } = call.guard;
   const path = resolved(textOf(call.values[0]), false);
@@ -209,7 +225,10 @@ function onTemporaryName(call: Call): unknown {
   return isPromise(result) ? result.then(adopt) : adopt(result);
 }
 
-/** The jobs whose path was seen. A job does not show its path, and `fs.writeFile` keeps their constructor to itself. */
+/**
+ * Node's native `WriteFileJob`s whose path the fence has checked. A job does not show its path, and `fs.writeFile` has its own reference to the constructor,
+ * which no wrapper replaces.
+ */
 const seenJobs = new WeakSet<object>();
 const UNSEEN_JOB = 'a file that a copy of fs.writeFile names, which hides the path from the test';
 
@@ -225,7 +244,7 @@ function onRunOfWriteJob({ guard: { journal }, self, proceed }: Call): unknown {
   return fenceError('EROFS', UNSEEN_JOB);
 }
 
-/** Takes the way of `fs.promises`, whose job is seen. */
+/** Carries `fs.writeFile` out through `fs.promises.writeFile`, whose job the fence can check. */
 function onWriteFile({ values, proceed, within }: Call): unknown {
   const [path, data] = values;
   const callback = values.at(-1);

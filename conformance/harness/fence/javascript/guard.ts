@@ -1,4 +1,8 @@
-/** Tells a user's JavaScript, which is behind a fence, from the harness and the test runner in the same process. */
+/**
+ * The base of the fence in JavaScript. The user's code may share a process with the harness and the test runner, and only the user's code must be fenced. So
+ * that code runs in the async context of a `Guard` (`behindFence`), and `wrap` intercepts a method only for calls from such a context. The guard also remembers
+ * which files, sockets and threads the fenced code has opened.
+ */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { fstatSync, readdirSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -9,6 +13,7 @@ import type { Journal } from '../journal.ts';
 
 export type Method = (...values: unknown[]) => unknown;
 
+/** How long a guard goes on fencing after it is closed. */
 const LAST_JOBS_MS = 1_000;
 
 /** Null marks the fence's own work, which is behind no fence. */

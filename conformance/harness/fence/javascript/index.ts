@@ -1,4 +1,7 @@
-/** Installs the fence in JavaScript. It stops only the code that runs behind a `Guard`. */
+/**
+ * Installs the fence in JavaScript, once for each process, by wrapping Node's functions for files, sockets, SQLite, child processes, threads and addons.
+ * `Fence.inside` and the preloaded script call this. The wrappers stay, but stop only the code that runs behind a `Guard`.
+ */
 import { syncBuiltinESMExports } from 'node:module';
 import { thrownOf } from '../../../io/thrown.ts';
 import { fenceAddons, watchLoadedAddons } from './addons.ts';

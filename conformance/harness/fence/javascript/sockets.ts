@@ -1,4 +1,7 @@
-/** The fence at the sockets of Node. A connection to a server outside the test gets an error, and a datagram is dropped. */
+/**
+ * The part of the fence that wraps Node's sockets. While the fence is raised, a connection to a server outside the test gets an error, and a datagram to one is
+ * dropped. Each `on…` function handles one intercepted call: `values` are its arguments, and `proceed` calls the real method.
+ */
 import { connect as connectHttp2, type Http2Session } from 'node:http2';
 import { Server, Socket } from 'node:net';
 import { constants } from 'node:os';

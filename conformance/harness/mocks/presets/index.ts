@@ -1,4 +1,6 @@
-/** The presets, by the names that the schema of an effects file allows. */
+/**
+ * The table of the presets, by the names that an effects file may write under `preset`. A new preset also needs its name in `effects-file/provider-schema.ts`.
+ */
 import type { PresetName } from '../../effects-file/schema.ts';
 import { A2A } from './a2a.ts';
 import { ADYEN } from './adyen.ts';
@@ -8,7 +10,10 @@ import { STRIPE } from './stripe.ts';
 
 export const PRESETS: Readonly<Record<PresetName, Preset>> = { stripe: STRIPE, paypal: PAYPAL, adyen: ADYEN, a2a: A2A };
 
-/** The preset that a first request to this path implies. Files describe the other providers by hand too, and keep their meaning. */
+/**
+ * Returns the preset that a file gets without naming it, if it creates an effect at this path. Only Stripe is implied, since files that describe another
+ * provider by hand must keep their meaning.
+ */
 export const presetAt = (path: string): PresetName | undefined =>
   path === STRIPE.kinds[0].path ? 'stripe' : undefined;
 

@@ -17,7 +17,7 @@ export function tooLong(field: string, value: unknown, maxLength: number): Viola
   return { field, rule: 'length', message: `${field} has ${length} characters, and may have ${maxLength}` };
 }
 
-/** An amount in the smallest unit of its currency, if the request has that field. */
+/** Checks that an amount, which is in the smallest unit of its currency, is an integer of at least `least`. A missing field passes. */
 export function noInteger(fields: unknown, field: string, least?: number): Violation | undefined {
   const text = asText(fieldOf(fields, field));
   if (text === undefined || (/^-?\d+$/.test(text) && Number(text) >= (least ?? -Infinity))) return undefined;

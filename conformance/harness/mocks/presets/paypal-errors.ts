@@ -1,4 +1,7 @@
-/** PayPal's error responses. Each has an `issue`, which is PayPal's name for what is wrong. */
+/**
+ * Builds the error responses of the PayPal mock, for `paypal.ts`. `failure` renders a failure that the shared model has decided, and `invalid` checks PayPal's
+ * documented limits first. Each error has an `issue`, which is PayPal's name for what is wrong.
+ */
 import { asText, fieldOf } from '../../../io/values.ts';
 import type { Failure } from '../../events/events.ts';
 import { isOtherCurrency } from '../../events/money.ts';
@@ -63,7 +66,7 @@ const MAX_KEY_LENGTH = 108;
 const MAX_LENGTHS = { invoice_id: 127, reference_id: 256, note_to_payer: 255 };
 const WITHOUT_DECIMALS = /^(HUF|JPY|TWD)$/;
 
-/** Returns the `issue` with an amount that is a number. */
+/** Returns PayPal's `issue` for a decimal amount that is not positive or has too many decimals, or else undefined. */
 function amountIssue(value: string, currency: string): string | undefined {
   const [, decimals = ''] = value.split('.');
   if (Number(value) <= 0) return 'CANNOT_BE_ZERO_OR_NEGATIVE';

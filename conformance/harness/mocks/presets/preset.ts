@@ -1,4 +1,4 @@
-/** What the harness knows of a provider by its name. */
+/** The type of a preset, which is all that the harness knows of a real provider such as Stripe. `index.ts` lists the presets. */
 import type { Quirk } from '../../../harness/search/faults.ts';
 import type { Effect, Route } from '../../effects-file/spec.ts';
 import type { Dialect } from '../dialect.ts';
@@ -10,7 +10,7 @@ export interface Preset {
   /** Where its requests have their idempotency key. */
   readonly key?: string;
   readonly dialect: Dialect;
-  /** The faults of `../quirks.ts` that this provider has by default. */
+  /** The provider-specific faults (`../provider-faults.ts`) that this provider has by default. */
   readonly quirks: readonly Quirk[];
   /**
    * The routes of each kind of effect. An effect whose creating request goes to the `path` of a kind gets its routes, and one
@@ -22,9 +22,9 @@ export interface Preset {
   readonly words: Readonly<Record<'failed' | 'pending', Readonly<Record<string, string[]>>>>;
   /** A request that has such a key moves real money, and is never forwarded. */
   readonly liveKey?: RegExp;
-  /** Where the form of a key does not tell: the hosts that take only live keys. */
+  /** Matches the hosts that move real money, for a provider whose live keys look like its test keys. */
   readonly liveHost?: RegExp;
-  /** Routes without an effect, and the JSON for a request's fields. */
+  /** For each route without an effect, a function that makes the JSON of the response from the request's fields. */
   readonly replies?: Readonly<Record<string, (fields: Readonly<Record<string, unknown>>, raw: RawRequest) => unknown>>;
   /** The requests by which the harness can test the provider itself as a sink. Their `list` may lag, so a known id is looked up by `read`. */
   readonly hooks?: { readonly routes: readonly Route[] };
@@ -36,7 +36,7 @@ export interface WebhookEvent {
 }
 
 export interface Webhooks {
-  /** Where programs usually have their secret. */
+  /** The environment variable in which programs usually have their signing secret. */
   readonly variable: string;
   readonly types: readonly string[];
   /** Those of the types that are sent only if the file lists them, because a handler that gets them may move money. */
@@ -51,6 +51,6 @@ export interface Kind {
   readonly routes: readonly Route[];
   /** Routes that the effect gets only if the file gives them no other meaning. */
   readonly optionalRoutes?: readonly Route[];
-  /** Defaults for its effect. */
+  /** The default names of the request's fields that hold the amount and the currency. */
   readonly defaults?: Pick<Effect, 'amount' | 'currency'>;
 }

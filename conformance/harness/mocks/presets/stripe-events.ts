@@ -1,4 +1,7 @@
-/** Stripe's webhooks about a payment, and their signature. */
+/**
+ * Makes and signs the webhooks of the Stripe mock. `ROWS` maps each kind of ledger event to Stripe's event types, in the order in which they are sent. For
+ * example, a capture (`committed`) sends `charge.captured` and then `payment_intent.succeeded`.
+ */
 import type { LedgerEvent } from '../ledger.ts';
 import { hmac, MADE_UP } from '../signatures.ts';
 import type { Webhooks } from './preset.ts';
@@ -34,7 +37,7 @@ const ROWS: readonly Row[] = [
   ['undo-failed', 'refund.failed'],
 ];
 
-/** Undefined if the payment has no object of the event's kind. */
+/** Renders the object that an event of this type carries. Returns undefined if the payment has no such object, and the event is then not sent. */
 function objectOf(type: string, { resource }: LedgerEvent): StripeObject | undefined {
   const last = resource.refunds.at(-1);
   if (!resource.call.effect.routes.some(({ path }) => path === INTENTS)) return undefined;

@@ -1,4 +1,7 @@
-/** What Stripe refuses before it carries a request out. */
+/**
+ * Checks a request against Stripe's documented limits: the length of the idempotency key, integer amounts, and the size of metadata. `invalid` returns Stripe's
+ * 400 response for the first broken limit, or undefined. The mock calls it before it carries the request out.
+ */
 import type { Call, Reply } from '../request.ts';
 import { noInteger, tooLong, tooMuchMetadata } from './limits.ts';
 import { CHARGES, INTENTS, itemsOf, REFUNDS } from './stripe-objects.ts';

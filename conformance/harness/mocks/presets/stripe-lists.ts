@@ -1,4 +1,6 @@
-/** Stripe's lists and searches: their filters, the search language, and paging. */
+/**
+ * Implements the filters, the search language and the paging of Stripe's lists, for `list` in `stripe.ts`. They work on the objects as the mock renders them.
+ */
 import { asText, fieldOf, leavesOf } from '../../../io/values.ts';
 import type { Call } from '../request.ts';
 import { CHARGES, INTENTS, REFUNDS, SESSIONS, type StripeObject } from './stripe-objects.ts';
@@ -11,7 +13,7 @@ const COMPARISONS: Readonly<Record<string, (is: number, bound: number) => boolea
   '<': (is, bound) => is < bound,
   '<=': (is, bound) => is <= bound,
 };
-const SIGNS: Readonly<Record<string, string>> = { gt: '>', gte: '>=', lt: '<', lte: '<=' };
+const OPERATORS: Readonly<Record<string, string>> = { gt: '>', gte: '>=', lt: '<', lte: '<=' };
 
 const QUOTED = String.raw`"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'`;
 const CLAUSE = new RegExp(
@@ -35,7 +37,10 @@ function clauseOf([, , minus, name = '', member, sign = '', written = '']: RegEx
   };
 }
 
-/** `metadata['order']:'7' AND -status:'canceled'`. Undefined for what Stripe refuses: other text, or AND beside OR. */
+/**
+ * Compiles a search such as `metadata['order']:'7' AND -status:'canceled'` into a predicate. Returns undefined for a query that Stripe refuses: one with other
+ * text, or with both AND and OR.
+ */
 export function searchFor(query: string): Test | undefined {
   const clauses = [...query.matchAll(CLAUSE)];
   const joins = new Set(clauses.slice(1).map(([, join = 'and']) => join.toLowerCase()));
@@ -54,22 +59,24 @@ const FILTERS: Readonly<Record<string, RegExp>> = {
   [SESSIONS]: /^(created|customer(_account|_details)?|payment_intent|payment_link|status|subscription)$/,
 };
 
-/** A list has few filters. Only a search finds by metadata, and that may lag. */
+/** Returns the name of a query parameter that this list does not have, if any. No list filters by metadata: only a search does, and that may lag. */
 export const unknownFilterIn = ({ route, fields }: Call): string | undefined =>
   Object.keys(fields).find((name) => !PAGING.test(name) && FILTERS[route.path]?.test(name) === false);
 
-/** A filter holds for an object that lacks its member. `created[gte]` is a bound. */
+/**
+ * Makes the predicate for the query parameters of a list. An object that lacks a parameter's field passes that filter. `created[gte]` and its like are bounds.
+ */
 export const filterOf =
   ({ fields }: Call): Test =>
   (object) =>
     leavesOf(fields).every(([name, wanted]) => {
-      const compare = COMPARISONS[SIGNS[name.replace(/^created\./, '')] ?? ''];
+      const compare = COMPARISONS[OPERATORS[name.replace(/^created\./, '')] ?? ''];
       if (compare !== undefined) return compare(Number(object.created), Number(wanted));
       const is = fieldOf(object, name);
       return PAGING.test(name) || is === undefined || asText(is) === asText(wanted);
     });
 
-/** `all`: the newest first. A search pages by a token, which here is the id of the last item. */
+/** Returns the page that the request asks for. `all` has the newest item first. A search pages by a token, which here is the id of the last item. */
 export function pageOf<Item extends { readonly object: StripeObject }>(
   all: readonly Item[],
   { fields }: Call,
