@@ -115,8 +115,8 @@ export interface RoleDefinition<
   /** True if a target that is a module runs this case in a process of its own, so that a kill makes it forget its variables. */
   isolates?(testCase: Case): boolean;
   /**
-   * For a target whose cases must take turns: returns up to `most` copies of it that share no data, so that a case can run in each. Such a
-   * copy is a *lane*. The list is empty if the target cannot be copied. It is asked after the first case.
+   * For a target whose cases must take turns: returns up to `most` copies of it that share no data, so that a case can run in each. Such a copy is a worker
+   * slot, which the code calls a *lane*. The list is empty if the target cannot be copied. It is asked after the first case.
    */
   lanesOf?(options: TrialOptions<Tested>, learnt: Learnt, most: number): Promise<readonly Tested[]>;
   /** Takes the steps of `finality doctor`, beginning with the start of the trial. */

@@ -1,4 +1,7 @@
-/** Where a server is, and whether it is there. */
+/**
+ * The address of a server, which is a host with a port or the path of a Unix socket. The helpers here print an address, tell whether it is on this machine, and
+ * find out by connecting whether a server listens there.
+ */
 
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
@@ -15,7 +18,7 @@ export type Address = TcpAddress | { readonly path: string };
 export const addressText = (at: Address): string =>
   'path' in at ? at.path : `${at.host.includes(':') ? `[${at.host}]` : at.host}:${at.port}`;
 
-/** The host of an address that is not on this machine. */
+/** Returns the host of the address, or undefined if the address is on this machine. */
 export function remoteHostOf(address: Address): string | undefined {
   if ('path' in address || /^(|localhost|127(\.\d+){3}|0\.0\.0\.0|::1?)$/i.test(address.host)) return undefined;
   const ownAddresses = Object.values(networkInterfaces()).flatMap((each) => each ?? []);
@@ -44,7 +47,7 @@ export function endOfConnection(at: Address, withinMs: number): Promise<boolean>
       resolve(false);
       socket.destroy();
     });
-    /** What the server says is read, because the end comes after it. */
+    /** The server's data must be read, or the end of the connection would never be seen. */
     socket.resume().on('error', () => {});
     socket.once('close', () => {
       cancel();

@@ -1,4 +1,7 @@
-/** Compiles the parts of the harness that are shipped as C, and keeps each build in the user's cache. */
+/**
+ * Compiles the parts of the harness that are shipped as C source: the clock's library, its launcher, and the supervisor. `provideBuild` runs `cc` once, and
+ * keeps the result in the user's cache under a digest of the sources, the flags and the system.
+ */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
@@ -14,7 +17,7 @@ export interface CBuild {
   readonly folder: string;
   /** Further folders, whose headers the sources include. */
   readonly includes?: readonly string[];
-  /** The compiler runs in `folder`. */
+  /** The flags for `cc`, which runs in `folder`. */
   readonly flags: readonly string[];
   /** Whether the build at this path works with the C library of this machine. A build that does not is neither kept nor reused. */
   fits?(path: string): boolean;

@@ -1,10 +1,14 @@
-/** What the power cuts of a whole run have tested. It is one more case of the result, so that a run which tested nothing is never green. */
+/**
+ * Adds up what the simulated power cuts of a whole run have tested. Each trial reports its cuts and how the target has used its data folder. The totals become
+ * one more case of the result, `power-loss`, which is inconclusive if nothing was tested, as when the target keeps its state elsewhere. `totalsSchema` is
+ * stored in the run's journal, so its keys must not change.
+ */
 import * as z from 'zod';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import type { DiskUse } from '../../io/power/disk.ts';
 
 export const MISSING_SYNC = 'what a missing fsync loses at a power cut';
-/** For a role's limitations. A run that has tried to cut the power replaces it. */
+/** A line for a role's list of what was not tested. A run that has tried to cut the power replaces it by `PowerCoverage.limitations`. */
 export const WITHOUT_POWER_LOSS: string = `${MISSING_SYNC}: run a command with --power-loss`;
 
 const SAME_BOOT =
@@ -93,21 +97,21 @@ export class PowerCoverage {
     });
   }
 
-  /** As JSON for the journal, from which `recall` takes it after a kill of the run, or from another shard. */
+  /** Returns what was noted since the last call, for the run's journal. `recall` reads it back when a run is resumed, or when shards are merged. */
   takeNews(): Totals {
     const { news } = this;
     this.news = NOTHING;
     return news;
   }
 
-  /** False if the value is not from `takeNews`. */
+  /** Adds totals from the journal. Returns false if the value is not from `takeNews`. */
   recall(value: unknown): boolean {
     const read = totalsSchema.safeParse(value);
     if (read.success) this.totals = sum(this.totals, read.data);
     return read.success;
   }
 
-  /** Null if the cuts have tested something. */
+  /** Why the cuts have tested nothing, or null if they have tested something. */
   get whyUntested(): string | null {
     const { whyNot, cuts, isUsed, hasSynced, writtenOutside, syncedOutside } = this.totals;
     if (whyNot !== null) return whyNot;
@@ -133,7 +137,7 @@ export class PowerCoverage {
     };
   }
 
-  /** In place of `WITHOUT_POWER_LOSS`. */
+  /** The lines that say what the power cuts of this run do not cover. They replace `WITHOUT_POWER_LOSS`. */
   get limitations(): readonly string[] {
     const { cuts, cutsAtSyncs, writtenOutside, syncedOutside, impliedNames, keptBootId } = this.totals;
     if (this.whyUntested !== null) return [`${MISSING_SYNC}: --power-loss has tested nothing`];

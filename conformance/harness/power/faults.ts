@@ -3,7 +3,7 @@ import type { SyncPoint } from '../../io/power/disk.ts';
 import { type FaultKind, SYNC_FAULT_NAMES, SYNC_FAULTS, type SyncFaultName } from '../search/faults.ts';
 import type { AnyGenerator } from '../search/generator.ts';
 
-/** Without one of these, a kill loses all that was not synced. */
+/** The faults that soften a power cut. Without one of these, a kill loses all that was not synced. */
 export const KILL_FAULTS = {
   /** At a kill by another fault, a part of the writes has reached the disk. */
   'power-cut-tears': { text: 'a part of what was not synced had reached the disk', weight: 2 },
@@ -15,7 +15,10 @@ export const POWER_FAULTS: Readonly<Record<string, FaultKind>> = { ...SYNC_FAULT
 
 export const isPowerFault = (name: string): boolean => Object.hasOwn(POWER_FAULTS, name);
 
-/** The place of a sync, and its faults. It does not name the file, because temporary files have other names in each run. */
+/**
+ * Returns the name of the fault point for a sync, and the faults that are possible there. The name leaves out the file, because temporary files have other
+ * names in each run.
+ */
 export function offerAt({ isWrite, isFolder }: SyncPoint): readonly [place: string, faults: readonly SyncFaultName[]] {
   if (isWrite) return ['a synchronous write', SYNC_FAULT_NAMES.filter((name) => SYNC_FAULTS[name].side === 'before')];
   return [isFolder ? 'the sync of a folder' : 'the sync of a file', SYNC_FAULT_NAMES];

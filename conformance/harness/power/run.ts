@@ -1,4 +1,7 @@
-/** Whether the power of a target can be cut at all. */
+/**
+ * Decides at the start of a run whether the target's power can be cut. That needs a target that can be killed, and the supervisor, a C program that intercepts
+ * its writes and syncs. The result is a `PowerLoss`, which all trials share, or the reason why there is none.
+ */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { NotJudged } from '../../io/could-not-run.ts';
 import { Disk } from '../../io/power/disk.ts';
@@ -7,6 +10,7 @@ import type { TargetBase } from '../process/targets/target.ts';
 import { MISSING_SYNC, type PowerCoverage } from './coverage.ts';
 import type { PowerLoss } from './supply.ts';
 
+/** Why this target's power cannot be cut on any machine, or null if it can. */
 function whyNotFor({ cannotCrash, server, runsInHarness }: TargetBase): string | null {
   if (server !== undefined) return server.cannotCrash ?? server.cannotLosePower;
   if (runsInHarness === true) return 'the target runs inside the harness: give it as a command';
@@ -30,7 +34,7 @@ interface WhyNot {
   readonly isOfMachine: boolean;
 }
 
-/** A developer's machine may lack what CI has. So this is a warning only in CI, as a test with `.only` fails only there. */
+/** Returns the warning that the power was not cut. A developer's machine may lack what CI has, so outside CI it is only a line under "Not tested". */
 export function powerNotCut(why: string): Remark {
   const warning = remark('power-not-cut', `${MISSING_SYNC}, since the supervisor cannot run: ${why}`);
   const isInCi = !['', '0', 'false'].includes(process.env.CI ?? '');
@@ -53,7 +57,7 @@ export function powerLossFor(target: TargetBase, coverage: PowerCoverage): Power
 
 const OF_SERVER = 'a server that outlives its cases must be supervised from its start: run with --power-loss';
 
-/** For the one case whose power is cut by default. */
+/** Like `powerLossFor`, for the one case that cuts the power even without `--power-loss`. */
 export function defaultPowerLossFor(target: TargetBase, coverage: PowerCoverage): PowerLoss | WhyNot {
   const powerLoss = supervisedPower(whyNotFor(target) ?? (target.server === undefined ? null : OF_SERVER), coverage);
   return 'whyNot' in powerLoss ? powerLoss : { ...powerLoss, isDefault: true };

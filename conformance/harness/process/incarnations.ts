@@ -60,11 +60,11 @@ export interface Opening {
   readonly dataDir: string;
 }
 
-/** What a role adds: how the target's calls are served, and who observes the harness's calls. */
+/** What a role gives to `Incarnations`: how the target's calls are served, and who observes the harness's calls. */
 export interface Surroundings<M extends Methods> {
   /**
-   * Only for a role that calls neither the decision log nor the provider: builds the params of `initialize`. Every other role gets the
-   * URLs of these two services, and the keys with which the target verifies the harness's signatures.
+   * Only for a role that calls neither the decision log nor the provider: builds the params of `initialize`. Every other role gets the URLs of these two
+   * services, and the keys with which the target verifies the harness's signatures.
    */
   opening?(common: Opening): ParamsOf<M, 'initialize'>;
   serve(method: string, params: unknown): Served | Promise<Served>;

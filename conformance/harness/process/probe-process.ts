@@ -1,4 +1,8 @@
-/** A probe is a user's command that looks at the real system behind the target. It responds to lines of JSON-RPC, and makes no calls. */
+/**
+ * A probe is a user's command that looks at the real system behind the target. It responds to lines of JSON-RPC, and makes no calls. For example, a probe lists
+ * the payments in the sink's database, so that a check need not believe the sink. This class starts the command, sends it requests, and validates its
+ * responses.
+ */
 import type * as z from 'zod';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { MethodSchemas } from '../../kit/contract/adapter-schemas.ts';

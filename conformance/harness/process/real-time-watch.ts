@@ -36,7 +36,7 @@ export class RealTimeWatch implements CodeWatch {
     this.unroute();
   }
 
-  /** The real clock, which notes each reading. */
+  /** Returns the real clock, wrapped so that each reading is noted. */
   private watchedClock(): RoutedClock {
     const noted = <Time>(read: () => Time): Time => {
       this.hasReadClock = true;

@@ -1,6 +1,6 @@
 /**
- * All messages to and from a target, and its own log, to find the cause of a failure. Only the latest messages
- * of a failed case are part of its result.
+ * Records all messages to and from a target, and the target's own log, so that a user can find the cause of a failure. The result of a failed case has only the
+ * latest messages.
  */
 
 import { type Observation, TRACE_FORMAT, TRACE_VERSION } from '../../../model/observation.ts';
@@ -9,7 +9,7 @@ import { isTooDeep, MAX_NESTING } from '../../io/values.ts';
 import type { Incarnation } from './targets/target.ts';
 import type { Wire, WireError, WireListener } from './wire/wire.ts';
 
-/** Messages that are kept at least; earlier ones are dropped. */
+/** At least this many of the latest messages are kept. */
 const KEPT = 500;
 const MAX_LINE_LENGTH = 2_000;
 
@@ -63,7 +63,7 @@ export class Transcript {
 
   private observed: readonly Observation[] = [];
 
-  /** For a role whose trace is complete, so that `finality check` judges it as the trial did. */
+  /** Attaches the trial's trace. Only a role whose trace is complete may do so, since `finality check` must reach the trial's verdict from it. */
   follow(trace: readonly Observation[]): void {
     this.observed = trace;
   }

@@ -1,17 +1,21 @@
-/** Seeded draws for generators of scenarios. */
+/**
+ * The seeded random numbers from which a generator draws its scenarios and faults. The same seed gives the same draws, so changing how a method uses `pick`
+ * changes every seeded schedule. `pick(0, n)` returns an integer from 0 to n - 1; its first argument names the choice point, which is unused here.
+ */
 import { SeededChoices } from '../../../sims/run/choices.ts';
 
-const FINE = 2 ** 30;
+/** How many different values `fraction` can return. */
+const FRACTION_STEPS = 2 ** 30;
 
 export class Dice extends SeededChoices {
-  /** From `min` to `max`, both included. */
+  /** Returns an integer from `min` to `max`, both included. */
   int(min: number, max: number): number {
     return min + this.pick(0, max - min + 1);
   }
 
-  /** At least 0, and less than 1. */
+  /** Returns a number that is at least 0, and less than 1. */
   fraction(): number {
-    return this.pick(0, FINE) / FINE;
+    return this.pick(0, FRACTION_STEPS) / FRACTION_STEPS;
   }
 
   chance(probability: number): boolean {
@@ -40,8 +44,8 @@ export class Dice extends SeededChoices {
 
   shuffled<Item>(items: readonly Item[]): Item[] {
     return items
-      .map((item) => ({ item, lot: this.fraction() }))
-      .sort((a, b) => a.lot - b.lot)
+      .map((item) => ({ item, sortKey: this.fraction() }))
+      .sort((a, b) => a.sortKey - b.sortKey)
       .map(({ item }) => item);
   }
 }

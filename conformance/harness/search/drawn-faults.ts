@@ -1,4 +1,7 @@
-/** Faults for a drawn scenario. They are chosen while the calls arrive, so no run is spent on finding out what the calls are. */
+/**
+ * Chooses random faults for a randomly drawn scenario. The faults are chosen while the calls arrive, so no run is spent on finding out what the calls are.
+ * `depth` limits their number. The order of the draws from `dice` decides what a seed means, so a change of it changes every seeded schedule.
+ */
 import type { Dice } from './dice.ts';
 import type { FaultKind } from './faults.ts';
 import { Injector } from './injector.ts';
@@ -6,7 +9,7 @@ import { Injector } from './injector.ts';
 /** The chance of a fault at a call. Each schedule has one of them, so that short and long runs both get faults. */
 const RATES = [0.02, 0.05, 0.12, 0.25] as const;
 /** Recovery goes wrong more often than the usual path, so the calls that follow a fault get the next one more often. */
-const AFTERMATH = { calls: 4, rate: 0.3, killWeight: 4 } as const;
+const AFTER_FAULT = { calls: 4, rate: 0.3, killWeight: 4 } as const;
 /** The chance that a fault at a retry is the same as the fault before, as in an outage. */
 const SAME_FAULT_AGAIN = 0.4;
 /** The share of the kinds of fault that a schedule may use. Each schedule has one of these. */
@@ -39,13 +42,13 @@ export class DrawingInjector extends Injector<string> {
     if (possible.length === 0 || injectedAt.length >= allowed) return undefined;
     const last = injectedAt.at(-1);
     const isRetry = last !== undefined && points[last]?.call === call;
-    const isAftermath = isRetry || (last !== undefined && points.length - last <= AFTERMATH.calls);
-    if (!dice.chance(isAftermath ? AFTERMATH.rate : this.rate)) return undefined;
+    const isAfterFault = isRetry || (last !== undefined && points.length - last <= AFTER_FAULT.calls);
+    if (!dice.chance(isAfterFault ? AFTER_FAULT.rate : this.rate)) return undefined;
     const again = this.injected.at(-1)?.fault;
     if (isRetry && again !== undefined && possible.includes(again) && dice.chance(SAME_FAULT_AGAIN)) return again;
     return dice.weighted(possible, (name) => {
       const { weight = 1, kills = false } = kinds[name] ?? {};
-      return isAftermath && kills ? weight * AFTERMATH.killWeight : weight;
+      return isAfterFault && kills ? weight * AFTER_FAULT.killWeight : weight;
     });
   }
 }

@@ -1,4 +1,7 @@
-/** Carries out the row of a fault at one call. It knows no protocol: the party that serves the call gives an `Exchange`. */
+/**
+ * Carries out one fault at one call, as a sequence of steps that follows from the fault's row in `faults.ts`. For example, `reply-slow` is `carryOut`, `wait`,
+ * `answer`, and `kill-before` is `kill`, `answer`. This file knows no protocol: the party that serves the call implements the steps, as a `FaultExchange`.
+ */
 import type { CallFault } from './faults.ts';
 
 /** One call, and the connection that waits for its answer. Each step reads the row for how it is to be done. */
@@ -12,7 +15,7 @@ export interface Exchange<Fault> {
 }
 export type Step = keyof Exchange<unknown>;
 
-/** A party that drives the clock takes these steps one by one, since it waits by moving the clock. */
+/** Returns the steps of a fault in their order. A party on a virtual clock takes them one by one, since it waits by moving the clock. */
 export function stepsOf({ effect, delay, kills, reply }: CallFault<string>): readonly Step[] {
   const only = (isSo: boolean, step: Step): readonly Step[] => (isSo ? [step] : []);
   return [

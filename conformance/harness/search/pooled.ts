@@ -1,6 +1,9 @@
-/** Work on several items at once. */
+/** Runs asynchronous work on a list of items with a limited number of workers. The search uses it to run schedules side by side. */
 
-/** The results that are not undefined, in the order of the items. After an error no further item begins. The workers count from 0. */
+/**
+ * Returns the results that are not undefined, in the order of the items. After an error no further item begins, and the first error is thrown once all workers
+ * have stopped. `work` also gets the number of its worker, from 0.
+ */
 export async function pooled<Item, Result>(
   items: readonly Item[],
   jobs: number,

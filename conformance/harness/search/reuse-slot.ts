@@ -7,7 +7,7 @@ export interface Reusable {
 export class ReuseSlot {
   private kept: Reusable | undefined;
 
-  /** What the trial before has left, if it is of this class. The caller now has to end it, or leave it again. */
+  /** Takes what the previous trial has left, if that is an instance of this class. The caller must then end it, or leave it again. */
   take<Kept extends Reusable>(kind: abstract new (...args: never[]) => Kept): Kept | undefined {
     const { kept } = this;
     if (!(kept instanceof kind)) return undefined;
@@ -15,7 +15,9 @@ export class ReuseSlot {
     return kept;
   }
 
-  /** For a trial's `end`, if it has no failure and has left nothing open. The runner ends what no trial takes. */
+  /**
+   * Keeps an object for the next trial. A trial calls this at its end, if it has no failure and has left nothing open. The runner ends what no trial takes.
+   */
   async leave(kept: Reusable): Promise<void> {
     await this.end();
     this.kept = kept;

@@ -1,6 +1,7 @@
 /**
- * The acts that are issued if a case names none. Each is a payment with further fields that a framework, a database or the provider's
- * client is known to change on the way. Characters that an editor could change are written as escapes.
+ * The acts (payments) that the harness issues if a case names none. Each gets further fields with one *difficulty*: an edge case of JSON that a framework, a
+ * database or a provider's client is known to change on the way. A sink that changes the act computes another digest, and is found out. Cases choose a
+ * difficulty by its index, so the order of the list matters. Characters that an editor could change are written as escapes.
  */
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 
@@ -120,20 +121,20 @@ export const payment = (composite: number, index: number): Act => ({
 });
 
 /**
- * What a coordinator says that the act is, and it is not. Every prepare brings such a hint unless a case wants another
- * one, so that a sink that posts the hint is seen wherever it posts (CEF-PRE-02).
+ * Returns a wrong copy of the act, for the coordinator to send as its untrusted *hint*. Every prepare has such a hint unless a case wants another one, so a
+ * sink that posts the hint is found out wherever it posts (CEF-PRE-02).
  */
 export const falseHintOf = (act: Act): Act => ({ ...act, destination: { account: 'of the hint' } });
 
-/** `turn`: which difficulty; one after another, all over again. */
-export const difficultPayment = (composite: number, index: number, turn: number): Act => ({
+/** Returns a payment with the difficulty at `edgeCase`. The index wraps around at the end of the list. */
+export const difficultPayment = (composite: number, index: number, edgeCase: number): Act => ({
   ...payment(composite, index),
-  ...DIFFICULTIES[turn % DIFFICULTIES.length]?.members,
+  ...DIFFICULTIES[edgeCase % DIFFICULTIES.length]?.members,
 });
 
-/** With which difficulty a case begins: the same in every run of it, and another in the next case. */
+/** Hashes a case's name to the index of its first difficulty. So that index is the same in every run of the case, and differs between cases. */
 export function firstTurnOf(name: string): number {
-  let turn = 0;
-  for (const character of name) turn = (turn * 31 + (character.codePointAt(0) ?? 0)) % 65_521;
-  return turn;
+  let edgeCase = 0;
+  for (const character of name) edgeCase = (edgeCase * 31 + (character.codePointAt(0) ?? 0)) % 65_521;
+  return edgeCase;
 }

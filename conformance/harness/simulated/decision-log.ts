@@ -10,7 +10,7 @@ export interface Register {
 }
 
 export class DecisionLog {
-  /** By id, then by digest. */
+  /** The registers by the composite's id, and then by its digest. */
   private readonly registers = new Map<string, Map<string, Register>>();
   private made = 0;
 
@@ -23,7 +23,7 @@ export class DecisionLog {
     return made;
   }
 
-  /** The first write wins; a repeat by its winner is refused with what is stored. */
+  /** Compare-and-swap: only the first write wins. Every later one is refused, even a retry by the winner. */
   cas(register: Register, value: Decision, writer: string): 'won' | 'refused' {
     if (register.value !== 'EMPTY') return 'refused';
     register.value = value;

@@ -1,6 +1,6 @@
 /**
- * AMB-25: a provider that ends reservations by itself. It does so after the time that was declared, and then posts
- * nothing for them.
+ * Simulates a provider that ends reservations by itself (the ambiguity AMB-25). Each reservation that is at least `providerExpiryMs` old ends, and the provider
+ * refuses its post from then on. The listener records that refusal in the trace. `childOf('', undefined, handleId)` finds a child by its handle alone.
  */
 
 import type { Provider } from './provider.ts';
@@ -8,13 +8,13 @@ import type { TraceListener } from './service.ts';
 
 export function expireReservations(
   world: Provider,
-  witness: TraceListener,
+  listener: TraceListener,
   providerExpiryMs: number | undefined,
 ): void {
   if (providerExpiryMs === undefined) return;
-  for (const handleId of world.reservedBefore(witness.now() - providerExpiryMs)) {
+  for (const handleId of world.reservedBefore(listener.now() - providerExpiryMs)) {
     world.expire(handleId);
-    const child = witness.childOf('', undefined, handleId);
-    if (child !== undefined) witness.refusedForGood(child.compositeId, child.childId);
+    const child = listener.childOf('', undefined, handleId);
+    if (child !== undefined) listener.refusedForGood(child.compositeId, child.childId);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Test keys. They are public and prove nothing outside a test. There is one ring per algorithm; the target says
- * which it verifies.
+ * The fixed keys with which the harness signs handles and the log's evidence. They are public, and prove nothing outside a test. There is one ring of keys for
+ * each algorithm, and the target declares which algorithms it can verify.
  */
 import { createPrivateKey } from 'node:crypto';
 import {

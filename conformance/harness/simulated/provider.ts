@@ -19,7 +19,7 @@ export interface Reservation {
   readonly reservationId: string;
   readonly handleId: string;
   readonly idempotencyKey: string;
-  /** ms of the trial. */
+  /** When the reservation was made, in ms on the trial's clock. */
   readonly since: number;
   isOpen: boolean;
 }
@@ -109,7 +109,7 @@ export class Provider {
     this.postsByKey.set(idempotencyKey, { payload, answer: { accepted: false, final: true } });
   }
 
-  /** By the key of a post, or by the provider's reference. */
+  /** Returns the id of the effect that was posted under this key or has this reference, if there is one. */
   lookup(key: string | undefined, reference: string | undefined): string | undefined {
     const answer =
       key === undefined ? undefined : (this.postsByKey.get(key)?.answer as { providerReference?: string } | undefined);
@@ -144,7 +144,7 @@ export class Provider {
     return noted;
   }
 
-  /** As providers do after a day: a repeat under a key is a new post. What was posted can still be looked up. */
+  /** Forgets all idempotency keys, as providers do after a day. A retry under a key is then a new post. What was posted can still be looked up. */
   forgetKeys(): void {
     for (const [key, { answer }] of this.postsByKey) {
       const { providerReference } = answer as { readonly providerReference?: string };
@@ -153,7 +153,7 @@ export class Provider {
     this.postsByKey.clear();
   }
 
-  /** The provider ends by itself what it keeps for a handle, and never posts for it (AMB-25). */
+  /** Ends the reservations of a handle on the provider's own initiative. Every later post for that handle is refused (AMB-25). */
   expire(handleId: string): void {
     for (const reservation of this.openFor(handleId)) reservation.isOpen = false;
     this.expiredHandles.add(handleId);

@@ -1,16 +1,19 @@
-/** A webhook as a provider sends it: an HTTP POST to the URL that the implementation named, with two retries. */
+/**
+ * Sends a webhook to the target as a provider would: an HTTP POST to the URL that the target has named, with two retries. If all three attempts fail, the case
+ * ends without a verdict, and the user's adapter is blamed.
+ */
 import { timeoutSignal } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { post, reasonOf } from '../../io/http-request.ts';
 
 const ATTEMPTS = 3;
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 export async function postWebhook(url: string, event: object): Promise<void> {
   let why = '';
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     try {
-      const { status } = await post(url, event, { signal: timeoutSignal(PATIENCE_MS) });
+      const { status } = await post(url, event, { signal: timeoutSignal(TIMEOUT_MS) });
       if (status < 300) return;
       why = `HTTP ${status}`;
     } catch (error) {

@@ -1,4 +1,8 @@
-/** What the harness and the process of a module send each other, one message a line. A module has hooks (`create hooks`, `call`) or a target (`create target`, `rpc`). */
+/**
+ * The messages between the harness (`module-process.ts`) and the child process that runs a user's module (`module-host.ts`). Each message is one line. A module
+ * has either hooks (`create hooks`, `call`) or a target that speaks JSON-RPC (`create target`, `rpc`). `set` and `delete` copy the writes to `host.disk`, a map
+ * that the harness keeps across kills.
+ */
 
 import { deserialize, serialize } from 'node:v8';
 import type { Contact } from '../../../io/socket-watch.ts';
@@ -35,7 +39,7 @@ export type FromModule =
 /** The module may print, so its process sends messages on this descriptor, and not on stdout. */
 export const CHANNEL = 4;
 
-/** Not JSON, since `host.disk` may have maps, dates and big integers. */
+/** Encodes a message by V8's serializer and base64. JSON would not do, since `host.disk` may have maps, dates and big integers. */
 export const lineOf = (message: ToModule | FromModule): string => `${serialize(message).toString('base64')}\n`;
 export const messageIn = <Message>(line: string): Message => deserialize(Buffer.from(line, 'base64'));
 

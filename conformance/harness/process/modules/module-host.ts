@@ -1,4 +1,7 @@
-/** The process of a user's module: `module-host FILE CACHE_FOLDER`. It starts after every kill, so it imports little. */
+/**
+ * The main script of the child process that runs a user's module, so that a kill really destroys the module's variables. `module-process.ts` starts it as
+ * `module-host FILE CACHE_FOLDER`, and the two exchange the messages of `messages.ts`. The script starts anew after every kill, so it must import little.
+ */
 
 import { writeFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
@@ -10,10 +13,10 @@ import { type CreateTarget, ObjectIncarnation } from '../targets/in-process.ts';
 import type { Wire } from '../wire/wire.ts';
 import { CHANNEL, type FromModule, lineOf, messageIn, reading, type ToModule } from './messages.ts';
 
-/** The module must not take these for its own arguments. */
+/** The arguments are removed, so that the module does not take them for its own. */
 const [file = '', cacheFolder] = process.argv.splice(2);
 
-/** At once, so that a write to `host.disk` has left before anything that follows it. */
+/** Sends synchronously, so that a write to `host.disk` has left the process before anything that follows it. */
 const send = (message: FromModule): void => writeFileSync(CHANNEL, lineOf(message));
 
 function canCopy(message: FromModule): boolean {
@@ -47,7 +50,7 @@ class MirroredDisk extends Map<string, unknown> {
   }
 }
 
-async function exported<Factory>(...names: readonly string[]): Promise<Factory> {
+async function loadFactory<Factory>(...names: readonly string[]): Promise<Factory> {
   const loaded = await moduleAt(file, cacheFolder);
   const factory = names.map((name) => loaded[name]).find((each) => typeof each === 'function');
   if (factory === undefined) throw new Error(`it exports no function ${names[0]}`);
@@ -60,21 +63,21 @@ let sockets: SocketWatch | undefined;
 
 const watched = <Result>(work: () => Result): Result => (sockets === undefined ? work() : sockets.inside(work));
 
-async function obey(message: ToModule): Promise<void> {
+async function handleMessage(message: ToModule): Promise<void> {
   switch (message.type) {
     case 'create hooks': {
       if (message.watchesSockets) sockets = new SocketWatch((contact) => send({ type: 'contact', contact }));
-      const create = await exported<CreateHooks>('createHooks');
+      const create = await loadFactory<CreateHooks>('createHooks');
       hooks = await watched(() => create(message.setting));
       return send({ type: 'created', hooks: hookNamesOf(hooks) });
     }
     case 'call': {
-      const heard = await watched(() => responseOf(hooks, message.hook, message.call));
-      return send({ type: 'response', id: message.id, heard });
+      const response = await watched(() => responseOf(hooks, message.hook, message.call));
+      return send({ type: 'response', id: message.id, heard: response });
     }
     case 'create target': {
       const create: CreateTarget = async (host) =>
-        (await exported<CreateTarget>(message.factory, 'default').catch(endAfter))(host);
+        (await loadFactory<CreateTarget>(message.factory, 'default').catch(reportAndExit))(host);
       const incarnation = new ObjectIncarnation(create, message.dataDir, new MirroredDisk(message.disk));
       const forward = (rpc: unknown): void => send({ type: 'rpc', message: rpc, exception: incarnation.exception });
       wire = incarnation.connect({ message: forward, trouble: () => {} });
@@ -85,15 +88,15 @@ async function obey(message: ToModule): Promise<void> {
   }
 }
 
-function endAfter(error: unknown): never {
+function reportAndExit(error: unknown): never {
   send({ type: 'uncaught', thrown: thrownOf(error) });
   process.exit(1);
 }
 
-process.on('uncaughtException', endAfter);
+process.on('uncaughtException', reportAndExit);
 process.stdin.on(
   'data',
-  reading<ToModule>((message) => void obey(message).catch(endAfter)),
+  reading<ToModule>((message) => void handleMessage(message).catch(reportAndExit)),
 );
 /** The harness has ended, and an open pool must not keep this process alive. */
 process.stdin.on('end', () => process.exit());

@@ -1,4 +1,7 @@
-/** Starts a user's module in processes of its own. */
+/**
+ * Runs a user's JavaScript module in a child process (`module-host.ts`), and exchanges the messages of `messages.ts` with it. The harness sends on the child's
+ * stdin, and receives on a descriptor of its own, so the module may print freely.
+ */
 import { dirname, join, resolve } from 'node:path';
 import { type Launch, Process } from '../../../io/launch/process.ts';
 import { shellWord } from '../../../io/launch/shell.ts';
@@ -26,7 +29,7 @@ export class ModuleProcess {
   /** The exception that has ended the process. */
   uncaught: Thrown | undefined;
 
-  /** What is compiled goes beside the data folder, so that all starts of a run share it, and the run removes it. */
+  /** Compiled TypeScript is cached beside the data folder, so that all starts of a run share the cache, and the run removes it. */
   constructor(
     file: string,
     launch: Pick<Launch, 'printed' | 'env'> & { readonly dataDir: string },

@@ -1,4 +1,8 @@
-/** A module that speaks an adapter's contract, with a process for each start. `host.disk` stays in the harness. */
+/**
+ * Runs a target that is a JavaScript module in a new process at each start, so that a kill makes it forget its variables. Only `host.disk`, a map that the
+ * harness keeps for the module, survives. If the module cannot run that way, later cases fall back to the harness's own process, and the report says that state
+ * survives a kill.
+ */
 import { within } from '../../../io/clock.ts';
 import type { Exception, Incarnation, Target, Variables } from '../targets/target.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
@@ -12,7 +16,7 @@ const CANNOT_COPY =
 const cannotRunTwice = (what: string): string =>
   `state outside the instance survives a kill, since the module does not start in a second process: ${what}`;
 
-/** What all starts of one module have shown. */
+/** What the starts of one module in a process of its own have shown so far. */
 interface Isolation {
   hasAnswered: boolean;
   /** Why the module must stay in the harness's process. */

@@ -1,4 +1,7 @@
-/** Programs of this package that run as processes of their own. They are built with it, or bundled in a clone. */
+/**
+ * Finds the script of one of this package's own programs, such as the host of a module, so that the harness can start it as a process. The published package
+ * has the scripts built. In a clone of the repository (`IS_SOURCE`), esbuild bundles them at each call.
+ */
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** A command that speaks the contract over stdin and stdout. A crash is SIGKILL of its process group. */
+/**
+ * A target that is a command, as in `stdio:./bank`. It speaks JSON-RPC over stdin and stdout, one message a line. Each start is a new process (an
+ * *incarnation*), and a crash is a SIGKILL of its process group.
+ */
 
 import { excerpt } from '../../../../model/excerpt.ts';
 import { afterWaiting, within } from '../../../io/clock.ts';
@@ -28,7 +31,7 @@ export function stdioTarget(command: string, name = `stdio:${command}`): Target 
   };
 }
 
-/** A command that only looks at the data folder of a target. */
+/** Starts a command that only looks at the data folder of a target, such as a probe. A simulated power cut spares it. */
 export const startObserver = (command: string, dataDir: string, env = process.env): Incarnation =>
   new ProcessIncarnation(command, dataDir, env, true);
 

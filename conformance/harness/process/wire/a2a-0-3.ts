@@ -1,6 +1,7 @@
 /**
- * A2A 0.3 for a harness that speaks 1.0: as much of requests, answers and cards as it uses. Data of extensions and errors
- * are the same in both.
+ * Translates between versions 1.0 and 0.3 of A2A (Agent2Agent). The harness speaks 1.0, and uses these functions when the other side speaks 0.3. For example,
+ * `SendMessage` becomes `message/send`, and `TASK_STATE_WORKING` becomes `working`. They cover only the parts of requests, responses and agent cards that the
+ * harness uses. The data of extensions and errors is the same in both versions.
  */
 type Data = Readonly<Record<string, unknown>>;
 
@@ -15,7 +16,7 @@ const STATE = 'TASK_STATE_';
 const ROLE = 'ROLE_';
 
 const isData = (value: unknown): value is Data => typeof value === 'object' && value !== null && !Array.isArray(value);
-const inside = (value: unknown): Data => (isData(value) ? value : {});
+const asObject = (value: unknown): Data => (isData(value) ? value : {});
 
 /** The header that names the extensions of a request. */
 export const EXTENSIONS_HEADER_03 = 'x-a2a-extensions';
@@ -41,12 +42,12 @@ export function responseIn03(response: Data): Data {
   const { result } = response;
   if (!isData(result)) return response;
   const { message, task = result } = result;
-  return { ...response, result: isData(message) ? messageIn03(message) : taskIn03(inside(task)) };
+  return { ...response, result: isData(message) ? messageIn03(message) : taskIn03(asObject(task)) };
 }
 
 /** A response of 0.3 as an agent of 1.0 writes it to SendMessage. */
 export function responseFrom03(response: Data): Data {
-  const { kind, ...value } = inside(response.result);
+  const { kind, ...value } = asObject(response.result);
   switch (kind) {
     case 'task':
       return { ...response, result: { task: statusFrom03(value) } };
@@ -60,18 +61,18 @@ export function responseFrom03(response: Data): Data {
 }
 
 function messageIn03({ role, parts, ...message }: Data): Data {
-  const texts = Array.isArray(parts) ? parts.map((part) => ({ kind: 'text', ...inside(part) })) : [];
+  const texts = Array.isArray(parts) ? parts.map((part) => ({ kind: 'text', ...asObject(part) })) : [];
   return { kind: 'message', ...message, role: String(role).replace(ROLE, '').toLowerCase(), parts: texts };
 }
 
 function taskIn03({ status, ...task }: Data): Data {
-  const state = String(inside(status).state).replace(STATE, '').toLowerCase().replaceAll('_', '-');
-  return { kind: 'task', ...task, status: { ...inside(status), state } };
+  const state = String(asObject(status).state).replace(STATE, '').toLowerCase().replaceAll('_', '-');
+  return { kind: 'task', ...task, status: { ...asObject(status), state } };
 }
 
 function statusFrom03({ status, ...about }: Data): Data {
-  const state = STATE + String(inside(status).state).toUpperCase().replaceAll('-', '_');
-  return { ...about, status: { ...inside(status), state } };
+  const state = STATE + String(asObject(status).state).toUpperCase().replaceAll('-', '_');
+  return { ...about, status: { ...asObject(status), state } };
 }
 
 /**
@@ -80,7 +81,7 @@ function statusFrom03({ status, ...about }: Data): Data {
  */
 export function cardFor03(card: Data): Data {
   const { supportedInterfaces } = card;
-  const all = Array.isArray(supportedInterfaces) ? supportedInterfaces.map(inside) : [];
-  const { url, protocolBinding } = inside(all.find((each) => each.protocolVersion === '0.3') ?? all[0]);
+  const all = Array.isArray(supportedInterfaces) ? supportedInterfaces.map(asObject) : [];
+  const { url, protocolBinding } = asObject(all.find((each) => each.protocolVersion === '0.3') ?? all[0]);
   return { ...card, url, preferredTransport: protocolBinding, protocolVersion: '0.3.0' };
 }

@@ -1,6 +1,6 @@
 /**
- * Lines that arrive in pieces, cut inside their characters, as a busy pipe may deliver them. What is sent later waits
- * its turn.
+ * A fault for targets on stdio: each line is written in pieces that are cut inside UTF-8 characters, as a busy pipe may deliver it. A target that decodes each
+ * chunk by itself then garbles the text. Lines keep their order.
  */
 import { setTimeout } from '../../../io/timers.ts';
 
@@ -26,7 +26,7 @@ export class Pieces {
   }
 }
 
-/** In front of bytes that continue a character. */
+/** Cuts a line before its first few UTF-8 continuation bytes (`10xxxxxx`). A line in ASCII stays in one piece. */
 export function cutInside(line: Buffer): readonly Buffer[] {
   const cuts = [...line.keys()].filter((at) => ((line[at] ?? 0) & 0xc0) === 0x80).slice(0, MAX_PIECES - 1);
   return [0, ...cuts].map((from, index) => line.subarray(from, cuts[index] ?? line.length));
