@@ -60,8 +60,8 @@ function currentClock(): RoutedClock | undefined {
 }
 
 /**
- * It can be called again, and then mends what others have replaced since. The globals are put back once every caller has called the
- * function that it got.
+ * Replaces the global timers and time functions by *routers*, which call the clock of the present async context, or else the real function. A further call
+ * replaces again what others have overwritten since. The globals are put back once every caller has called the function that it got.
  */
 export function routeClocks(): () => void {
   for (const owner of [globalThis, timers])
@@ -102,7 +102,7 @@ function replace(owner: object, name: string, router: object): void {
   restorers.push(() => Reflect.get(owner, name) === router && Reflect.set(owner, name, real));
 }
 
-/** The harness clears such timers on a party's clock when it handles a stray error of that party. A fake timer is a plain object. */
+/** The harness clears such timers on a party's clock when it handles an uncaught error of that party. A fake timer is a plain object. */
 const isRealTimer = (timer: unknown): boolean =>
   typeof timer === 'object' && timer !== null && Object.getPrototypeOf(timer) !== Object.prototype;
 

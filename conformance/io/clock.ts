@@ -7,7 +7,7 @@
 import { monitorEventLoopDelay, performance } from 'node:perf_hooks';
 import { clearTimeout, setImmediate, setTimeout } from './timers.ts';
 
-/** Real ms, with their fractions. */
+/** Returns the real monotonic time in ms, with a fraction. Use it for durations. */
 export const preciseTime = (): number => performance.now();
 
 /** Like `preciseTime`, for code that waits with the global timers. A test runner fakes both together. */
@@ -25,7 +25,7 @@ export function watchLateness(): { end(): number } {
   };
 }
 
-/** ms since the epoch, and never backwards. */
+/** Returns the real date in ms since 1970. It never goes backwards. */
 export const wallTime = (): number => Math.round(performance.timeOrigin + performance.now());
 
 /** ms since the epoch, as the machine shows them now: it follows every step of that clock, unlike `wallTime`. */

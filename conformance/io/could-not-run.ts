@@ -1,5 +1,8 @@
-/** Ways in which a case ends without a verdict on the target. */
-import type { CouldNotRunCause } from '../../model/run-faults.ts';
+/**
+ * The errors by which a test case ends without a verdict on the target. A case or the harness throws one, and the runner turns it into the case's result:
+ * "could not run", "not judged" or "not applicable".
+ */
+import type { Fault } from '../../model/run-faults.ts';
 
 /** For `finality doctor` with several processes, in which the one that has failed need not be the one that was asked last. */
 export interface Culprit {
@@ -9,7 +12,9 @@ export interface Culprit {
   readonly fix?: string;
 }
 
-/** A case could not go on, and not because of a wrong answer. `fault` says whose fault it is. */
+/**
+ * A case could not go on, although no check has failed. `fault` says who is to blame: the `target`, the user's set-up (`adapter`), the `harness`, or a `limit`.
+ */
 export class CouldNotRun extends Error {
   readonly fault: CouldNotRunCause;
   readonly culprit: Culprit | undefined;
@@ -21,7 +26,7 @@ export class CouldNotRun extends Error {
   }
 }
 
-/** It did not start; the message says why. */
+/** The target or its server did not start. The message says why. */
 export class CannotStart extends Error {}
 
 /** The target has not answered a call in time, or has ended. */

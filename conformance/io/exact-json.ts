@@ -1,4 +1,8 @@
-/** JSON whose numbers keep their digits. A double has 53 bits, and many ids have 64. */
+/**
+ * Reads and writes JSON without changing long integers. A double has 53 bits, and many ids have 64, so `JSON.parse` would turn 9007199254740993 into
+ * 9007199254740992. The harness passes such ids between a program and its mocks, so `parseExactly` keeps them as `Digits`, and `jsonText` writes them back as
+ * numbers.
+ */
 
 import { fieldsOf } from './fields.ts';
 

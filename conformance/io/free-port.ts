@@ -1,9 +1,11 @@
-/** A loopback port that no server uses at the moment. */
+/**
+ * Finds a free loopback port for a program that the harness is about to start. The port is only tested and not reserved, since the program must bind it itself.
+ */
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
 /**
- * Below the ports that systems hand out by themselves: another server could get one of those while the process starts. Two runs on one
+ * The range lies below the ports that systems hand out by themselves, since another server could get one of those while the process starts. Two runs on one
  * machine may still, rarely, choose the same port at the same moment. Hooks that check their secret then refuse the other run's calls.
  */
 const PORTS = { from: 20_000, to: 32_000 } as const;

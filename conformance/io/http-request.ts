@@ -1,4 +1,7 @@
-/** One HTTP request that always ends: by its signal, at a limit of bytes, or at a redirect, which is never followed. */
+/**
+ * The HTTP client with which the harness calls a target. A broken target must not hang the harness, so every request ends: by its abort signal, at a limit of
+ * bytes, or at a redirect, which is never followed.
+ */
 
 import { excerpt } from '../../model/excerpt.ts';
 import { isListening } from './address.ts';
@@ -115,7 +118,7 @@ export async function respondsAt(url: string, withinMs: number): Promise<boolean
   }
 }
 
-/** Why a request came to nothing: `fetch` itself only says that it failed. */
+/** Returns why a request has failed. The error of `fetch` only says that it failed, and has the reason in its `cause`. */
 export function reasonOf(error: unknown): string {
   const { message, cause } = fieldsOf(error);
   return String(fieldsOf(cause).message || (message ?? error));

@@ -1,6 +1,6 @@
 /**
- * A program under test may mount a folder of the user into its data folder. A bind mount has the device of what it shows,
- * so only the kernel's table of mounts tells it from an ordinary folder.
+ * Removes a program's data folder without deleting the user's files. A program under test may mount a folder of the user into its data folder, and a recursive
+ * removal would then empty that folder. A bind mount has the device number of its source, so only the kernel's table of mounts reveals it.
  */
 
 import { realpathSync, rmSync } from 'node:fs';

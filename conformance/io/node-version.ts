@@ -1,6 +1,6 @@
-/** npm only warns of an older Node, on which the package would then fail with misleading errors. */
+/** Checks the version of Node at the start. npm only warns of an older Node, on which the package would then fail with misleading errors. */
 
-/** As `engines` in package.json. */
+/** This must agree with `engines` in package.json. */
 export const OLDEST_NODE = 26;
 
 /** Returns undefined if the running Node is recent enough. */

@@ -1,4 +1,7 @@
-/** Finds files of this package from its forms: the sources, the command, and the library as ES modules or as CommonJS. */
+/**
+ * Finds this package's own files at run time. The code may run from the TypeScript sources, as the built command, or as the built library (ES modules or
+ * CommonJS), and each form has another layout.
+ */
 import { fileURLToPath } from 'node:url';
 
 export const IS_SOURCE: boolean = import.meta.url.endsWith('.ts');
@@ -11,5 +14,5 @@ const BUILD = new URL(IS_COMMONJS ? '../../' : '../', import.meta.url);
 /** A program or asset that the build puts beside the command. */
 export const builtFile = (name: string): string => fileURLToPath(new URL(`bin/${name}`, BUILD));
 
-/** `path`: from the root of the package. */
+/** Returns the absolute path for a path that is relative to the root of the package. */
 export const packaged = (path: string): string => fileURLToPath(new URL(`../${path}`, BUILD));

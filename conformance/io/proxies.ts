@@ -1,4 +1,7 @@
-/** A proxy of the environment is on another machine, where the addresses of a test lead nowhere or to something else. */
+/**
+ * Keeps the calls within a test away from an HTTP proxy that the environment names (`HTTP_PROXY` and its like). Such a proxy is on another machine, where the
+ * test's loopback addresses lead nowhere, or to something else. So loopback is added to `NO_PROXY`.
+ */
 import * as http from 'node:http';
 import { fieldsOf } from './fields.ts';
 

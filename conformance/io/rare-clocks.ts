@@ -1,4 +1,7 @@
-/** The ways to read the time, or to wait, that Node has besides `Date`, `performance.now`, `process.hrtime` and the timers. */
+/**
+ * The less common ways in which Node code reads the time or waits, such as `Temporal.Now` and `process.uptime`. For each, this file has a replacement that uses
+ * a fake clock. `clock-routing.ts` installs these, beside its own for `Date`, `performance.now`, `process.hrtime` and the timers.
+ */
 import crypto from 'node:crypto';
 import os from 'node:os';
 import { fieldsOf } from './fields.ts';
@@ -44,7 +47,7 @@ function waitAsyncOn(clock: Clock, real: Method): Method {
   };
 }
 
-/** The first twelve digits of such an id are the time. */
+/** Replaces the first twelve hex digits of a version 7 UUID, which are the time in ms. */
 function uuidOn(clock: Clock, real: Method): Method {
   return (options) => {
     const time = Math.floor(clock.now).toString(16).padStart(12, '0');

@@ -1,4 +1,7 @@
-/** In the sandbox of Jest, what Node makes belongs to another realm, and is no instance of our `Error`, `Object` or `Set`. */
+/**
+ * Type checks and a clone that also work under Jest. Jest runs tests in a *realm* of its own, which is a separate set of JavaScript globals. An error, a
+ * promise or a clone that Node makes belongs to the outer realm, so `instanceof Error` and its like are false for it.
+ */
 import { types } from 'node:util';
 
 export const isError = (value: unknown): value is Error => value instanceof Error || Error.isError(value);

@@ -1,4 +1,7 @@
-/** The entries of the test library import this module first. */
+/**
+ * Importing this module throws on a Node that is too old. The entry points of the test library import it first, before any code that would fail with a
+ * misleading error.
+ */
 import { refusalOfOldNode } from './node-version.ts';
 
 const refusal = refusalOfOldNode();

@@ -3,8 +3,8 @@
  * leave a rejection unhandled, and call `process.exit`. After a fault, a right program may do so. Then only the target must end, and
  * not the test runner.
  *
- * Each run opens a `StrayErrorWatch`, and the asynchronous context tells from which run's work an event comes. Before a fault, the
- * harness calls `expectStrayErrors`. The first row that fits decides:
+ * Each run opens a `UncaughtErrorWatch`, and the asynchronous context tells from which run's work an event comes. Before a fault, the
+ * harness calls `expectUncaughtErrors`. The first row that fits decides:
  *
  * | Event                                                  | A death is expected          | Otherwise                                |
  * | ------------------------------------------------------ | ---------------------------- | ---------------------------------------- |
@@ -31,7 +31,7 @@ const openWatches = new Set<StrayErrorWatch>();
 /** While any watch is open, three global functions are wrapped. These put them back. */
 let restorers: readonly (() => void)[] = [];
 
-/** Takes the stray errors of one run of a target, until `close` is called. */
+/** Takes the uncaught errors of one run of a target, until `close` is called. */
 export class StrayErrorWatch {
   /** Gets the errors that no fault explains, and returns whether it has dealt with the error. */
   onUnexpected: ((error: unknown) => boolean) | undefined;
@@ -59,8 +59,8 @@ export class StrayErrorWatch {
 }
 
 /**
- * Call this before a fault of which a right program may die, such as a cut connection. Until the returned function is called, the
- * stray errors and failing exits of the present run go to `kill`.
+ * Call this before a fault of which a right program may die, such as a cut connection. Until the returned function is called, the uncaught errors and failing
+ * exits of the present run go to `kill`.
  */
 export function expectStrayErrors(kill: Kill): () => void {
   const watch = context.getStore();
@@ -93,7 +93,7 @@ function isFailedAssertion(error: unknown): boolean {
 }
 
 /** Returns whether the error is dealt with. */
-function handleStrayError(error: unknown): boolean {
+function handleUncaughtError(error: unknown): boolean {
   /** The harness throws these into work that goes on after its case has ended. */
   if (error instanceof CouldNotRun || error instanceof NotApplicable) return true;
   if (!isFailedAssertion(error) && killAfterFault(error)) return true;
@@ -106,8 +106,8 @@ function handleStrayError(error: unknown): boolean {
  */
 function interceptErrors(): () => void {
   return wrapMethod(realProcess, 'emit', (emit, [event, error]) => {
-    const isStrayError = event === 'uncaughtException' || event === 'unhandledRejection';
-    if (isStrayError && handleStrayError(error)) return true;
+    const isUncaughtError = event === 'uncaughtException' || event === 'unhandledRejection';
+    if (isUncaughtError && handleUncaughtError(error)) return true;
     /** The listeners of the process are no part of a target. If one exits, as after Ctrl-C, the process must end. */
     return context.getStore() === undefined ? emit() : context.run(undefined, emit);
   });

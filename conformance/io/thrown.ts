@@ -1,4 +1,7 @@
-/** An exception in a user's code, as data that can cross a pipe and go into a report. */
+/**
+ * Reduces an exception in a user's code to plain data, which can cross a pipe and go into a report: one line of message, and the stack frames in the user's own
+ * files.
+ */
 
 import { isAbsolute, relative } from 'node:path';
 import { decoded } from '../../model/lenient.ts';
@@ -65,6 +68,6 @@ export function thrownOf(error: unknown): Thrown {
   };
 }
 
-/** Continues "post threw". */
+/** Returns the message and its place, as words that follow "post threw" in a report. */
 export const thrownText = ({ message, stack: [place] }: Thrown): string =>
   place === undefined ? `"${message}"` : `"${message}" at ${place}`;

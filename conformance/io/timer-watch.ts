@@ -1,4 +1,7 @@
-/** Sees the timers that a user's JavaScript starts, however it has got hold of `setTimeout`. The timers run as they would without it. */
+/**
+ * Tells whether a user's JavaScript has left a real timer running. It uses an async hook, so it sees each timer, however the code has got hold of `setTimeout`.
+ * The timers themselves run unchanged.
+ */
 import { AsyncLocalStorage, createHook } from 'node:async_hooks';
 
 /** True if the timer has fired for the last time, or was cleared. Node sets this private field in each of the ways to end a timer. */
@@ -18,7 +21,7 @@ export class TimerWatch {
     return this.isWatched.run(true, work);
   }
 
-  /** For work of our own that the watched code sets off. */
+  /** Runs work of the harness that the watched code has set off. Its timers are not counted. */
   outside<Result>(work: () => Result): Result {
     return this.isWatched.run(false, work);
   }

@@ -1,4 +1,7 @@
-/** Placeholders such as `{order}` in the strings of an effects file, and fields of JSON values. */
+/**
+ * Helpers for JSON values of unknown shape. They fill placeholders such as `{order}` in the strings of an effects file, read a field by a dotted name or a JSON
+ * pointer, and parse JSON safely. A `Digits` is an integer that is too long for a double (`exact-json.ts`), and counts as a plain value.
+ */
 import { pathOf } from '../../model/input.ts';
 import { jsonIn as parsedJson } from '../../model/lenient.ts';
 import { Digits, hasLongInteger, jsonText, parseExactly } from './exact-json.ts';
@@ -31,10 +34,10 @@ export const isObject = (value: unknown): value is Readonly<Record<string, unkno
 export const memberAt = (value: unknown, path: readonly string[]): unknown =>
   path.reduce((inner, name) => (isObject(inner) && Object.hasOwn(inner, name) ? inner[name] : undefined), value);
 
-/** `metadata.order`. */
+/** Returns the value at a dotted name such as `metadata.order`. */
 export const fieldOf = (value: unknown, dotted: string): unknown => memberAt(value, dotted.split('.'));
 
-/** `/data/0/id`. */
+/** Returns the value at a JSON pointer such as `/data/0/id`. */
 export const pointedAt = (value: unknown, pointer: string): unknown => memberAt(value, pathOf(pointer));
 
 /** A copy with one more field. */
@@ -52,7 +55,7 @@ export function leavesOf(value: unknown, name = ''): readonly (readonly [name: s
 export const asText = (value: unknown): string | undefined =>
   value === undefined || value === null ? undefined : isObject(value) ? jsonText(value) : String(value);
 
-/** What reads JSON here recurses, so it takes no deeper value. */
+/** The harness reads JSON by recursion, so it refuses values that are nested deeper than this. */
 export const MAX_NESTING = 256;
 
 export function isTooDeep(value: unknown): boolean {

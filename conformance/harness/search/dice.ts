@@ -1,6 +1,6 @@
 /**
  * The seeded random numbers from which a generator draws its scenarios and faults. The same seed gives the same draws, so changing how a method uses `pick`
- * changes every seeded schedule. `pick(0, n)` returns an integer from 0 to n - 1; its first argument names the choice point, which is unused here.
+ * changes every seeded schedule. `pick(0, n)` returns an integer from 0 to n - 1; its first argument names the choice point, which is always 0 here.
  */
 import { SeededChoices } from '../../../sims/run/choices.ts';
 

@@ -7,13 +7,13 @@ import type { Provider } from './provider.ts';
 import type { TraceListener } from './service.ts';
 
 export function expireReservations(
-  world: Provider,
+  simulatedProvider: Provider,
   listener: TraceListener,
   providerExpiryMs: number | undefined,
 ): void {
   if (providerExpiryMs === undefined) return;
-  for (const handleId of world.reservedBefore(listener.now() - providerExpiryMs)) {
-    world.expire(handleId);
+  for (const handleId of simulatedProvider.reservedBefore(listener.now() - providerExpiryMs)) {
+    simulatedProvider.expire(handleId);
     const child = listener.childOf('', undefined, handleId);
     if (child !== undefined) listener.refusedForGood(child.compositeId, child.childId);
   }

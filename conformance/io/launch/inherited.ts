@@ -1,4 +1,7 @@
-/** The variables that a program under test inherits if its file names no others. */
+/**
+ * The environment variables that a program under test inherits from the harness by default. All others are withheld, so that the program gets no real
+ * credentials. An effects file can name the inherited variables itself, under `passEnv`.
+ */
 
 /** They say where programs are installed and how text is encoded, and hold no credentials. */
 export const HARMLESS_VARIABLES: readonly string[] = [
@@ -13,7 +16,7 @@ export const HARMLESS_VARIABLES: readonly string[] = [
   'PYENV_VERSION',
 ];
 
-/** Those of these variables that this process has. */
+/** Returns those of the named variables that are set in this process, with their values. */
 export const inheritedVariables = (names: readonly string[]): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(process.env).flatMap(([name, value]) =>

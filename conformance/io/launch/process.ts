@@ -1,4 +1,7 @@
-/** One start of a command, in a process group of its own. Every program under test and every command of a user runs as one. */
+/**
+ * Starts a shell command in a process group of its own, keeps its output, and kills it with all that it has started. Every program under test and every command
+ * of a user runs as a `Process`. A `Launch` describes one start.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { StringDecoder } from 'node:string_decoder';
@@ -9,7 +12,7 @@ import { ENCLOSURES, type Enclosure, SUPERVISIONS, type Supervision } from './su
 import { findTree, killFound, newTag, signal, type Tag, tagging } from './tree.ts';
 
 export interface Launch {
-  /** As a shell reads it. */
+  /** The command, as `/bin/sh -c` reads it. */
   readonly command: string;
   /**
    * | Kind      | For                         | stdout              | The shell                | Keeps the harness alive |
@@ -28,7 +31,7 @@ export interface Launch {
   readonly cwd?: string;
   /** The environment of the harness, if absent. */
   readonly env?: NodeJS.ProcessEnv;
-  /** The command gets this folder as FINALITY_DATA_DIR, and runs below its supervisor if it has one. `killStrays` finds processes by it. */
+  /** The command gets this folder as FINALITY_DATA_DIR, and runs below its supervisor if it has one. `killLeftoverProcesses` finds processes by it. */
   readonly dataDir?: string;
   /** The command only looks at the data folder, so it is not supervised, and outlives a power cut. */
   readonly isObserver?: boolean;

@@ -1,4 +1,7 @@
-/** Finds the sockets of processes, and the servers of this machine. It needs the `/proc` of Linux, and finds none on other systems. */
+/**
+ * Finds the sockets of processes, and the servers of this machine. The fence uses that to tell whether a server belongs to the test. This file reads the tables
+ * in Linux's `/proc`, and finds nothing on other systems.
+ */
 import { readdirSync, readlinkSync } from 'node:fs';
 import { SocketAddress } from 'node:net';
 import type { Address } from '../address.ts';

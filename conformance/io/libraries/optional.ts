@@ -58,7 +58,10 @@ const wanted = (name: OptionalLibrary, found: string | undefined): string =>
 
 const specifierOf = (name: OptionalLibrary): string => `${name}@${oldestOf(name)}`;
 
-/** For a feature that will load these later, or in another process. */
+/**
+ * Returns a problem with the command to install them, if any of these libraries is absent or too old. Use it for a feature that loads them later, or in another
+ * process.
+ */
 export function missing(names: readonly OptionalLibrary[]): readonly InputProblem[] {
   const unusable = names.filter((name) => !isUsable(name));
   if (unusable.length === 0) return [];

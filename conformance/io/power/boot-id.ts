@@ -1,4 +1,7 @@
-/** The boot id that the target sees after a cut. `supervisor/boot-id.c` lays it over the kernel's. */
+/**
+ * Makes the boot id that the target sees after a simulated power cut. Linux draws a new id at each start, and stores such as LMDB trust their unsynced data
+ * while it is unchanged. So a cut must change it. `supervisor/boot-id.c` lays this file over the kernel's.
+ */
 import { hash } from 'node:crypto';
 import { chmodSync, existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,10 +1,13 @@
-/** The lines of the supervisor (`supervisor/calls.c`). Each but `same-boot` is a system call that the kernel has not carried out yet. */
+/**
+ * Parses the lines that the supervisor (`supervisor/calls.c`) sends to the harness, and names the bytes of the answers. Both formats must agree with that C
+ * program. Each line but `same-boot` reports a system call that the kernel has not carried out yet.
+ */
 import type { Socket } from 'node:net';
 import { LineReader } from '../lines.ts';
 
 /**
- * The supervisor waits for one byte in answer to each line. `hold` is only for a `Change`, and `resume` or `failChanges` then ends its
- * wait. A thread is held at a sync in another way: `disk.ts` sends no byte, so the whole supervisor waits until the cut.
+ * The supervisor waits for one byte in answer to each line. `hold` is only for a `FileChange`, and `resume` or `failChanges` then ends its wait. A thread is
+ * held at a sync in another way: `disk.ts` sends no byte, so the whole supervisor waits until the cut.
  */
 export const ANSWER = { goOn: '\n', hold: 'h', resume: 'r', failChanges: 'f', allowChanges: 'a' } as const;
 

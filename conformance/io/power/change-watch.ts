@@ -1,4 +1,8 @@
-/** The changes of files in a data folder, as the supervisor reports them. A thread can be held just before one of them. */
+/**
+ * Lets a test count a program's changes to files in its data folder, and pause the program just before one of them. The test can then kill the program there,
+ * or let the change fail. For example, `during` finds that a call makes three writes, and `holdBefore(2, …)` pauses the next call before its second. The
+ * supervisor, a C program around the command, reports each change and waits for the answer.
+ */
 import { realpathSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { SUPERVISIONS, type Supervision } from '../launch/supervision.ts';
@@ -15,7 +19,7 @@ export interface Hold {
 
 export class ChangeWatch {
   private readonly folder: string;
-  /** Told of each change. It returns false if it holds the thread. */
+  /** Is called with each change. It returns false to leave the thread paused. */
   private letsPass: (change: Change, socket: Socket) => boolean = () => true;
 
   /**

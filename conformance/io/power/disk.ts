@@ -1,6 +1,7 @@
 /**
- * A data folder on a machine whose power can be cut. The first process that starts turns the disk on, with a new `WatchedFolder`.
- * `cut` turns it off until the next process starts, and `close` ends it.
+ * Simulates a loss of power for one data folder. While a `Disk` is open, each command with that folder runs under the supervisor, which reports its writes and
+ * syncs. A `WatchedFolder` models from those reports what is durable. `cut` kills the processes, and rolls the folder back to its durable state.
+ * The first process that starts turns the disk on, with a new model. `cut` turns it off until the next process starts, and `close` ends it.
  */
 import { copyFileSync, readdirSync, realpathSync, renameSync, rmSync, statSync } from 'node:fs';
 import type { Socket } from 'node:net';

@@ -1,9 +1,8 @@
 /**
- * Which bytes of a file are durable, and what a cut may leave of the others. No I/O.
- *
- * A cut leaves only what a usual file system can leave: each block that was overwritten is old or new, and of what was
- * appended a prefix remains. It never invents bytes, and never damages those that were synced and not written again.
- * A file that was first made longer, as by `fallocate`, may have zeros in place of lost bytes.
+ * Models which bytes of a file are durable, and what a power cut may leave of the others. This file does no I/O.
+ * A cut leaves only what a usual file system can leave: each block that was overwritten is old or new, and of what was appended a prefix remains. It never
+ * invents bytes, and never damages those that were synced and not written again. A file that was first made longer, as by `fallocate`, may have zeros in place
+ * of lost bytes.
  */
 import type { Range } from './calls.ts';
 import { copyDiffering, resized } from './sparse.ts';
@@ -40,7 +39,7 @@ export function withSyncedRange(file: FileState, size: number, from: Range['from
   return synced(content);
 }
 
-/** One torn cut in so many leaves the file with its durable size. */
+/** One in this many torn cuts leaves the file with its durable size. A cut is *torn* if a part of the unsynced writes survives it. */
 const OLD_END_ONE_IN = 4;
 
 /**

@@ -64,7 +64,7 @@ export class DurableNames {
     return this.changes;
   }
 
-  /** What has only such a name. By POSIX, a file system may lose it. */
+  /** The inodes whose names are durable only through the sync of the file itself. POSIX allows a file system to lose such a name. */
   get impliedInodes(): readonly InodeId[] {
     return [...this.implied.values()].flatMap(({ after }) => after ?? []);
   }

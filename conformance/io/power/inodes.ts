@@ -1,6 +1,7 @@
 /**
- * Files, folders and symbolic links, held by descriptor. An open descriptor keeps an inode's number from being given to
- * another file, and its bytes readable after its last name is gone. Nothing here follows a symbolic link in the folder.
+ * Reads files, folders and symbolic links through open descriptors, for the model of a data folder. To *pin* an inode is to keep such a descriptor. That keeps
+ * the inode's number from being given to another file, and its bytes readable after its last name is gone. Nothing here follows a symbolic link in the folder.
+ * Names are strings with one character for each byte (latin1), and `readable` decodes one as UTF-8.
  */
 import {
   type BigIntStats,
@@ -17,9 +18,9 @@ import { attempt } from '../launch/tree.ts';
 import type { InodeId } from './calls.ts';
 import { copyDiffering } from './sparse.ts';
 
-/** Node.js does not name it. Such a descriptor needs no permission, and can stand for a symbolic link. */
+/** Linux's flag O_PATH, which Node's constants lack. Such a descriptor needs no permission, and can stand for a symbolic link. */
 const O_PATH = 0o10_000_000;
-/** The durable bytes of each file are kept in memory. */
+/** The limit for a file, since the durable bytes of each file are kept in memory. */
 const MAX_FILE_BYTES = 2 ** 30;
 const READ_BUFFER = Buffer.alloc(2 ** 20);
 
@@ -72,7 +73,7 @@ function opened(path: string | Buffer, flags: number): Inode | undefined {
   return undefined;
 }
 
-/** Each is undefined if it is gone. */
+/** This and the next two functions pin an inode. Each returns undefined if the inode is gone. The caller must `release` the result. */
 export const holdPath = (path: string | Buffer): Inode | undefined => opened(path, constants.O_NOFOLLOW);
 export const holdEntry = (folder: Inode, name: string): Inode | undefined => holdPath(pathIn(folder, name));
 export const holdOpenFile = (thread: number, descriptor: number): Inode | undefined =>

@@ -1,4 +1,7 @@
-/** What a cut leaves of a watched folder, and what it loses. It reads the folder, and changes nothing. */
+/**
+ * Computes what a power cut leaves of a watched folder, and what it loses, by comparing the live files with their durable state. `Disk.cut` calls `remainsOf`,
+ * and `rollback.ts` then writes the result. The losses go into the report. This file changes nothing on the disk.
+ */
 import { hash } from 'node:crypto';
 import type { InodeId } from './calls.ts';
 import { differingBytes, type Pick, tornContent } from './durable-bytes.ts';
@@ -8,7 +11,7 @@ import { CannotRollBack, joined, refuseFileOfOutsider } from './outsiders.ts';
 import type { WatchedFolder } from './watched-folder.ts';
 
 export interface LossPlan {
-  /** Absent: all that was not synced is lost. Otherwise a part of it, which the seed decides. */
+  /** Without a seed, all that was not synced is lost. With one, the cut is *torn*: the seed decides which part survives. */
   readonly seed?: string;
   /** A path in the folder that loses nothing, like those of its shape. If a failure goes away with it, that file is the cause. */
   readonly spared?: string;

@@ -1,4 +1,7 @@
-/** The checks that nothing but the supervised processes has changed a data folder. Each throws `CannotRollBack` if something has. */
+/**
+ * Checks that nothing but the supervised processes has changed a data folder. The model does not know the writes of any other process (an *outsider*), so a
+ * rollback would destroy data that may have been synced. Each check throws `CannotRollBack`, and `disk.ts` then leaves the folder as it is.
+ */
 import { fstatSync, readdirSync, readlinkSync } from 'node:fs';
 import { relative } from 'node:path';
 import { attempt, procFile } from '../launch/tree.ts';
@@ -18,7 +21,10 @@ const OUTSIDER = 'by a process that the harness has not started, as under Docker
 export const joined = (folder: string | undefined, name: string): string =>
   folder ? `${folder}/${readable(name)}` : readable(name);
 
-/** For a file whose bytes differ from the durable ones. */
+/**
+ * Call this for a file whose bytes differ from the durable ones. It throws if no supervised process has written the file, or if the file has a hard link
+ * outside the folder.
+ */
 export function refuseFileOfOutsider({ inode, isWritten }: WatchedFile, path: string, namesInFolder: number): void {
   if (!isWritten) throw new CannotRollBack(`${path} was written ${OUTSIDER}`);
   if (fstatSync(inode.descriptor).nlink > namesInFolder)

@@ -72,7 +72,7 @@ function overwrite(file: Inode, content: Buffer): void {
   if ((mode & OWNER_MAY_WRITE) === 0) chmodSync(pathTo(file), mode);
 }
 
-/** With its owner, its mode and its times. */
+/** Creates a deleted file, folder or link again, with its owner, its mode and its times. */
 function recreate(inode: Inode, path: Buffer, content: Buffer | undefined): void {
   const { mode, uid, gid, atime, mtime } = fstatSync(inode.descriptor);
   if (inode.kind === 'file') writeFileSync(path, content ?? contentOf(inode), { flag: 'wx' });

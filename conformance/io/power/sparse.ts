@@ -1,6 +1,6 @@
 /**
- * Copies of files that cost no memory for their holes. The system gives a new buffer of zeros its pages only when they
- * are written, so a copy writes only the pieces that differ.
+ * Copies the contents of files between buffers, such that their holes (long runs of zeros) cost no memory. A database may preallocate a large log. The system
+ * gives a new buffer of zeros its pages only when they are written, so a copy writes only the pieces that differ.
  */
 
 const PIECE = 65_536;

@@ -1,4 +1,7 @@
-/** The supervisor as a program: compiled at its first use, kept in the user's cache, and tried before it is trusted. */
+/**
+ * Provides the executable of the supervisor, the C program in `supervisor/`. It is compiled at its first use, kept in the user's cache, and run once on an
+ * empty command, since a kernel or a container may refuse its seccomp filter.
+ */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { release, tmpdir } from 'node:os';
@@ -16,7 +19,7 @@ const TRIAL_MS = 30_000;
 
 let provided: Supervisor | undefined;
 
-/** The same for the life of this process. */
+/** Returns the supervisor's path, or why it cannot run. The result is computed once for each process of the harness. */
 export function supervisorProgram(): Supervisor {
   provided ??= provide();
   return provided;
@@ -37,7 +40,7 @@ function provide(): Supervisor {
   return whyNot === undefined ? { path } : { whyNot };
 }
 
-/** Returns why that cannot be done, if so. */
+/** Compiles the supervisor to `path`. Returns the reason if that fails. */
 function compileTo(path: string): string | undefined {
   const folder = IS_SOURCE ? packaged('conformance/io/power/supervisor') : builtFile('supervisor');
   const problem = provideBuild({ fileName: (digest) => `supervisor-${digest}`, folder, flags: FLAGS }, path);
@@ -45,7 +48,7 @@ function compileTo(path: string): string | undefined {
   return problem && 'it needs a C compiler, and cc was not found: install gcc and libc6-dev';
 }
 
-/** Runs a command that writes nothing. */
+/** Runs an empty command under the supervisor. Returns the reason if that fails. */
 function whyItFails(path: string): string | undefined {
   const { status, stderr, error } = spawnSync(path, ['/bin/sh', '-c', ':'], {
     stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
@@ -54,8 +57,8 @@ function whyItFails(path: string): string | undefined {
   });
   if (status === 0) return undefined;
   if (error !== undefined) return `the supervisor cannot be run in ${tmpdir()} (${error.message}): set TMPDIR`;
-  const said = excerpt(stderr.trim());
+  const errorOutput = excerpt(stderr.trim());
   if (stderr.startsWith('seccomp: Invalid argument'))
-    return `it needs Linux 5.19 or later with seccomp, and this is ${release()} (${said})`;
-  return `this system does not allow the supervisor's seccomp filter, as some containers do not (${said})`;
+    return `it needs Linux 5.19 or later with seccomp, and this is ${release()} (${errorOutput})`;
+  return `this system does not allow the supervisor's seccomp filter, as some containers do not (${errorOutput})`;
 }

@@ -1,13 +1,13 @@
-/** The TypeScript project that a file belongs to. */
+/** Finds and parses the tsconfig.json that governs a user's file. `loader.ts` needs its options to compile the file as the user's project would. */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { TsConfigJsonResolved } from 'get-tsconfig';
 import { bundledLibrary } from '../libraries/bundled.ts';
 
 export interface Project {
-  /** Of its tsconfig.json. */
+  /** The path of the tsconfig.json. */
   readonly path: string;
-  /** With all that it extends. */
+  /** The content of the tsconfig.json, merged with all files that it extends. */
   readonly config: TsConfigJsonResolved;
 }
 
@@ -20,7 +20,7 @@ export function nearest(name: string, file: string): string | undefined {
   return existsSync(join(folder, name)) ? join(folder, name) : nearest(name, folder);
 }
 
-/** In production, the file may extend one that is not installed. Most modules work without it. */
+/** Returns undefined if the file cannot be parsed, as when it extends a package that is not installed. Most modules work without their options. */
 function readProject(path: string): Project | undefined {
   const { parseTsconfig } = bundledLibrary('get-tsconfig');
   try {

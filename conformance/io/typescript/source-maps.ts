@@ -1,7 +1,10 @@
-/** tsc moves the lines of a file, so the positions in a stack trace need its source map. */
+/**
+ * Maps a position in a stack trace back to the user's TypeScript source. tsc moves the lines of a file, so `loader.ts` stores the source map of each file that
+ * tsc has compiled, and `thrown.ts` looks positions up here.
+ */
 import { SourceMap } from 'node:module';
 
-/** The script that traces a module's process is a bundle of its own, and needs the same maps. */
+/** The maps are kept on `process`, since the script that traces a module's process is a separate bundle with its own copy of this file. */
 const SHARED_MAPS = Symbol.for('composite-finality source maps');
 const maps: Map<string, string> = Reflect.get(process, SHARED_MAPS) ?? new Map();
 Reflect.set(process, SHARED_MAPS, maps);

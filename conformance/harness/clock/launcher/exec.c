@@ -1,12 +1,15 @@
-/* What happens before the first instruction of a program. Go and the C libraries read the time from a small library that the kernel maps
- * into each process, the vDSO. The process is made to map vdso/ with the head of the clock's file behind it, and is shown that instead. */
+/*
+ * Prepares a traced process before the first instruction of its new program. Go and the C libraries read the time from the vDSO, a small library that the
+ * kernel maps into each process. The tracer makes the process map our replacement (vdso/), with the head of the clock's file behind it, and then points the
+ * process's auxiliary vector at that replacement.
+ */
 #include "launcher.h"
 #include <sys/mman.h>
 #include <sys/wait.h>
 
 #define SYSCALL_INSTRUCTION 0x050f
 
-/* A process that makes system calls for the tracer. */
+/* A stopped process in which the tracer runs system calls of its own, by setting the registers. */
 struct puppet {
   pid_t process;
   struct user_regs_struct registers;

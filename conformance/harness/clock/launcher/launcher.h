@@ -23,7 +23,7 @@ extern const char *clock_path;
 
 /* reports.c: appends a line for the harness. */
 void report_line(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* reports.c: tells the harness why this program does not follow the clock. `error` is an errno that explains it, or 0. */
+/* reports.c: tells the harness why this program is off the virtual clock, by a line that begins with `stray`. `error` is an errno that explains it, or 0. */
 void report_stray(const char *program, const char *why, int error);
 /* reports.c: the path of the thread's program, until the next call. */
 const char *program_of(pid_t thread);

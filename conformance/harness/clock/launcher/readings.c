@@ -1,5 +1,7 @@
-/* The system calls that return a time. A program usually reads the time from the vDSO, but the SQLite that is translated to Go, for one,
- * asks the kernel. */
+/*
+ * Shifts the results of the system calls that return a time, such as clock_gettime and stat, by the clock's offset. A program usually reads the time from the
+ * vDSO, but some ask the kernel, as the SQLite that is translated to Go does. The tracer calls shift_result at the end of such a call.
+ */
 #include "launcher.h"
 #include "file-times.h"
 #include "vdso/mark.h"

@@ -1,4 +1,7 @@
-/* The launcher's lines in the clock's .starts file. ../strays.ts reads them, and shows each form. */
+/*
+ * Appends the launcher's reports to the clock's .starts file. ../off-clock-detector.ts reads them, and shows each form. A line that begins with `stray` says
+ * that a program is off the virtual clock, and why.
+ */
 #include "launcher.h"
 #include <stdarg.h>
 

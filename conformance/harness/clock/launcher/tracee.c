@@ -1,4 +1,7 @@
-/* Reads and changes the registers and the memory of a traced thread. */
+/*
+ * Reads and changes the registers and the memory of a thread that is stopped under ptrace. The registers are those of x86-64: a system call has its number in
+ * orig_rax, its six arguments in rdi, rsi, rdx, r10, r8 and r9, and its result in rax.
+ */
 #include "launcher.h"
 #include <stddef.h>
 
