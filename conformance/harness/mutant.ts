@@ -5,7 +5,7 @@
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 
 export interface Mutant<Reference> {
-  /** What it does differently, in one sentence. */
+  /** One sentence that says what the mutant does differently. */
   readonly does: string;
   /** True for a variant: an unusual design that keeps every clause, and that the suite must pass. */
   readonly isRight: boolean;
@@ -28,7 +28,7 @@ export function wrap<Part, Name extends StepName<Part>>(part: Part, name: Name, 
   part[name] = ((...args: never[]) => around(original, ...args)) as Part[Name];
 }
 
-/** For mutants that count: the result says how often it has been called with a key. */
+/** Returns a function that says how often it has been called with a key, for mutants that act only at the nth time. */
 export function counter(): (key: string) => number {
   const counts = new Map<string, number>();
   return (key) => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;

@@ -31,7 +31,7 @@ export interface TrialSettings<Tested extends TargetBase = TargetBase> {
   readonly compositeCache?: KnownComposites;
   /** It is aborted if the run must end early. Its reason is a phrase for the report. */
   readonly signal?: AbortSignal;
-  /** A trial ends without a verdict once its `progress` has stood still for so many seconds. */
+  /** A trial ends without a verdict once its `progress` has stood still for this many seconds. */
   readonly stallSeconds?: number | undefined;
   /** The settings of `--power-loss` for the whole run. Without that flag, only the trial with the default power cut has them. */
   readonly powerLoss?: PowerLoss | undefined;
@@ -53,7 +53,7 @@ export interface TrialOptions<Tested extends TargetBase = Target> extends TrialS
   readonly timeoutFactor?: number;
   /** The trial of the same case that has just ended, if there is one. A role can take from it what that trial has seen. */
   readonly previousTrial?: Trial | undefined;
-  /** The set-up that an earlier trial of this case has asked for by `PlayAgain`. */
+  /** The set-up that an earlier trial of this case has asked for, by throwing `PlayAgain`. */
   readonly play?: object | undefined;
   /** The time at which the trial's clock begins. The default is 0. */
   readonly clockStartMs?: number;
@@ -87,7 +87,7 @@ export class PlayAgain<Play extends object = object> extends NotJudged {
   }
 }
 
-/** One thing that was looked at, and whether it was as its rule says. */
+/** One observation of a test case, and whether it agrees with its rule. */
 export interface Check {
   /** The id of a clause of the specification, a rule of the contract, or a property. */
   readonly clause: string;

@@ -12,7 +12,7 @@ export interface TcpAddress {
   readonly port: number;
 }
 
-/** `path`: a socket in the file system. */
+/** `path` is that of a Unix socket. */
 export type Address = TcpAddress | { readonly path: string };
 
 export const addressText = (at: Address): string =>
@@ -25,7 +25,7 @@ export function remoteHostOf(address: Address): string | undefined {
   return ownAddresses.some((own) => own.address === address.host) ? undefined : address.host;
 }
 
-/** Whether something takes connections there. */
+/** Whether a server accepts connections at the address. */
 export function isListening(at: Address, withinMs = 1_000): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(at);

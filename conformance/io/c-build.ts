@@ -11,7 +11,7 @@ import { excerpt } from '../../model/excerpt.ts';
 import { attempt } from './launch/tree.ts';
 
 export interface CBuild {
-  /** The name of its file in the cache. */
+  /** Returns the name of the build's file in the cache. */
   fileName(digest: string): string;
   /** The folder of its sources. */
   readonly folder: string;
@@ -45,7 +45,7 @@ function pathInCache({ fileName, flags, fits }: CBuild, sources: readonly string
 const filesIn = (folder: string, pattern: RegExp): readonly string[] =>
   readdirSync(folder).flatMap((name) => (pattern.test(name) ? [join(folder, name)] : []));
 
-/** Puts the build at `path`. Returns why that cannot be done, if so. */
+/** Copies or compiles the build to `path`. Returns undefined on success, and otherwise the problem. */
 export function provideBuild(build: CBuild, path: string): BuildProblem | undefined {
   const { folder, includes = [], flags, fits = () => true } = build;
   const sources = [...filesIn(folder, /\.(c|h|lds)$/), ...includes.flatMap((each) => filesIn(each, /\.h$/))];

@@ -45,7 +45,7 @@ const routers = new WeakSet<object>();
 const restorers: (() => void)[] = [];
 let users = 0;
 
-/** All that `work` does, also later in its callbacks and promises, uses this clock, or without one the real clock. */
+/** Runs the work on this clock, including its later callbacks and promises. Without a clock, the work uses the real one. */
 export const onClock = <Result>(clock: RoutedClock | undefined, work: () => Result): Result =>
   running.run(clock ?? null, work);
 

@@ -34,7 +34,7 @@ export const machineTime = (): number => Date.now();
 /** Whole seconds since the epoch, as APIs give them, in ISO 8601. */
 export const isoTime = (seconds: number): string => new Date(seconds * 1000).toISOString();
 
-/** For a library that wants a `Date`. */
+/** Parses a date, for a library that wants a `Date`. */
 export const dateOf = (isoText: string): Date => new Date(isoText);
 
 /** Lets signals and timers run: a target in this process may otherwise run for minutes without a pause. */
@@ -95,7 +95,7 @@ export function timeoutSignal(ms: number): AbortSignal {
   return controller.signal;
 }
 
-/** What `work` resolves with, or undefined once the time is over. */
+/** Resolves with the result of `work`, or with undefined once `ms` have passed. */
 export function within<T>(work: Promise<T>, ms: number): Promise<T | undefined> {
   let cancel: (() => void) | undefined;
   const late = new Promise<undefined>((resolve) => {

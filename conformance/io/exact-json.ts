@@ -37,7 +37,7 @@ function parseKeeping(text: string, isKept: (digits: string) => boolean, revive?
 
 const isChangedInteger = (digits: string): boolean => /^-?\d{16,}$/.test(digits) && String(Number(digits)) !== digits;
 
-/** As `JSON.parse`, with {@link Digits}. */
+/** Like `JSON.parse`, but an integer that a double would change becomes {@link Digits}. */
 export const parseExactly = (text: string, revive?: Reviver): unknown => parseKeeping(text, isChangedInteger, revive);
 
 const isDigits = (value: unknown): boolean => value instanceof Digits;
@@ -49,7 +49,7 @@ function withRawDigits(this: Readonly<Record<string, unknown>>, name: string, va
   return isDigits(this[name]) ? JSON.rawJSON(String(value)) : value;
 }
 
-/** As `JSON.stringify`, and {@link Digits} are numbers again. */
+/** Like `JSON.stringify`, but {@link Digits} are written as numbers again. */
 export const jsonText = (value: unknown): string => JSON.stringify(value, hasDigits(value) ? withRawDigits : undefined);
 
 /** One spelling for each magnitude: `12.50` and `1.25e1` both become `125e-1`. */

@@ -11,7 +11,7 @@ import { thrownOf } from './thrown.ts';
 
 export interface Contact {
   readonly address: Address;
-  /** The first write looked like HTTP. */
+  /** True if the first write looked like HTTP. */
   readonly isHttp: boolean;
 }
 

@@ -40,7 +40,7 @@ export const fieldOf = (value: unknown, dotted: string): unknown => memberAt(val
 /** Returns the value at a JSON pointer such as `/data/0/id`. */
 export const pointedAt = (value: unknown, pointer: string): unknown => memberAt(value, pathOf(pointer));
 
-/** A copy with one more field. */
+/** Returns a copy of the value with `field` at this path. */
 export function withField(value: unknown, [name, ...rest]: readonly string[], field: unknown): unknown {
   if (name === undefined) return field;
   return { ...(isObject(value) ? value : {}), [name]: withField(memberAt(value, [name]), rest, field) };

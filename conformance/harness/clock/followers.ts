@@ -1,6 +1,6 @@
 /**
- * The processes on one clock. The caller moves the clock, and then awaits `rest`, which wakes the sleepers and polls all threads
- * until none runs. Each poll reads /proc, and leaves what it saw in the `WatchedThread`s for the getters here.
+ * The processes on one clock. The caller moves the clock, and then awaits `rest`, which wakes the sleepers and polls all threads until none runs. Each poll
+ * reads /proc, and stores what it has seen in the `WatchedThread`s for the getters here.
  */
 import { asDelay, yieldToEventLoop } from '../../io/clock.ts';
 import { procFile } from '../../io/launch/tree.ts';
@@ -12,14 +12,14 @@ import { armedTimersOf } from './unseen-waits.ts';
 import { type Sleeper, wakeOrder } from './wake-order.ts';
 import { type DueUntil, NOTHING_IS_DUE, WatchedThread } from './watched-thread.ts';
 
-/** A sleep of a thread of the program. */
+/** A timed wait of one of the program's threads. */
 export interface Timer {
   readonly tid: number;
   readonly dueInMs: number;
   readonly lengthMs: number;
 }
 
-/** Processes that keep waking each other for so many rounds of polls count as being at rest. */
+/** Processes that keep waking each other for this many rounds of polls count as being at rest. */
 const MAX_ROUNDS = 400;
 /** Turns of the event loop in which the harness accepts, reads and passes on what a process has sent. */
 const PASSING_TURNS = 4;
@@ -62,9 +62,9 @@ const parentOf = (pid: number): number => Number(procFile(`${pid}/stat`).split('
 
 export class Followers {
   readonly clock: SharedClock;
-  /** The first deadline of a sleeper at the last rest. */
+  /** The earliest deadline of any sleeping thread, as the last `rest` has found it. */
   nextDeadline = Infinity;
-  /** Rises whenever a poll finds that a thread has run. */
+  /** This count rises whenever a poll finds that a thread has run. */
   runsSeen = 0;
   /** The caller adds each broker that it starts. */
   readonly brokers: Broker[] = [];

@@ -20,11 +20,11 @@ const [WAKES_ITSELF, KEEPS_TIMERS, IS_LAUNCHED] = [1, 2, 4];
 export interface Sleep {
   /** When the wait ends, on the scale of `SharedClock.now`. */
   readonly deadline: number;
-  /** The thread cannot be woken, and looks at the clock every few ms. */
+  /** The thread cannot be woken by a signal, and reads the clock every few ms instead. */
   readonly wakesItself: boolean;
   /** The thread looks after the kernel's timers, and must hear of every jump. */
   readonly keepsTimers: boolean;
-  /** The launcher that traces the thread ends this wait. */
+  /** True if the launcher traces the thread, and so is the one that ends this wait. */
   readonly isLaunched: boolean;
 }
 
@@ -42,7 +42,7 @@ export class SharedClock {
   /** Why there is no launcher at that path. */
   readonly whyNoLauncher: string | undefined;
   readonly waker: Waker;
-  /** Rises with every `advance` and every `reset`. */
+  /** This count rises with every `advance` and every `reset`. */
   changes = 0;
   /** Each is called by `advance`, before any process is woken. `reset` calls none. */
   readonly jumpListeners: ((ms: number) => void)[] = [];
@@ -52,7 +52,7 @@ export class SharedClock {
   private unread = '';
   private turn = 0;
   private jumps = 0;
-  /** A wait that nobody awaits may outlive the clock, and by then other files have got its descriptors. */
+  /** A wait that nobody awaits may outlive the clock, and must not use its descriptors, which other files may have got by then. */
   private isClosed = false;
 
   /** A database server may run as another user. `parent` cannot be listed, so the random name keeps all others out. */
@@ -91,7 +91,7 @@ export class SharedClock {
     this.publish();
   }
 
-  /** Undefined if the thread is in no timed wait. */
+  /** Returns the thread's timed wait, or undefined if the thread is in none. */
   sleepOf(thread: number): Sleep | undefined {
     if (this.isClosed) return undefined;
     readSync(this.file, this.buffer, 0, 8, 8 * (DEADLINES + thread));

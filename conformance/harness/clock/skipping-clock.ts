@@ -20,7 +20,7 @@ interface Timer {
   fire(): unknown;
 }
 
-/** Node takes a longer delay for 1 ms, and so does this clock. */
+/** Node treats a longer delay as 1 ms, and so does this clock. */
 const LONGEST_DELAY_MS = 2 ** 31 - 1;
 const NANOSECONDS = 1_000_000_000n;
 

@@ -1,4 +1,7 @@
-/** Finds a thread that waits with a timeout of which the clock's library knows nothing. /proc shows the system call that it is in. */
+/**
+ * Finds a thread that waits with a timeout of which the clock's library knows nothing, and which therefore runs in real time. /proc/PID/task/TID/syscall shows
+ * the number and the arguments of the system call that a thread is in. `SYSTEM_CALLS` says where each call has its timeout.
+ */
 import { readdirSync, readlinkSync } from 'node:fs';
 import { attempt, procFile } from '../../io/launch/tree.ts';
 import type { ThreadId } from './waker.ts';
@@ -6,7 +9,7 @@ import type { ThreadId } from './waker.ts';
 /** Where a system call has its timeout: always, as a pointer or a number of ms at this index, or in its socket. */
 type Timeout = 'always' | { readonly pointer: number } | { readonly ms: number } | 'read' | 'write';
 
-/** The name, its number on x86-64 and on arm64, and its timeout. */
+/** Each row has the call's name, its numbers on x86-64 and on arm64, and the place of its timeout. */
 const SYSTEM_CALLS: readonly (readonly [string, number, number | undefined, Timeout])[] = [
   ['nanosleep', 35, 101, 'always'],
   ['clock_nanosleep', 230, 115, 'always'],

@@ -9,13 +9,13 @@ import type { SharedClock, Sleep } from './shared-clock.ts';
 import { isAwake, type Thread } from './threads.ts';
 import { isParkedIn } from './unseen-waits.ts';
 
-/** A thread that sleeps on for so long after its deadline has left that wait, or needs a lock in order to leave it. */
+/** A thread that still sleeps this long after its deadline has left that wait, or needs a lock in order to leave it. */
 const OVERDUE_MS = 200;
-/** A woken thread is usually asleep again within so long. After that, the harness leaves it the processor. */
+/** A woken thread is usually asleep again within this time. After that, the harness pauses between its readings, to leave the processor to the thread. */
 const SPIN_MS = 0.5;
 /** While a thread computes for long, the pauses between two readings of its state grow to this. */
 const MAX_PAUSE_MS = 10;
-/** A wait without a published deadline is examined once the clock has jumped by so much during it. */
+/** A wait without a published deadline is examined once the clock has jumped by this much during it. */
 const UNSEEN_WAIT_MS = 5 * SECOND;
 
 /** Returns the time up to which deadlines are due. A thread with a due deadline must wake before it counts as asleep. */
@@ -26,7 +26,7 @@ export class WatchedThread {
   readonly thread: Thread;
   /** The thread's timed wait at the last poll. */
   sleep: Sleep | undefined;
-  /** True if only another thread of its process can wake it. Never for the main thread, which gets the signals. */
+  /** True if only another thread of the same process can wake this one. The main thread is never parked, since it gets the signals. */
   isParked = false;
   private readonly clock: SharedClock;
   private readonly overdueDeadlines: Set<number>;
@@ -39,7 +39,7 @@ export class WatchedThread {
   private isSleepCurrent = false;
   private isWaitExamined = false;
 
-  /** `overdueDeadlines`: those for which a thread did not wake, and which are ignored from then on. All threads share the set. */
+  /** `overdueDeadlines` has the deadlines for which a thread did not wake, and which are ignored from then on. All threads share the set. */
   constructor(thread: Thread, clock: SharedClock, overdueDeadlines: Set<number>) {
     this.thread = thread;
     this.clock = clock;

@@ -4,7 +4,7 @@
  */
 import { type Action, hasWorker, isAskedFor, type Spec } from './spec.ts';
 
-/** The actions that must be done before this one, in an order in which they can be. */
+/** Returns the actions that must be done before this one, each after its own prerequisites. `path` has the actions being visited, and stops a cycle. */
 export function actionsBefore(action: Action, spec: Spec, path: readonly Action[] = []): readonly Action[] {
   if (path.includes(action)) return [];
   const direct = action.after.flatMap((name) => spec.actions.filter((each) => each.name === name));

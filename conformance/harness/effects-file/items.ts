@@ -39,7 +39,7 @@ export const itemsOfOrder = (list: Route, answer: Answered, values: Values): rea
 export interface Listed {
   /** One change for each item that is held or applied, as if it had just been made. */
   readonly changes: readonly Change[];
-  /** For a report: "2 refund for order-1a (paid, paid)". */
+  /** The count in words for a report, such as "2 refund for order-1a (paid, paid)". */
   readonly text: string;
   /** How many items were not counted only because they name no order. */
   readonly unnamedItems: number;
@@ -105,7 +105,7 @@ const pathOfList = ({ name, place }: Effect): Path => place ?? ['effects', name,
 /** Where the file has, or would have, the `where` of this effect's list. */
 export const whereOf = (effect: Effect): Path => [...pathOfList(effect), 'where'];
 
-/** The names of all orders of the harness begin so. */
+/** Matches the name of any order that the harness makes up. */
 const ORDER_NAME = /order-[\da-f]{10}/;
 
 /** Reads the response to the `list` of an effect or a book, for the order that `values` names. */

@@ -1,4 +1,4 @@
-/** Durations: as an effects file writes them (`90s`, `7d`), and as a report says them. The code has them in ms. */
+/** Parses durations as an effects file writes them (`90s`, `7d`), and words them for a report. The code has all durations in ms. */
 const UNITS = { day: 86_400_000, hour: 3_600_000, minute: 60_000, second: 1_000 } as const;
 export const { day: DAY, hour: HOUR, minute: MINUTE, second: SECOND } = UNITS;
 
@@ -11,7 +11,7 @@ export const LONGEST = 400 * DAY;
 export const msOf = (length: string): number =>
   Number.parseInt(length, 10) * (Object.entries(UNITS).find(([name]) => name[0] === length.at(-1))?.[1] ?? 0);
 
-/** "91 seconds", "16 minutes", "24 hours 1 minute". */
+/** Words a duration, such as "91 seconds", "16 minutes" or "24 hours 1 minute". */
 export function lengthText(ms: number): string {
   const count = (n: number, unit: string) => (n < 1 ? '' : `${Math.floor(n)} ${unit}${n < 2 ? '' : 's'}`);
   if (ms < 5 * MINUTE) return count(Math.max(1, Math.round(ms / SECOND)), 'second');

@@ -88,7 +88,7 @@ const wordsOf = (name: string): readonly string[] =>
 export const isPartOf = (part: string, whole: string): boolean =>
   wordsOf(part).length > 0 && wordsOf(part).every((word) => wordsOf(whole).includes(word));
 
-/** The known name that this one was very likely meant to be. */
+/** Returns the known name that the user has very likely meant, if any. */
 export const meantName = (name: string, known: readonly string[]): string | undefined =>
   misspeltName(name, known) ?? known.find((each) => isPartOf(name, each) || isPartOf(each, name));
 

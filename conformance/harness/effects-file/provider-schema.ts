@@ -1,7 +1,7 @@
 /**
- * The schemas of the fields that describe a provider, which the harness mocks: its responses, webhooks and states. `schema.ts` spreads each `PROVIDER_…` object
- * into the schema of a route, a list, an effect or a service. `PROVIDER_FAULTS` names the provider-specific faults. The `describe` texts are copied into the reference
- * in docs/, and docs/extras/effects/providers.md explains the fields.
+ * The schemas of the fields that describe a provider, which the harness mocks: its responses, webhooks and states. `schema.ts` spreads each `PROVIDER_…`
+ * object into the schema of a route, a list, an effect or a service. `PROVIDER_FAULTS` names the provider-specific faults. The `describe` texts are copied
+ * into the reference in docs/, and docs/extras/effects/providers.md explains the fields.
  */
 import * as z from 'zod';
 import { QUIRKS } from '../../harness/search/faults.ts';

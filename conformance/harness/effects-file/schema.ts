@@ -1,4 +1,7 @@
-/** The parts of an effects file as they are written. `system-schema.ts` puts them together, and `reader/` checks what a schema cannot. */
+/**
+ * The zod schemas of the parts of an effects file: routes, lists, effects, providers and the general fields. `system-schema.ts` puts them together, and
+ * `reader/` checks what a schema cannot. The `describe` texts are copied into the reference in docs/.
+ */
 import * as z from 'zod';
 import { allow } from './allow-schema.ts';
 import { KEY_FORMS, MEANINGS } from './answer-schema.ts';

@@ -74,7 +74,7 @@ export type Term = Effect & Pick<WrittenTerm, 'value' | 'once'>;
 
 /** A query under `always`, whose result must show no violation. */
 export interface Invariant extends Effect, Pick<WrittenInvariant, 'unchangedAfter' | 'eventually'> {
-  /** Only of a sum, which has no route of its own. */
+  /** The queries that a `sum` adds up. Such an invariant has no route of its own. */
   readonly terms?: readonly Term[] | undefined;
 }
 
@@ -126,7 +126,7 @@ export interface OwnService extends Pick<ServerSpec, 'ready' | 'headers'> {
   /** The other host names under which it is reached. */
   readonly aliases?: readonly string[];
   readonly replicas: number;
-  /** For how long it promises to keep a reservation. */
+  /** For how long the service promises to keep a reservation. */
   readonly expires?: WrittenOwnService['expires'];
   /** If false, the service represents another party's machine, which no kill or power cut hits. */
   readonly hasFaults: boolean;
@@ -146,7 +146,7 @@ export interface CoreFile extends Omit<EffectsFile, 'services'> {
   readonly services?: Readonly<Record<string, Omit<Service, 'name' | 'effects'>>> | undefined;
 }
 
-/** What the user has stored, which a migration may have rearranged. */
+/** The file as the user has stored it, before any migration. */
 export interface Source {
   readonly file: object;
   /** For each JSON pointer to a field that was moved, the pointer to where the user's file has that field. */
@@ -169,7 +169,7 @@ export interface Spec extends Omit<CoreFile, Completed> {
   readonly installed: readonly InstalledService[];
   /** The command of a script, or of hooks. */
   readonly run: string | undefined;
-  /** `finality learn` is still trying the file out, so a missing effect is likely a wrong guess. */
+  /** True while `finality learn` is still trying the file out, so a missing effect is likely a wrong guess. */
   readonly isDraft?: true;
   /** True if the user has chosen the faults by name. The command then adds all other faults to `without`. */
   readonly isSelected?: boolean;
@@ -178,7 +178,7 @@ export interface Spec extends Omit<CoreFile, Completed> {
   readonly kind: SubjectKind;
   /** The ports and sockets of this machine to which the program may connect. */
   readonly allow?: readonly (number | string)[] | undefined;
-  /** Those of the allowed ports that get no faults. */
+  /** The allowed ports that get no faults. */
   readonly exemptPorts: readonly number[];
   /** The program, if the harness sends it requests. */
   readonly server: ServerSpec | undefined;

@@ -1,4 +1,7 @@
-/** The whole effects file, which describes a *system*: a set of named services. docs/extras/effects/applications.md and services.md explain it. */
+/**
+ * The zod schema of the whole effects file, which describes a *system*: a set of named services. The `describe` texts are copied into the reference in docs/,
+ * and docs/extras/effects/applications.md and services.md explain the fields.
+ */
 import * as z from 'zod';
 import { isObject } from '../../io/values.ts';
 import { action, database, invariant, step } from './flow-schema.ts';

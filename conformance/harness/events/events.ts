@@ -46,7 +46,7 @@ export type State = 'held' | 'stands' | 'gone';
 /** One resource, such as a payment, gets a new state. It has an amount if the file counts amounts. */
 export interface Change extends Money {
   readonly effect: string;
-  /** The order that it is for. */
+  /** The order that the resource is for. */
   readonly subject: string;
   readonly id: string;
   readonly to: State;
@@ -64,7 +64,7 @@ export type StatementKind = 'upkeep' | 'read' | 'write' | 'commit';
 
 /** What a statement does to one branch of a distributed transaction. */
 export interface Branch {
-  /** A digest of its xid. */
+  /** A digest of the branch's transaction id (xid). */
   readonly id: string;
   /** Only in XA: a digest of the part of its xid that all branches of its transaction share. */
   readonly transaction?: string;
@@ -81,9 +81,9 @@ export type MessageSort = 'read' | 'call' | 'publish' | 'deliver' | 'ack';
 export interface Access {
   readonly isRedis?: true;
   readonly kind: StatementKind;
-  /** The tables that it names; for Redis, the keys. */
+  /** The tables that the statement names; for Redis, the keys. */
   readonly tables: readonly string[];
-  /** The further databases in which those are. Undefined for the first one. */
+  /** The databases that those tables are in, if the server has several. Undefined for the first database. */
   readonly databases?: readonly string[] | undefined;
   readonly connection: number | undefined;
   readonly isInTransaction: boolean;
@@ -137,11 +137,11 @@ export interface Exposure {
 }
 
 interface Recorded {
-  /** When it was recorded. Such times serve only to order the events, so only compare them. A note that a report adds at the end has none. */
+  /** When the event was recorded. Such times serve only to order the events, so only compare them. A note that a report adds at the end has none. */
   at?: number;
   /** What the program's clock showed then, in ms since 1970. */
   clockMs?: number;
-  /** It is a poll, or a job that found nothing to do, while the clock was being advanced. Reports leave it out. */
+  /** True for a poll, or a job that found nothing to do, while the clock was being advanced. Reports leave such events out. */
   isIdle?: true;
 }
 
@@ -179,10 +179,10 @@ interface CallBase extends Recorded {
   readonly place?: string;
   /** The method and path, or the text of a statement without its values. */
   readonly label: string;
-  /** The effect or the action that it is for. */
+  /** The effect or the action that the call is for. */
   readonly effect: string | null;
   readonly verb: Verb | null;
-  /** The order that it is for; empty if that is not known. */
+  /** The order that the call is for; empty if that is not known. */
   readonly subject: string;
   /** Its idempotency key. */
   readonly key: string | null;
@@ -197,7 +197,7 @@ interface CallBase extends Recorded {
 
   /** When the program sent it. This is before `at` if the harness has paused the call. */
   sentAt?: number;
-  /** When it was carried out. */
+  /** When the call was carried out. */
   doneAt?: number;
   /** When its response passed the harness, or its connection broke. */
   endedAt?: number;
@@ -216,7 +216,7 @@ interface ProviderCallFields {
   failure?: Failure | undefined;
   /** The success is not final: the provider has not decided yet, or its search is behind. */
   caveat?: 'undecided' | 'stale' | undefined;
-  /** It only prepares a page, on which the customer pays after the program's response. */
+  /** True if the call only prepares a payment page, on which the customer pays after the program's response. */
   readonly isPage?: boolean;
 }
 
@@ -263,7 +263,7 @@ interface PortFields {
 interface ProgramRequestFields {
   /** Set if the client repeats an order's request with a change: under another idempotency `key`, or with another `payload`. */
   readonly variation?: 'key' | 'payload' | undefined;
-  /** Of a webhook, such as `payment_intent.succeeded`. */
+  /** The type of a webhook's event, such as `payment_intent.succeeded`. */
   readonly eventType?: string;
   /** Of a webhook: what it announces. `{ effect: 'pay', isOfHold: true }` says that `pay` is on hold, and nothing of a later commit. */
   readonly news?: { readonly effect: string; readonly isOfHold: boolean };
@@ -299,7 +299,7 @@ export interface NoteEvent extends Recorded {
   readonly kind: 'crash' | 'restart' | 'other';
   readonly party: string;
   readonly isOfWorker?: boolean;
-  /** It follows the name of the party: "is killed". */
+  /** The words that follow the name of the party, such as "is killed". */
   readonly text: string;
   /** The same as a whole clause in the past tense, such as "the program was killed", for the text of a cause. */
   readonly retold?: string;
@@ -313,7 +313,7 @@ export interface NoteEvent extends Recorded {
   readonly isBookReading?: true;
   /** The job that begins here. */
   readonly job?: string;
-  /** Of a step of the clock: its length. */
+  /** The length of the step, if the note is about a step of the clock. */
   readonly passedMs?: number;
   /** Of the fault `time-passes`: how much time passed in the steps of the clock that follow. */
   delayMs?: number;
@@ -328,7 +328,7 @@ export const changesIn = (event: Event): readonly Change[] => (event.type === 'n
 export const callsIn = (events: readonly Event[]): readonly CallEvent[] =>
   events.filter((event) => event.type === 'call');
 
-/** What a call has until more is known of it. */
+/** The default fields of a `CallEvent`, before anything is known of the call. */
 export const BLANK_CALL = {
   type: 'call',
   effect: null,

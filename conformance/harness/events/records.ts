@@ -24,9 +24,9 @@ export interface Sighting extends Span {
 export interface SightedValue {
   /** For a report, such as "2 (paid, paid)". The record has changed between two sightings if their texts differ. */
   readonly text: string;
-  /** Only of a book or a list. */
+  /** The number of items. Only a book or a list has it. */
   readonly itemCount?: number;
-  /** Only of an invariant without `unchangedAfter`. */
+  /** Whether the invariant is violated. Only an invariant without `unchangedAfter` has this field. */
   readonly isBroken?: boolean;
 }
 

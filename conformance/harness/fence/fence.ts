@@ -32,7 +32,7 @@ const PACKAGE_MANAGER = /^(npm|npx|pnpm|yarn|pip3?|uvx?|poetry|cargo|composer)( 
 const SHARED_MAPPING = /^\S+ .w.s \S+ \S+ [1-9]\d* +(\/.*)$/gm;
 
 export interface FenceSetting {
-  /** The folder of the test. The fence makes its own in there. */
+  /** The folder of the test. The fence makes a subfolder there for its journal. */
   readonly folder: string;
   /** The processes on the library's clock. If that clock cannot be used, they get the preloaded script. */
   readonly followers?: Followers | undefined;
@@ -93,7 +93,7 @@ export class Fence implements Enclosure {
     return this.whyNoSupervisor === undefined;
   }
 
-  /** What could pass the fence, as the last `inspect` has found. The words can follow "since". */
+  /** Says what could get past the fence, as the last `inspect` has found. The words can follow "since" in a report. */
   get whyNot(): string | undefined {
     return this.found && `nothing keeps a clean-up job from deleting data outside the test by ${this.found}`;
   }
@@ -138,7 +138,7 @@ export class Fence implements Enclosure {
       this.journal.add('server', serverEntry(each));
   }
 
-  /** For a program whose network has no way out of the test. */
+  /** Lets the program reach every server. Use this only if the program's network has no way out of the test. */
   admitAllPorts(): void {
     this.journal.add('server', '* *');
   }

@@ -1,6 +1,7 @@
 /**
- * Where no part in C can run, a script that Node preloads fences a program, or moves its clock. That reaches only processes of Node. So each
- * start of a process is noted in the journal, and the script confirms the start in which it finds itself.
+ * Tracks which of a program's processes are Node processes. Where neither the clock's C library nor the supervisor can run, a script that Node preloads fences
+ * a program, or moves its clock. That reaches only processes of Node. So each start of a process is noted in the journal, and the script confirms the start in
+ * which it finds itself.
  */
 import { asOneProcess, withoutValues } from '../../io/launch/shell.ts';
 import { attempt } from '../../io/launch/tree.ts';
@@ -52,7 +53,7 @@ export function withoutShell(words: readonly string[]): {
   return { words: [shell, option, asOneProcess(script), ...further], command: script };
 }
 
-/** The variables of a process that is to load this script. */
+/** Returns the environment in which Node preloads this script. */
 export function withPreload(env: NodeJS.ProcessEnv, script: string): NodeJS.ProcessEnv {
   const option = `--require ${JSON.stringify(script)}`;
   const { NODE_OPTIONS: others = '' } = env;

@@ -8,7 +8,7 @@ export type Interference = Pick<Fence, 'ignored' | 'refused'>;
 export const hasInterfered = ({ ignored, refused }: Interference): boolean =>
   refused !== undefined || ignored.length > 0;
 
-/** Such as "the changes to /srv/logs/a.log and 3 more were ignored". */
+/** Returns words such as "the changes to /srv/logs/a.log and 3 more were ignored". */
 export function ignoredText({ ignored: [first, ...further] }: Interference): string {
   return `the changes to ${first}${further.length > 0 ? ` and ${further.length} more` : ''} were ignored`;
 }

@@ -1,7 +1,7 @@
 /**
  * The ledger has all resources that exist at the providers in one run. A method that moves a resource has two outputs:
  * - it emits a `LedgerEvent`, from which `webhooks.ts` makes the provider's webhooks;
- * - it returns a `Change` if the move counts as an effect. The harness checks the program by these changes.
+ * - it returns an `EffectChange` if the move counts as an effect. The harness checks the program by these changes.
  * The ledger does not ask whether a move is allowed. `obstacles.ts` does that.
  *
  * A resource has three amounts: `money` was asked for, `taken` is held or was captured, and `leftOf` is `taken` less the refunds.
@@ -25,7 +25,7 @@ export interface LedgerEvent {
   readonly resource: Resource;
   /** The request that was rejected, or that has aborted or undone the resource. */
   readonly call?: Call;
-  /** In seconds since 1970. */
+  /** When the event has happened, in seconds since 1970. */
   readonly at?: number;
 }
 

@@ -108,7 +108,7 @@ export const responseIn = (text: string): unknown =>
   messagesIn(text).find((message) => (fieldOf(message, 'result') ?? fieldOf(message, 'error')) !== undefined);
 
 export interface ToolResult {
-  /** As HTTP would say it: 200, 400 for `isError` and for invalid calls, 500 for any other error. */
+  /** The outcome as an HTTP status: 200 for a success, 400 for `isError` and for an invalid call, and 500 for any other error. */
   readonly status: number;
   readonly text: string;
   readonly json: unknown;

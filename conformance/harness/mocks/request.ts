@@ -44,7 +44,7 @@ export interface Reply {
   readonly raw?: RawReply;
 }
 
-/** A request for an effect. */
+/** A request that has been matched to a route of an effect. */
 export interface Call {
   readonly request: Request;
   readonly effect: Effect;

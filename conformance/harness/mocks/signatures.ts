@@ -36,7 +36,7 @@ export const PLAIN_HMAC: Scheme = {
   }),
 };
 
-/** Standard Webhooks 1.0.0. */
+/** The scheme of the specification Standard Webhooks 1.0.0. */
 export const STANDARD: Scheme = {
   madeUp: MADE_UP,
   sign(json, secret, time) {

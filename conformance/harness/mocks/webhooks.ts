@@ -49,7 +49,7 @@ export function signed(spec: Spec, signing: Signing | undefined, json: unknown, 
   return scheme.sign(json, secretOf(spec, signing, scheme), Math.floor(now / 1000), signing);
 }
 
-/** The variables in which the program gets its secrets. */
+/** Returns the environment variables in which the program gets its signing secrets. */
 export function secretsOf(spec: Spec): Readonly<Record<string, string>> {
   const pairs = [spec.server?.sign ?? {}, ...spec.services.map(signingOf)].flatMap((signing) => {
     const name = variableOf(signing);

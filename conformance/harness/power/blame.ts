@@ -13,7 +13,7 @@ const MAX_SUSPECTS = 4;
 /** Files that most programs write without needing them again. */
 const SCRATCH = /(-shm|\.(log|out|pid|lock|tmp|new))$/;
 
-/** The control of a replay in which each kill ends only the processes, and nothing is lost. */
+/** With this control, each kill of a replay ends only the processes, and nothing is lost. */
 const NO_LOSS: Control = {};
 
 export interface Suspect {
@@ -88,7 +88,7 @@ export const unlessInDoubt = (result: CaseResult, { doubt, cuts }: PowerSupply):
     ? withoutVerdict(result, `nothing was rolled back: ${doubt}`)
     : result;
 
-/** Puts the reason first, for every rule that was broken. */
+/** Returns the failure with this reason put first, for every rule that was broken. */
 function withReason(failure: CaseResult, first: Reason): CaseResult {
   const rules = new Set([
     ...failure.failed.map(({ clause }) => clause),

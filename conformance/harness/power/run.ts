@@ -30,7 +30,7 @@ export async function refuseDaemonOfSetup(folder: string): Promise<void> {
 
 interface WhyNot {
   readonly whyNot: string;
-  /** The target could have power cuts on another machine. */
+  /** True if the cause is this machine, so the target could have power cuts on another one. */
   readonly isOfMachine: boolean;
 }
 

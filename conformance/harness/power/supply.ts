@@ -44,7 +44,7 @@ export interface Commitment {
 export interface Cut {
   readonly losses: readonly Loss[];
   readonly isTorn: boolean;
-  /** It came while a sync was under way. */
+  /** True if the cut came while a sync was under way. */
   readonly isAtSync: boolean;
   readonly lastCommitment: Commitment | undefined;
 }
@@ -88,7 +88,7 @@ export class PowerSupply {
     return this.cuts.some(({ losses }) => losses.length > 0);
   }
 
-  /** Why a cut has rolled back nothing, if so. */
+  /** Why a cut could not roll the folder back. Undefined if every cut could. */
   get doubt(): string | undefined {
     return [...this.disks].find(({ use }) => use.doubt !== undefined)?.use.doubt;
   }

@@ -121,7 +121,7 @@ export class Transcript {
 const line = ({ sign, what }: Entry, replacer?: (key: string, value: unknown) => unknown): string =>
   `${sign} ${JSON.stringify(what, replacer).slice(0, MAX_LINE_LENGTH)}\n`;
 
-/** Such a message could be neither checked nor written down. A request of the target would stay open, so it ends the wire. */
+/** Returns the error for a message that is nested too deeply to be checked or recorded. A call of the target would stay unanswered, so it closes the wire. */
 function tooDeep({ id, method }: { readonly id?: unknown; readonly method?: unknown }): WireError {
   const why = `it is nested more than ${MAX_NESTING} levels deep`;
   if (method === undefined) return { kind: 'no answer', id, isThere: true, why };

@@ -22,12 +22,12 @@ export class Dice extends SeededChoices {
     return this.fraction() < probability;
   }
 
-  /** `items` must not be empty. */
+  /** Returns one of the items, which must not be empty. */
   one<Item>(items: readonly Item[]): Item {
     return items[this.pick(0, items.length)] as Item;
   }
 
-  /** `items` must not be empty. */
+  /** Returns one of the items, with a chance in proportion to its weight. `items` must not be empty. */
   weighted<Item>(items: readonly Item[], weightOf: (item: Item) => number): Item {
     let left = this.fraction() * items.reduce((sum, item) => sum + weightOf(item), 0);
     for (const item of items) {

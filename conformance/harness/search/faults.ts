@@ -28,7 +28,7 @@ export interface FaultKind {
   readonly inPairs?: 'always' | 'at a retry';
 }
 
-/** What happens to a call that the program under test makes. `OwnReply`: further answers of one protocol. */
+/** What happens to a call that the program under test makes. `OwnReply` names further responses that only one protocol has. */
 export interface CallFault<OwnReply extends string = never> extends FaultKind {
   /** When the request takes effect. A `refusal` is a definite answer without an effect. */
   readonly effect: 'now' | 'late' | 'never' | 'refusal';
@@ -355,7 +355,7 @@ export const injectionSchema = z.strictObject({
   ms: z.int().min(1).optional().describe('Of time-passes: how much.'),
 });
 
-/** `Name`: a role with a generator has fault names of its own. */
+/** One fault at one point of a run. `Name` is a parameter because a role with a generator has its own names of faults. */
 export interface Injection<Name extends string = FaultName> {
   readonly at: string;
   readonly fault: Name;

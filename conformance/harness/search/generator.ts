@@ -51,7 +51,7 @@ export interface ScheduleGenerator<Scenario, Case, Learnt> {
   readonly realTimeJobs?: number;
   /** The real time for shrinking one failure, if each run takes seconds. The default is 20 s. */
   readonly shrinkingMs?: number;
-  /** Only of a role whose schedules release 0.1.0 has saved. */
+  /** How to read the old format. Only a role whose schedules release 0.1.0 has saved has this field. */
   readonly version1?: Version1<Scenario, unknown>;
   /** A few small scenarios, which get about half of all schedules. The list has only scenarios that the target supports. */
   baseScenarios(learnt: Learnt): readonly Scenario[];

@@ -1,4 +1,7 @@
-/** A generated schedule as data, and the JSON file in which a failing schedule is saved for a replay. */
+/**
+ * The format of a generated schedule: a scenario, and the faults to inject (`steps`). A failing schedule is saved as a JSON file for a replay. Users keep those
+ * files, so every older version must stay readable.
+ */
 import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';

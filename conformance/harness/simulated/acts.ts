@@ -8,7 +8,7 @@ import type { JsonValue } from '../../../model/json/canonical-json.ts';
 export type Act = Readonly<Record<string, unknown>>;
 
 interface Difficulty {
-  /** What is difficult about it. */
+  /** Names the edge case. */
   readonly what: string;
   readonly members: Readonly<Record<string, JsonValue>>;
 }
@@ -113,7 +113,7 @@ export const DIFFICULTIES: readonly Difficulty[] = [
   },
 ];
 
-/** The payment without a difficulty, for an implementation that is known to compute the other digests wrongly. */
+/** Returns a payment without an edge case. It also serves for an implementation that is known to compute the other digests wrongly. */
 export const payment = (composite: number, index: number): Act => ({
   operation: 'pay',
   parameters: { amount: `${composite}00.${index}0`, currency: 'EUR' },

@@ -1,5 +1,6 @@
 /**
- * The Composite Decision Log that the harness simulates: a write-once register per composite id and digest (CEF-LOG-01).
+ * The decision log that the harness simulates: a write-once register for each pair of a composite's id and digest (the clause CEF-LOG-01). `register` finds or
+ * creates one, which begins EMPTY, and `cas` writes COMMIT or ABORT to it.
  */
 import type { Decision } from '../../../model/names.ts';
 

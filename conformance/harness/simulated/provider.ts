@@ -1,7 +1,6 @@
 /**
- * The provider behind a target. Effects and reservations count only if they are seen here. It remembers
- * answers per idempotency key, as providers do: an accepted or final one is given again, and the same key with another
- * payload is an error.
+ * The provider behind a target. Effects and reservations count only if they are seen here. It remembers its response for each idempotency key, as providers do:
+ * an acceptance or a permanent refusal is given again, and the same key with another payload is an error.
  */
 import { actDigest } from '../../../model/composite/digest.ts';
 
@@ -126,7 +125,7 @@ export class Provider {
     this.compositeByKey.set(idempotencyKey, compositeId);
   }
 
-  /** For which composite a post was tried under this key. */
+  /** Returns the composite for which a post was tried under this key. */
   compositeOf(key: string | undefined): string | undefined {
     return key === undefined ? undefined : this.compositeByKey.get(key);
   }

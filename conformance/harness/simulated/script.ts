@@ -16,7 +16,7 @@ export type Behaviour =
   | { readonly kind: 'arrives late' }
   /** The call takes effect, and the caller gets no answer. */
   | { readonly kind: 'reply lost' }
-  /** `log.cas` only: too late, and the log does not say what it holds. */
+  /** Only for `log.cas`: the write is refused as too late, and the log does not say what it holds. */
   | { readonly kind: 'refused without value' }
   /** Only for the provider (`world.*`). The refusal is permanent if it is `final`. */
   | { readonly kind: 'refused'; readonly final: boolean }
@@ -26,9 +26,9 @@ export type Behaviour =
   | { readonly kind: 'reply held back' }
   /** Nothing happens, and the caller is told only once the fault is resumed that no answer comes. */
   | { readonly kind: 'lost late' }
-  /** The caller gets this error; `happens`: the call takes effect all the same. */
+  /** The caller gets this error. If `happens` is true, the call takes effect all the same. */
   | { readonly kind: 'error'; readonly error: RpcError; readonly happens: boolean }
-  /** The log says this instead of what it holds. */
+  /** The log responds with this result, and not with what it holds. */
   | { readonly kind: 'says'; readonly result: object }
   /** The target is killed: when the call arrives, once it took effect, or on receipt of its reply. */
   | { readonly kind: 'crash'; readonly at: 'call' | 'effect' | 'reply' };
@@ -36,7 +36,7 @@ export type Behaviour =
 export class ScriptedFault {
   readonly method: HarnessMethod;
   readonly behaviour: Behaviour;
-  /** Only for this composite. */
+  /** If set, the fault hits only calls about the composite with this id. */
   readonly composite: string | undefined;
   /** How many calls have met this fault. */
   hits = 0;

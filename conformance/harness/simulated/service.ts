@@ -354,7 +354,7 @@ export class Service {
     return { kind: 'result', result: { outcome, value: held, registerId: register.id }, log: { outcome, value: held } };
   }
 
-  /** The coordinator's own write. */
+  /** Writes a decision to the log on behalf of the simulated coordinator. */
   decide(register: Register, value: Decision): 'won' | 'refused' {
     return this.log.cas(register, value, 'coordinator');
   }

@@ -1,6 +1,6 @@
 /**
- * The environment variables that a program under test inherits from the harness by default. All others are withheld, so that the program gets no real
- * credentials. An effects file can name the inherited variables itself, under `passEnv`.
+ * The environment variables that a program under test inherits from the harness by default. The list is short, so that the program gets no real
+ * credentials. An effects file can name further variables under `passEnv`.
  */
 
 /** They say where programs are installed and how text is encoded, and hold no credentials. */

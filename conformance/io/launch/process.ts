@@ -29,7 +29,7 @@ export interface Launch {
   /** The command's stdout is its response, so at least its last `MAX_OUTPUT` characters are kept, and not just `KEPT_CHARACTERS`. */
   readonly answers?: boolean;
   readonly cwd?: string;
-  /** The environment of the harness, if absent. */
+  /** The command's environment. The default is that of the harness. */
   readonly env?: NodeJS.ProcessEnv;
   /** The command gets this folder as FINALITY_DATA_DIR, and runs below its supervisor if it has one. `killLeftoverProcesses` finds processes by it. */
   readonly dataDir?: string;
@@ -41,7 +41,7 @@ export interface Launch {
   readonly prefix?: readonly string[];
   /** The user and group that the command runs as, if the harness is root. */
   readonly user?: number | undefined;
-  /** For a caller that must know the tag before the process exists. */
+  /** The tag by which the command's processes are found (`tree.ts`). A caller sets it if it must know the tag before the process exists. */
   readonly tag?: Tag;
   /** Is called with each piece of the output that is kept. */
   readonly printed?: (text: string) => void;
@@ -122,12 +122,12 @@ export class Process {
     return (this.output.stderr.trim() || this.output.stdout.trim()).split('\n').at(-1) || undefined;
   }
 
-  /** Sends a signal to its group. */
+  /** Sends a signal to the command's process group. */
   signal(name: NodeJS.Signals): void {
     if (this.child.pid !== undefined) signal(-this.child.pid, name);
   }
 
-  /** Its running processes, also those that have left its group. */
+  /** Returns the command's running processes, also those that have left its group. */
   tree(): readonly number[] {
     return this.child.pid === undefined ? [] : findTree((tag) => tag === this.tag, this.child.pid);
   }

@@ -10,15 +10,15 @@
  */
 
 export interface SimpleCommand {
-  /** Without quotes and redirections. A substitution stands as `$_`. */
+  /** The command's words, without quotes and redirections. A substitution stands as `$_`. */
   readonly words: readonly Word[];
   /** Its here-documents and here-strings. */
   readonly inputs: readonly string[];
   /** The files that its output is redirected to. */
   readonly outputs: readonly string[];
-  /** It stands in `$(…)` or in backticks, so what it prints becomes a part of another command. */
+  /** True if the command stands in `$(…)` or in backticks, so what it prints becomes a part of another command. */
   readonly isSubstituted: boolean;
-  /** What it prints goes into a pipe. */
+  /** True if the command's output goes into a pipe. */
   readonly isPiped: boolean;
 }
 

@@ -7,10 +7,10 @@
 import { randomInt } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
-/** The limit in KiB. */
+/** A tag is the value of that limit, in KiB. */
 export type Tag = number;
 
-/** A process may start another while it is being killed. One that never stops doing so is given up on. */
+/** The most rounds of killing. A process may start another while it is being killed, and one that never stops doing so is given up on. */
 const MAX_ROUNDS = 20;
 /** Up to this many process numbers are tried one by one, which is faster than listing all processes. */
 const FEW_PIDS = 64;
@@ -45,7 +45,7 @@ export function killFound(find: () => readonly number[], foundFirst = find()): v
   }
 }
 
-/** A negative `pid` names a group. */
+/** Sends a signal, and ignores any error. A negative `pid` names a process group. */
 export const signal = (pid: number, name: NodeJS.Signals): void => void attempt(() => process.kill(pid, name));
 
 /** The numbers of the processes that were started since `first`. They are given out in order, until they wrap around. */
@@ -84,7 +84,7 @@ export function withDescendants(pid: number): readonly number[] {
 
 export const procFile = (path: string): string => attempt(() => readFileSync(`/proc/${path}`, 'latin1')) ?? '';
 
-/** Undefined after any error. The usual causes are that the file or the process is gone, or belongs to another user. */
+/** Calls the function, and returns undefined after any error. The usual causes are that the file or the process is gone, or belongs to another user. */
 export function attempt<T>(act: () => T): T | undefined {
   try {
     return act();

@@ -11,7 +11,7 @@ import { LineReader } from '../lines.ts';
  */
 export const ANSWER = { goOn: '\n', hold: 'h', resume: 'r', failChanges: 'f', allowChanges: 'a' } as const;
 
-/** `DEVICE:INODE`. */
+/** The identity of a file or folder, written `DEVICE:INODE`. */
 export type InodeId = string;
 
 export const deviceOf = (id: InodeId): string | undefined => id.split(':')[0];
@@ -28,7 +28,7 @@ export interface Range {
 }
 
 interface OnInode {
-  /** -1 if the call names a path. */
+  /** The descriptor that the call names, or -1 if the call names a path. */
   readonly descriptor: number;
   readonly inode: InodeId;
 }
@@ -57,7 +57,7 @@ export interface Change {
   readonly supervisor: number;
   /** The change before it was a write to the same file too, and no sync came between the two. */
   readonly continuesWrite: boolean;
-  /** Relative to the folder. */
+  /** The changed path, relative to the folder. */
   readonly path: string;
 }
 

@@ -33,7 +33,7 @@ export class ChangeWatch {
     else disk.changes = this;
   }
 
-  /** The supervisor's words for this watch. */
+  /** The supervisor's command-line options for this watch. */
   get options(): readonly string[] {
     return ['--changes', realpathSync(this.folder)];
   }

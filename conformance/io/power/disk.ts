@@ -92,7 +92,7 @@ export class Disk implements Supervision {
   changes: Changes | undefined;
   private cuts = 0;
   private watched: WatchedFolder | undefined;
-  /** One for each supervisor that runs, with its end. */
+  /** The socket of each running supervisor, with a promise that resolves when it closes. */
   private readonly supervisors = new Map<Socket, Promise<true>>();
 
   /**

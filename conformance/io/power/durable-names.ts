@@ -12,7 +12,7 @@ export type Tree = ReadonlyMap<InodeId, ReadonlyMap<string, InodeId>>;
 type GrowingTree = Map<InodeId, Map<string, InodeId>>;
 
 export interface Binding extends Entry {
-  /** Undefined: there was, or is, no such name. */
+  /** The inodes that the name has led to before and after the change. Undefined means that there was, or is, no such name. */
   readonly before: InodeId | undefined;
   readonly after: InodeId | undefined;
 }
@@ -92,7 +92,7 @@ export class DurableNames {
     }
   }
 
-  /** `inode`: a file or a folder. */
+  /** Makes durable the changes of names that a sync of this file or folder covers. */
   sync(inode: InodeId): void {
     const isCovered = ({ bindings, created }: Change): boolean =>
       created.includes(inode) || bindings.some(({ folder }) => folder === inode);

@@ -18,11 +18,11 @@ interface WaitingSync {
   outcome?: Pick<WatchedFile, 'state' | 'unsyncedSince'>;
 }
 
-/** The parameters `now` are the count of `WatchedFolder.now`. */
+/** In these methods, `now` is the model's clock, `WatchedFolder.now`, which counts the supervised calls. */
 export class FileSyncs {
   private readonly registry: InodeRegistry;
   private readonly names: DurableNames;
-  /** By thread. */
+  /** The syncs that have begun and not ended, by the id of their thread. */
   private readonly waitingSyncs = new Map<number, WaitingSync>();
 
   constructor(registry: InodeRegistry, names: DurableNames) {

@@ -53,7 +53,7 @@ interface Owner {
   isArriving(entry: Entry): boolean;
 }
 
-/** Files that no cut can bring back are released after so many new ones. */
+/** Files that no cut can bring back are released after this many new ones. */
 const FILES_PER_SWEEP = 256;
 /** /proc adds this to the path of a file that has lost its name. */
 const DELETED = / \(deleted\)$/;

@@ -28,7 +28,7 @@ export interface Inode {
   readonly id: InodeId;
   readonly kind: 'file' | 'folder' | 'link';
   readonly descriptor: number;
-  /** Of a symbolic link. */
+  /** The path that a symbolic link points to. */
   readonly target?: Buffer;
 }
 

@@ -18,7 +18,7 @@ export interface LossPlan {
 }
 
 export interface Loss {
-  /** Relative to the data folder. */
+  /** The path of the file or name, relative to the data folder. */
   readonly path: string;
   /** `bytes`: the file was not synced. The others say what had happened to the name, whose folder was not synced. */
   readonly what: 'bytes' | 'creation' | 'rename' | 'removal';
@@ -27,7 +27,7 @@ export interface Loss {
   readonly lostBytes: number;
   /** Since when it was not synced, by the count of `WatchedFolder.now`. */
   readonly since: number;
-  /** It is a database of SQLite, or its journal. */
+  /** True if the file is a database of SQLite, or its journal. */
   readonly isSqlite: boolean;
 }
 

@@ -30,7 +30,7 @@ interface SyncWrite {
   readonly finishedWritesBefore: string | undefined;
 }
 
-/** Above so many calls in flight, those of ended threads are dropped. */
+/** With more calls in flight than this, those of ended threads are dropped. */
 const FEW_THREADS = 16;
 const HIDDEN_PROCESS =
   'a process of the target does not let its parent look at its descriptors and its memory: run it as the user of the harness, or give the harness CAP_SYS_PTRACE (in Docker, --cap-add SYS_PTRACE)';
@@ -55,7 +55,7 @@ export class WatchedFolder {
   /** The first reason why the model may be wrong about the folder. */
   doubt: string | undefined;
   private readonly syncs: FileSyncs;
-  /** By thread. */
+  /** The calls whose end has not been seen yet, by the id of their thread. */
   private readonly callsInFlight = new Map<number, NameChange | SyncWrite>();
 
   /** All that the folder holds now is durable. `path` has no symbolic link. */

@@ -26,7 +26,7 @@ export interface Output {
   readonly map: string;
 }
 
-/** By the path of the source. */
+/** The compiled files, by the path of their source. */
 type Outputs = Readonly<Record<string, Output>>;
 
 interface Compiled {
@@ -37,7 +37,7 @@ interface Compiled {
 
 const NOTHING: Compiled = { outputs: {}, declarations: {} };
 
-/** They change which files tsc writes, and not what those mean. Errors of types are for the project's own build. */
+/** These options override the project's. They change which files tsc writes, and not what those mean. Type errors are left to the project's own build. */
 const ONLY_CODE = {
   composite: false,
   declaration: false,
@@ -82,7 +82,7 @@ function outputsIn(folder: string): Outputs {
   );
 }
 
-/** `typescript`: the folder of that package. The result has `file`, and no file with an error of syntax. */
+/** Runs tsc on the project. `typescript` is the folder of that package. The result includes `file`, and leaves out each file with a syntax error. */
 function compile(file: string, project: Project, typescript: string): Compiled {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-tsc-')));
   try {
@@ -111,14 +111,14 @@ function compile(file: string, project: Project, typescript: string): Compiled {
 
 function cacheFileOf(project: Project, typescript: string): string {
   const { version } = JSON.parse(textOf(join(typescript, 'package.json')));
-  /** It says whether the files are CommonJS. */
+  /** The nearest package.json says whether the files are CommonJS. */
   const manifest = nearest('package.json', project.path);
   const key = JSON.stringify([project, version, ONLY_CODE, manifest && textOf(manifest)]);
   const name = hash('sha256', key).slice(0, 16);
   return join(dirname(typescript), '.cache', 'composite-finality', `${name}.json`);
 }
 
-/** Nothing, once any of its sources or declarations has changed. */
+/** Returns the cached output, or `NOTHING` once any of its sources or declarations has changed. */
 function readCache(cacheFile: string): Compiled {
   try {
     const cached: Compiled = JSON.parse(textOf(cacheFile));
@@ -131,7 +131,7 @@ function readCache(cacheFile: string): Compiled {
   }
 }
 
-/** Another process may read it meanwhile. A folder that cannot be written only costs time. */
+/** Writes the cache by a rename, since another process may read it meanwhile. A folder that cannot be written only costs time. */
 function writeCache(cacheFile: string, compiled: Compiled): void {
   const unfinished = `${cacheFile}.${process.pid}`;
   try {

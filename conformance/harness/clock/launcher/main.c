@@ -1,6 +1,8 @@
-/* Three processes. The first stands in for the program: whoever has started that waits for the stand-in, and sends it signals. Its child
- * is the tracer, which leaves the process group and stays as long as any descendant does, since a call that the filter stops fails without
- * a tracer. The tracer's child is the command, which becomes the program. */
+/*
+ * Starts a program under the launcher, which takes three processes. The first stands in for the program: whoever has started the program waits for the
+ * stand-in, and sends it signals. Its child is the tracer, which leaves the process group and stays as long as any descendant does, since a call that the
+ * filter stops fails without a tracer. The tracer's child is the command, which becomes the program.
+ */
 #include "launcher.h"
 #include <dirent.h>
 #include <sys/mman.h>
@@ -62,7 +64,7 @@ static bool map_clock(void) {
   return true;
 }
 
-/* The tracer sends one byte through the gate as soon as it traces this process. */
+/* `gate` is a pipe, through which the tracer sends one byte as soon as it traces this process. */
 __attribute__((noreturn)) static void become_command(const int gate[2]) {
   char byte;
   close(gate[1]);

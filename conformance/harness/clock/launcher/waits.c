@@ -10,11 +10,11 @@
 
 /* The results of an interrupted call that only a tracer sees. After the last, the kernel goes on by `restart_syscall`. */
 enum { ERESTARTSYS = 512, ERESTART_RESTARTBLOCK = 516 };
-/* A timeout is a number of ms, or points to seconds and a fraction. Each value is that of one unit, in ns. */
+/* The form of a call's timeout: a number of ms, or a pointer to seconds and a fraction. Each value is the length of that form's unit, in ns. */
 enum unit { IN_MS = 1000000, TIMEVAL = 1000, TIMESPEC = 1 };
-/* In place of a result: the kernel starts such a call again with what is left in its timeout, so with nothing left it ends by itself. */
+/* A special value of `result_of_timeout`. The kernel restarts such a call with what is left in its timeout, so with nothing left it ends by itself. */
 enum { COUNTS_DOWN = 1 };
-/* As the clock of a timeout that is a length, and of one that the launcher leaves to the kernel. */
+/* Special results of `base_of`: the timeout is a length, or the launcher leaves the wait to the kernel. */
 enum { RELATIVE = -1, NOT_MOVED = -2 };
 
 static const struct timed_call {
@@ -43,7 +43,7 @@ static struct wait {
   const struct timed_call *call;
   /* Where the program wants to be told what is left of the timeout, or 0. */
   Word rest_address;
-  /* On the monotonic clock. */
+  /* When the wait ends, on the virtual monotonic clock. */
   int64_t deadline;
   /* The offset of the clock when the wait began, and when it last noticed a jump. */
   int64_t first_offset, noticed_offset;
@@ -86,7 +86,7 @@ void forget_wait(pid_t thread) {
   publish_for(thread, 0);
 }
 
-/* The clock on which the call's timeout is a time. */
+/* Returns the clock on which the call's timeout is an absolute time, or RELATIVE or NOT_MOVED. */
 static clockid_t base_of(const Call *call) {
   int first = call->arguments[0], flags = call->arguments[1];
   switch (call->number) {
@@ -122,7 +122,10 @@ static Word rest_address_of(const Call *call, const struct timed_call *timed) {
   return is_sleep && base_of(call) == RELATIVE ? call->arguments[timed->timeout_argument + 1] : 0;
 }
 
-/* The harness jumps and then reads the deadlines. This publishes and then reads the offset, so one sees the other. */
+/*
+ * Publishes the wait's deadline. The harness jumps and then reads the deadlines, and this function publishes and then reads the offset. So at least one of the
+ * two sees what the other has done.
+ */
 static void fall_asleep(struct wait *wait) {
   wait->state = ASLEEP;
   publish_for(wait->thread, (wait->deadline & ~DEADLINE_FLAGS) | IS_LAUNCHED);

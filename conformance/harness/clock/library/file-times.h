@@ -3,7 +3,7 @@
 #pragma once
 #include "clock.h"
 
-/* What the clock showed when the machine showed this time. */
+/* Converts a time of the machine to the virtual clock, by adding the offset of the last jump before that time. */
 static inline spec on_clock(spec t) {
   uint16_t count = shared ? shared->jump_count : 0;
   if (!count || ns(&t) < shared->jumps[0].at) return t;
@@ -11,7 +11,10 @@ static inline spec on_clock(spec t) {
   return as_spec(ns(&t) + shared->jumps[count - 1].offset);
 }
 
-/* A time after the last change was set by a program, which has read it from this clock. */
+/*
+ * Converts a file's mtime (`written`) and ctime (`changed`). An mtime after the ctime was set by a program, which has read it from the virtual clock, so it
+ * stays.
+ */
 static inline void shift(spec *written, spec *changed) {
   if (ns(written) <= ns(changed)) *written = on_clock(*written);
   *changed = on_clock(*changed);

@@ -1,7 +1,10 @@
-/* The functions that read the times of a file. */
+/*
+ * Replaces the functions that read the times of a file (stat and its relatives), so that a program sees those times on the virtual clock. Each makes the raw
+ * system call, and converts the result by `shift` of file-times.h.
+ */
 #include "file-times.h"
 
-/* This is the library's own `syscall` (locks.c), which shifts the times. */
+/* `syscall` here is the library's own replacement (locks.c), which converts the times. */
 int statx(int folder, const char *path, int flags, unsigned mask, struct statx *s) {
   return syscall(SYS_statx, folder, path, flags, mask, s);
 }

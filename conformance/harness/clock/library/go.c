@@ -1,6 +1,8 @@
-/* Go reads the time past the C library, from the small library that the kernel maps into each process (the vDSO). With $FINALITY_GO, it
- * is shown one that has this clock. Its waits stay unseen, so only a server that the harness wakes after each jump can use this.
- * The harness does so where the launcher cannot run. */
+/*
+ * Gives a Go program the virtual time where the launcher cannot run. Go reads the time from the vDSO, a small library that the kernel maps into each process,
+ * and not through the C library. If $FINALITY_GO is set, this constructor points Go at `image` instead: a minimal ELF file in memory whose one symbol is this
+ * library's clock_gettime. Go's waits stay in real time, so this serves only a server that the harness wakes after each jump.
+ */
 #include "clock.h"
 #include <elf.h>
 #include <stddef.h>
@@ -30,7 +32,7 @@ static struct image {
   .names = NAMES,
 };
 
-/* The kernel gives the address in a list that follows the environment. */
+/* Go finds the vDSO's address in the auxiliary vector, which follows the environment on the stack. */
 __attribute__((constructor(103))) static void replace_vdso(int count, char **words, char **env) {
   if (!getenv("FINALITY_GO")) return;
   image.symbols[1].st_value = (uintptr_t)clock_gettime - (uintptr_t)&image;

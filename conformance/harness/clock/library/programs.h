@@ -1,5 +1,7 @@
-/* Which programs this library cannot reach, so that they need the launcher (../launcher/). Their ELF headers tell. These functions run
- * after vfork too, so they allocate nothing. */
+/*
+ * Tells from a program's ELF headers whether this library cannot reach it, so that it needs the launcher (../launcher/). Both the library and the launcher
+ * include this file. These functions also run after vfork, so they must allocate nothing.
+ */
 #pragma once
 #include "clock.h"
 #include <elf.h>

@@ -1,4 +1,8 @@
-/* The waits for time, for descriptors and for signals. */
+/*
+ * Replaces the functions that wait for time, for descriptors and for signals (sleep, poll, select, epoll_wait, sigtimedwait and their relatives), so that their
+ * timeouts run on the virtual clock. Most are reduced to ppoll, pselect or epoll_pwait, which take a signal mask and so let WAKE_SIGNAL in only during the
+ * sleep. A call without a timeout goes straight to the C library.
+ */
 #include "wait.h"
 #include <limits.h>
 #include <string.h>

@@ -1,4 +1,7 @@
-/* Sockets with SO_RCVTIMEO or SO_SNDTIMEO. The kernel would count those on the machine's clock, so each call first waits in `ppoll`. */
+/*
+ * Makes the timeouts of sockets (SO_RCVTIMEO, SO_SNDTIMEO) run on the virtual clock. The kernel would count them in real time, so each read or write of such a
+ * socket first waits in this library's `ppoll`.
+ */
 #include "wait.h"
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -6,7 +9,7 @@
 #include <sys/socket.h>
 #include <sys/uio.h>
 
-/* Only a process that has given a socket a timeout pays for the question before each read. */
+/* True once this process has given any socket a timeout. Until then, reads and writes skip the `getsockopt`. */
 static int has_timeouts;
 
 static spec timeout_of(int file, int option) {
@@ -35,7 +38,7 @@ int setsockopt(int file, int level, int option, const void *value, socklen_t siz
   return 0;
 }
 
-/* False if the call must fail: with EAGAIN after its timeout, or with EINTR. */
+/* Waits until the socket is ready, if it has a timeout. Returns false if the call must fail: with EAGAIN after its timeout, or with EINTR. */
 static int gets_ready(int file, short event, int flags) {
   if (!has_timeouts || flags & MSG_DONTWAIT) return 1;
   spec limit = timeout_of(file, event == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO);
@@ -45,7 +48,7 @@ static int gets_ready(int file, short event, int flags) {
   return ready > 0;
 }
 
-/* The last arguments are the parameters after `file`, by their names. */
+/* Defines the replacement for one function on sockets. `parameters` is its parameter list, and the last arguments name the parameters after `file`. */
 #define ON_SOCKET(type, name, event, flags, parameters, ...) \
   type name parameters { \
     REAL(name); \

@@ -18,7 +18,10 @@ void report(const char *line) {
   errno = error;
 }
 
-/* It runs after vfork too, so it allocates nothing. Without a name, it only tells of the process. */
+/*
+ * Reports that this process is about to start the program `name`, or without a name only that the process exists. It runs after vfork too, so it allocates
+ * nothing.
+ */
 static void tell(const char *name, char *const *env) {
   char line[3 * PATH_MAX], folder[PATH_MAX];
   int error = errno;

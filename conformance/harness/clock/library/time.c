@@ -1,4 +1,7 @@
-/* What time it is. */
+/*
+ * Maps the clock's shared file when the process starts, and replaces the functions that read the time, such as clock_gettime and time. Each returns the
+ * machine's time plus the offset in that file. This file also defines the basics that clock.h declares.
+ */
 #include "programs.h"
 #include <sys/auxv.h>
 #include <sys/mman.h>
@@ -59,7 +62,7 @@ int64_t machine_now(clockid_t c) {
 
 int64_t now(clockid_t c) { return machine_now(c) + offset(); }
 
-/* The harness jumps and then reads the deadlines. A thread publishes and then reads the offset, so one sees the other. */
+/* The harness jumps and then reads the deadlines. A thread publishes and then reads the offset. So at least one of the two sees what the other has done. */
 void publish(int64_t deadline) {
   if (shared) __atomic_store_n(&shared->deadlines[kernel(SYS_gettid, 0, 0, 0, 0, 0, 0)], deadline, __ATOMIC_SEQ_CST);
 }

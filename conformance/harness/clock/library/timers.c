@@ -24,7 +24,7 @@ static struct timer timers[MAX_TIMERS];
 static int count, has_keeper;
 /* The keeper sleeps on it as a futex, and each change of a timer raises it. */
 static int changes;
-/* They count processor time, which does not jump. */
+/* The timers that count processor time, which does not jump. */
 static timer_t processor_timers[MAX_TIMERS];
 static int processor_timer_count;
 

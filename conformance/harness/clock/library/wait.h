@@ -5,11 +5,11 @@
 #include "clock.h"
 
 struct wait {
-  /* On the monotonic clock. */
+  /* When the wait ends, on the virtual monotonic clock. */
   int64_t end;
   /* The offset of the clock when the wait began. */
   int64_t first_offset;
-  /* Of the published deadline. */
+  /* The flags that are published in the lowest bits of the deadline. */
   int flags;
   /* The thread's signal mask before the wait. */
   sigset_t mask;

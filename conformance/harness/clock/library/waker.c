@@ -1,5 +1,8 @@
-/* Node cannot send a signal to one thread, so the harness has a process do it. That is any program which is started with this
- * library and with $FINALITY_WAKER. It reads requests, and answers one of zeros with one byte. */
+/*
+ * The helper process by which the harness wakes one thread, since Node cannot signal a single thread. Any program that is started with this library and with
+ * $FINALITY_WAKER becomes that helper. It reads requests from stdin (../waker.ts writes them), and signals the thread of each. A request of three zeros ends a
+ * batch, and is acknowledged by one byte on stdout.
+ */
 #include "clock.h"
 
 /* `launcher` is 0 unless a launcher ends the waits of that thread. */

@@ -1,8 +1,7 @@
 /**
- * The Node processes on one clock, for a machine without the library. It has the members of `Followers` that a skip of time uses.
- *
- * The file `clock` in the fence's folder has a port and the clock's lead, so a process starts at the right time. It then connects to that
- * port, and answers each line with a lead by a line with the ms until its next timer.
+ * The Node processes on one clock, for a machine without the library. It has the members of `Followers` that a skip of time uses. * The file `clock` in the
+ * fence's folder has a port and the clock's lead (how many ms it is ahead of real time), so a process starts at the right time. It then connects to that port,
+ * and answers each line with a lead by a line with the ms until its next timer.
  */
 import { writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
@@ -15,7 +14,7 @@ import { serverEntry } from '../../fence/own-servers.ts';
 import type { Timer } from '../followers.ts';
 import { clockFileIn } from './clock-file.ts';
 
-/** While a process has not answered, the caller is asked so often whether to give up. */
+/** While a process has not responded, `rest` asks `shouldGiveUp` at this interval. */
 const LOOK_MS = 20;
 /** The file is overwritten in place, so that no process finds it empty. */
 const FILE_WIDTH = 32;

@@ -1,4 +1,7 @@
-/** The other side of `followers.ts`: puts this whole process on a clock that the harness moves. */
+/**
+ * The other side of `followers.ts`: puts this whole Node process on a virtual clock that the harness moves. For each line from the harness, it advances the
+ * clock, runs the due timers, and responds with the ms until its next timer.
+ */
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { catchUp, hasNativeWork, preciseTime, within } from '../../../io/clock.ts';
@@ -6,7 +9,7 @@ import { onClock } from '../../../io/clock-routing.ts';
 import { LineReader } from '../../../io/lines.ts';
 import { SkippingClock } from '../skipping-clock.ts';
 
-/** The wait for the work of the due timers ends after so long, since a job may be waiting for another timer. */
+/** The longest wait for the work of the due timers. It is short, since a job may be waiting for another timer. */
 const JOBS_MS = 200;
 
 /** Connects to the harness, and follows its clock. `file` holds the harness's port and the *lead*, which is how many ms the clock is ahead of real time. */

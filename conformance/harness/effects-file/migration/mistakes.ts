@@ -1,4 +1,7 @@
-/** The mistakes that concern the version of a file, and those of an older file that would mean something else once it is migrated. */
+/**
+ * Finds the mistakes that concern the version of an effects file, and those of an older file that would mean something else once it is migrated. `migrated.ts`
+ * runs these checks before it converts a file. `problem(isWrong, path, reason, remedy)` reports only if `isWrong` is true.
+ */
 import type { InputProblem } from '../../../../model/input.ts';
 import { isObject, pointedAt } from '../../../io/values.ts';
 import type { Problem } from '../problem.ts';

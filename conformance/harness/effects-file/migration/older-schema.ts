@@ -1,4 +1,7 @@
-/** Versions 1 and 2 of the effects file. They describe one program, which may have a worker, a database and Redis. Their `services` are only providers. */
+/**
+ * The schema of versions 1 and 2 of the effects file, by which `migrated.ts` validates an older file. Those versions describe one program, which may have a
+ * worker, a database and Redis. Their `services` are only providers.
+ */
 import * as z from 'zod';
 import { action, database, invariant, step } from '../flow-schema.ts';
 import { call, command, name, pointer } from '../parts.ts';

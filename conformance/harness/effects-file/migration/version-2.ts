@@ -54,7 +54,7 @@ function ownServicesOf({ run, serve, mcp, worker, workers = 1 }: OlderFile): Ser
   };
 }
 
-/** The setup of the database may need Redis, so that comes first. */
+/** The database's setup may need Redis, so Redis comes first. */
 function storesOf({ database, redis }: OlderFile): Services {
   const stores: Services = redis === undefined ? {} : { redis: { kind: 'redis', ...redis } };
   if (database === undefined) return stores;

@@ -22,7 +22,7 @@ import {
 } from '../system-schema.ts';
 
 export interface Translation extends Pick<Spec, 'ownServices' | 'installed' | 'kind' | 'server' | 'run'> {
-  /** The file with only the mocks under `services`. */
+  /** The file with only the mocked providers under `services`. */
   readonly core: CoreFile;
 }
 

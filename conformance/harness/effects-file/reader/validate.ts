@@ -1,4 +1,4 @@
-/** Validates a file by a schema, and words each mistake for the user. */
+/** Validates an effects file by a zod schema, and turns each of zod's issues into a problem for the user, with a JSON pointer, a reason and a remedy. */
 import type * as z from 'zod';
 import { type InputProblem, type Parsed, parsed } from '../../../../model/input.ts';
 import { problemsOf } from '../../../../model/json/schema-problems.ts';

@@ -1,6 +1,7 @@
 /**
- * An addon is native code, which no fence in JavaScript can stop. So a program counts as unfenced if its addon has a file or a connection outside
- * the test open. If the addon opens one behind the raised fence, its next call fails.
+ * The part of the fence that watches native addons (`.node` files), by wrapping their exported functions. An addon is native code, which no fence in JavaScript
+ * can stop. So a program counts as unfenced if its addon has a file or a connection outside the test open. If the addon opens one behind the raised fence, its
+ * next call fails.
  */
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats, writeSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -26,7 +27,10 @@ interface OpenFile {
   readonly isReadable: boolean;
 }
 
-/** The files outside the test that this process has open for writing. A write of no bytes changes nothing, and fails for any other. */
+/**
+ * Returns the files outside the test that this process has open for writing. The test is a write of no bytes, which changes nothing, and fails on a descriptor
+ * that is not writable.
+ */
 export function writableFilesOutside({ journal }: Guard): readonly OpenFile[] {
   return openDescriptors().flatMap((descriptor): OpenFile | [] => {
     const file = descriptor > STDERR ? attempt(() => fstatSync(descriptor)) : undefined;

@@ -1,10 +1,11 @@
 /**
- * `backup` of `node:sqlite` overwrites a file in native code. `sqlite.ts` wraps it, but Node updates no import of that module. So code that
- * was loaded before the fence may have kept the real function, and only its text can tell.
+ * Finds out whether the user's code can get past the fence through SQLite's backup. `backup` of `node:sqlite` overwrites a file in native code. `sqlite.ts`
+ * wraps it, but Node updates no import of that module. So code that was loaded before the fence may have kept the real function, and only its source text can
+ * tell. That text is read through the inspector.
  */
 import { thrownOf } from '../../../io/thrown.ts';
 
-/** The name among those of an import or of a `require`, or as a member, which is also how vitest rewrites an import. */
+/** Matches `backup` among the names of an import or a `require` of `node:sqlite`, or as a property, which is also how vitest rewrites an import. */
 const USE_OF_BACKUP = String.raw`[{,]\s*backup\b[^{}]*\}[^;{}]{0,40}node:sqlite|\w\.backup\b`;
 
 function scriptWithBackup(): string | undefined {

@@ -54,7 +54,7 @@ function supervised({ journal, findSupervisor }: Guard, start: Start): Start | u
   };
 }
 
-/** The start names a folder as its program, so Node reports EACCES in its usual way. */
+/** Records the refusal, and returns a start that names a folder as its program, so that Node reports EACCES in its usual way. */
 function refused({ journal }: Guard, start: Start, command: string): Start {
   journal.add('refused', `the child process "${excerpt(command)}"`);
   return { ...start, file: journal.folder };

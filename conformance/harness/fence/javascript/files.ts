@@ -37,7 +37,7 @@ import {
 
 const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC } = constants;
 const CHANGING_FLAGS = O_WRONLY | O_RDWR | O_CREAT | O_TRUNC;
-/** The descriptors up to this one are the streams of the process. */
+/** The descriptors up to this one are stdin, stdout and stderr. */
 const STDERR = 2;
 
 /** A path is a string or its bytes. */
@@ -95,7 +95,7 @@ export function stoppedPath(guard: Guard, written: unknown, followsLast = true):
   return undefined;
 }
 
-/** The first value is the path, and the one at `flagsAt` has the flags of `open`. */
+/** Handles a call that opens a file. Its first argument is the path, and the one at `flagsAt` has the flags of `open`. */
 function onOpen(call: Call, flagsAt: number): unknown {
   const { guard, values, proceed } = call;
   const [written, flags] = [values[0], Number(values[flagsAt])];
@@ -119,14 +119,14 @@ function stoppedDescriptor({ guard: { journal }, values: [descriptor] }: Call): 
   return file && outsideFileAt(journal, descriptor, file);
 }
 
-let nowhere: number | undefined;
+let nullDescriptor: number | undefined;
 
 function onWrite(call: Call): unknown {
   const path = stoppedDescriptor(call);
   if (path === undefined) return call.proceed();
   call.guard.journal.add('ignored', path);
-  nowhere ??= openSync(devNull, 'w');
-  return call.proceed(call.values.with(0, nowhere));
+  nullDescriptor ??= openSync(devNull, 'w');
+  return call.proceed(call.values.with(0, nullDescriptor));
 }
 
 function onChangeOfDescriptor(call: Call): unknown {
@@ -184,7 +184,10 @@ function onNewName(call: Call, pathAt: number): unknown {
   return path === undefined || exists(path) ? call.proceed() : ignore(call, path);
 }
 
-/** A rename or a hard link. One that would bring a file into the test fails as between two disks, since the program will look for it there. */
+/**
+ * Handles a rename or a hard link. One that would bring a file into the test fails with EXDEV, as between two disks, since the program would look for the file
+ * there.
+ */
 function onMove(call: Call): unknown {
   const { guard, values, proceed } = call;
   const { journal } = guard;

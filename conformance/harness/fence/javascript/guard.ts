@@ -28,7 +28,7 @@ export const openDescriptors = (): readonly number[] => (attempt(() => readdirSy
 
 export class Guard {
   readonly journal: Journal;
-  /** When the fence was made, by the clock of the file system. */
+  /** When the fence was created, by the clock of the file system. */
   readonly beganAt: number;
   /** The inodes of the files that this process had open before the guard began. */
   readonly earlierFiles = new Set(openDescriptors().map((each) => attempt(() => fstatSync(each).ino)));
@@ -112,13 +112,13 @@ export interface Call {
 }
 
 /**
- * Lets `answer` decide each call of a method or a constructor that comes from behind a fence. The wrapper stays for the life of the process,
+ * Lets `handler` decide each call of a method or a constructor that comes from behind a fence. The wrapper stays for the life of the process,
  * and passes all other calls on. Returns false if there is no such method, or if it cannot be replaced.
  */
 export function wrapIfPossible(
   owner: object,
   name: string,
-  answer: (call: Call) => unknown,
+  handler: (call: Call) => unknown,
   findGuard = currentGuard,
 ): boolean {
   const real: unknown = attempt(() => Reflect.get(owner, name));
@@ -128,7 +128,7 @@ export function wrapIfPossible(
     if (guard === undefined) return call(values);
     const within = (work: () => unknown): unknown => behindFence(guard, work);
     const proceed = (changed = values): unknown => within(() => call(changed));
-    return guard.run(() => answer({ guard, self, values, proceed, within }));
+    return guard.run(() => handler({ guard, self, values, proceed, within }));
   };
   const wrapper: object = new Proxy(real, {
     apply: (_, self, values) => decide(self, values, (each) => Reflect.apply(real, self, each)),
@@ -139,13 +139,13 @@ export function wrapIfPossible(
 }
 
 /** Like `wrapIfPossible`, for a method without which the fence would have a hole. */
-export function wrap(owner: object, name: string, answer: (call: Call) => unknown): void {
-  if (!wrapIfPossible(owner, name, answer)) throw new Error(`${name} is missing or fixed`);
+export function wrap(owner: object, name: string, handler: (call: Call) => unknown): void {
+  if (!wrapIfPossible(owner, name, handler)) throw new Error(`${name} is missing or fixed`);
 }
 
-/** Lets `answer` decide the calls of code that has begun behind a fence, and is still running long after its case. */
-export function wrapAfterCase(owner: object, name: string, answer: (call: Call) => unknown): void {
-  wrapIfPossible(owner, name, answer, () => (currentGuard() === undefined ? guardOfOrigin() : undefined));
+/** Lets `handler` decide the calls of code that has begun behind a fence, and is still running long after its case. */
+export function wrapAfterCase(owner: object, name: string, handler: (call: Call) => unknown): void {
+  wrapIfPossible(owner, name, handler, () => (currentGuard() === undefined ? guardOfOrigin() : undefined));
 }
 
 /** Throws unless `use`, which must change nothing, makes Node call that function of a native module. Node may have got another object. */
@@ -180,7 +180,7 @@ function loadNativeModule(name: string): NativeModule {
 export const prototypeOf = (module: string, name: string): object =>
   Reflect.get(nativeModule(module)[name] as object, 'prototype');
 
-/** An error as a system call gives it. */
+/** Makes an error with a `code`, like that of a failed system call. */
 export const fenceError = (code: string, what: string): Error =>
   Object.assign(new Error(`${code}: the clock of the test is ahead, so the test keeps the program from ${what}`), {
     code,

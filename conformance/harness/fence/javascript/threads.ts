@@ -12,7 +12,7 @@ import { type Call, fenceError, type Guard, wrap } from './guard.ts';
 const OLDER_THREAD = 'a worker thread that has started before the case';
 /** These send messages only to run a worker, or to load a module. */
 const LOADERS = /^node:internal\/(worker|modules\/esm\/hooks)|\/node_modules\/esbuild\//;
-/** The frames of the fence, and that of its caller. */
+/** How many stack frames are searched for a loader: those of the fence, and that of its caller. */
 const NEAREST_FRAMES = 10;
 
 /** The guard of the thread whose constructor is running, if that thread will load the script. */

@@ -18,7 +18,7 @@ function card(_: unknown, { headers: { host = '', 'a2a-version': version } }: Ra
   // A host with a port is the mock's own address. One without is a public name that the harness intercepts with TLS.
   const url = `${host.includes(':') ? 'http' : 'https'}://${host}${PATH}`;
   const about = { name: 'Supplier', description: 'Orders what it is told to' };
-  const whole = {
+  const inVersion1 = {
     ...about,
     version: '1.0.0',
     supportedInterfaces: ['1.0', '0.3'].map((protocolVersion) => ({
@@ -31,7 +31,7 @@ function card(_: unknown, { headers: { host = '', 'a2a-version': version } }: Ra
     defaultOutputModes: ['text/plain'],
     skills: [{ id: 'order', ...about, tags: ['procurement'] }],
   };
-  return String(version).startsWith('1') ? whole : cardFor03(whole);
+  return String(version).startsWith('1') ? inVersion1 : cardFor03(inVersion1);
 }
 
 /** Whether the message asks for a response while its task is still at work. Any other gets its response when the task is over. */
@@ -56,9 +56,9 @@ function taskOf(resource: Resource): object {
 }
 
 function response({ fields: { id = null, method } }: Call, body: object): object {
-  const whole = { jsonrpc: '2.0', id, ...body };
+  const inVersion1 = { jsonrpc: '2.0', id, ...body };
   const isOfVersion03 = meantBy03(method) !== undefined;
-  return isOfVersion03 ? responseIn03(whole) : whole;
+  return isOfVersion03 ? responseIn03(inVersion1) : inVersion1;
 }
 
 const object = (call: Call, resource: Resource): object =>
@@ -141,7 +141,7 @@ export const A2A: Preset = {
     },
   ],
   replies: { 'GET /.well-known/agent-card.json': card, 'GET /.well-known/agent.json': card },
-  /** Its card offers no push notifications. */
+  /** The agent's card offers no push notifications, so there are no webhooks. */
   webhooks: { variable: '', types: [], events: () => [], scheme: PLAIN_HMAC },
   words: { failed: {}, pending: {} },
 };

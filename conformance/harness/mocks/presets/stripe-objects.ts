@@ -221,7 +221,7 @@ export function lineItems(resource: Resource): StripeObject {
   return listOf(items);
 }
 
-/** The members that an object has only if they are expanded, and the kind of that object. */
+/** For each field that an object has only when it is expanded, the kind of that object. */
 const INCLUDED_IN: Readonly<Record<string, string>> = { refunds: 'charge', line_items: 'checkout.session' };
 
 const EXPANDABLE = new Map<string, (resource: Resource) => StripeObject>([
@@ -232,13 +232,15 @@ const EXPANDABLE = new Map<string, (resource: Resource) => StripeObject>([
   ['line_items', lineItems],
 ]);
 
-/** `paths`: such as `latest_charge.refunds`. A member that the mock does not model stays an id. */
+/**
+ * Applies Stripe's `expand`: it replaces ids by whole objects along `paths` such as `latest_charge.refunds`. A field that the mock does not model stays an id.
+ */
 export function expanded(object: StripeObject, resource: Resource, paths: readonly string[]): StripeObject {
-  const members = [...EXPANDABLE].flatMap(([name, whole]) => {
+  const members = [...EXPANDABLE].flatMap(([name, render]) => {
     const own = paths.filter((path) => path === name || path.startsWith(`${name}.`));
     const isThere = object.object === INCLUDED_IN[name] || typeof fieldOf(object, name) === 'string';
     const inner = own.map((path) => path.slice(name.length + 1));
-    return own.length > 0 && isThere ? [[name, expanded(whole(resource), resource, inner)]] : [];
+    return own.length > 0 && isThere ? [[name, expanded(render(resource), resource, inner)]] : [];
   });
   return { ...object, ...Object.fromEntries(members) };
 }

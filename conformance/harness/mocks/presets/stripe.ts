@@ -130,11 +130,11 @@ function object(call: Call, resource: Resource): StripeObject {
   if (!isPayment(call)) return otherObject(call, resource);
   if (call.route.path.endsWith('/line_items')) return lineItems(resource);
   const accepted = resource.refunds.find(({ id }) => id === call.id) ?? resource.refunds.at(-1);
-  const whole =
+  const rendered =
     isAt(call, REFUNDS) && accepted !== undefined
       ? refund(resource, accepted)
       : (objectsAt(call.route.path, resource)[0] ?? charge(resource));
-  return expanded(whole, resource, itemsOf(call.fields.expand).map(String));
+  return expanded(rendered, resource, itemsOf(call.fields.expand).map(String));
 }
 
 const errorOf = (status: number, type: string, code: string, about: object = {}): Reply => ({

@@ -33,7 +33,7 @@ export type FromModule =
   | { readonly type: 'delete'; readonly key: string }
   /** A value of `host.disk` would not come back as it was, as an instance of a class would not. */
   | { readonly type: 'cannot copy' }
-  /** The process ends after this. */
+  /** An exception that nothing has caught. The process ends after this message. */
   | { readonly type: 'uncaught'; readonly thrown: Thrown };
 
 /** The module may print, so its process sends messages on this descriptor, and not on stdout. */

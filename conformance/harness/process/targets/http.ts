@@ -146,7 +146,7 @@ class HttpIncarnation implements Incarnation {
   }
 }
 
-/** A message is a JSON object; what is in it is looked at elsewhere. */
+/** Parses a response. Any JSON object counts as a message here, and `Peer` checks its fields. */
 function messageIn(text: string): object | undefined {
   const read = jsonIn(text);
   return typeof read === 'object' && read !== null ? read : undefined;

@@ -33,7 +33,7 @@ const PACING = { afterCalls: 50_000, callsPerPause: 1_000, pauseMs: 100 } as con
 const NO_HANDLE =
   "the factory returns no object with a method handle. If it returns hooks, test it in the role 'hooks'";
 
-/** The factory and its object are watched. What they ask of their host is the harness's own work. */
+/** Wraps the factory so that it and its object run inside the watch. Their calls of the host run outside, since those are the harness's own work. */
 function watched(watch: CodeWatch, create: CreateTarget): CreateTarget {
   return async (host) => {
     const call: TargetHost['call'] = (...request) => watch.outside(() => host.call(...request));

@@ -76,8 +76,8 @@ function statusFrom03({ status, ...about }: Data): Data {
 }
 
 /**
- * A card for readers of both versions. A2A signs only what 1.0 knows of a card, so the signature stays right. The agent
- * must say in `supportedInterfaces` that it speaks 0.3.
+ * Returns an agent card for readers of both versions. A2A signs only what 1.0 knows of a card, so the signature stays right. The agent must say in
+ * `supportedInterfaces` that it speaks 0.3.
  */
 export function cardFor03(card: Data): Data {
   const { supportedInterfaces } = card;

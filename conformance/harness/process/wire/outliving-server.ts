@@ -23,7 +23,7 @@ export abstract class OutlivingServer {
   /** The connections on which a call waits for its response. */
   protected readonly waiting = new Set<Socket>();
   private state: 'answers' | 'is silent' | 'breaks connections' = 'answers';
-  /** Connections and calls so far. */
+  /** Counts the connections and calls so far. */
   protected arrivals = 0;
   protected base = '';
 
@@ -37,10 +37,10 @@ export abstract class OutlivingServer {
     this.server.keepAliveTimeout = 0;
   }
 
-  /** `body`: undefined if it is too long, or was cut off. `bytes` is the same body before it is decoded. */
+  /** Decides the response. `body` is undefined if it is too long, or was cut off. `bytes` is the same body before it is decoded. */
   protected abstract answer(request: IncomingMessage, body: string | undefined, bytes?: Buffer): Promise<Answered>;
 
-  /** What `answer` gets of the body. */
+  /** Reads the body that `answer` gets. */
   protected read(request: IncomingMessage): Promise<Buffer | undefined> {
     return bodyOf(request);
   }

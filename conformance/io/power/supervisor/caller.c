@@ -1,9 +1,15 @@
-/* Looks into the thread whose call waits: its memory, its descriptors, and the paths that it names. */
+/*
+ * Reads the memory, the descriptors and the paths of the thread that waits in a system call, through /proc. The other files use these functions to find out
+ * which file a call is about. `call->pid` is the id of that thread.
+ */
 #include "supervisor.h"
 
 enum { SMALLEST_PAGE = 4096, MAX_LINKS = 40 };
 
-/* Always false. A process that was killed meanwhile refuses too, and has nothing to hide. */
+/*
+ * Call this after a look into the thread has failed. It tells the harness if permission was refused, unless the thread was killed meanwhile. It always returns
+ * false.
+ */
 static bool failed(const Call *call) {
   bool is_refused = errno == EACCES || errno == EPERM;
   if (is_refused && follows_syncs && ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &call->id) == 0) report("hidden %u", call->pid);
@@ -47,7 +53,7 @@ FILE *open_mappings(const Call *call) {
   return mappings < 0 ? NULL : fdopen(mappings, "r");
 }
 
-/* Page by page, because the page after the end of the string may not exist. */
+/* Reads page by page, because the page after the end of the string may not exist. */
 static bool read_string(const Call *call, uint64_t address, char text[PATH_MAX]) {
   for (size_t length = 0; length < PATH_MAX;) {
     size_t size = SMALLEST_PAGE - (address + length) % SMALLEST_PAGE;

@@ -12,8 +12,10 @@ enum { AT_OWN_POSITION = -1, NO_DESCRIPTOR = -1, MAX_PIECES = 1024, MAX_REMEMBER
 #define ID "%llu:%llu"
 #define ID_OF(status) (unsigned long long)(status).st_dev, (unsigned long long)(status).st_ino
 
-/* The files with a plain write (one that is no sync) since the last REPORT_NEWS, which sends each line about a sync, a size, a mapping
- * or a name. A further write to one of them is no news. */
+/*
+ * The files with a plain write (one that is no sync) that the harness knows of. A further write to one of them is not reported. REPORT_NEWS sends each line
+ * about a sync, a size, a mapping or a name, and empties this list.
+ */
 static struct stat remembered[MAX_REMEMBERED];
 static int remembered_count;
 #define REPORT_NEWS(...) (remembered_count = 0, report(__VA_ARGS__))
@@ -149,7 +151,7 @@ static void on_sync_of_memory(const Call *call, unsigned long long start, unsign
   fclose(mappings);
 }
 
-/* " FOLDER NAME", or nothing if there is no such folder. */
+/* A directory entry as a part of a line: " FOLDER NAME". It is empty if there is no such folder. */
 typedef struct { char text[2 * NAME_MAX + 64]; } Entry;
 
 static Entry entry_of(Path path) {

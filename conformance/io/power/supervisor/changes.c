@@ -1,5 +1,7 @@
-/* With --changes FOLDER, the harness hears of each call that changes a file or a name in that folder, and may hold it. The other
- * threads go on meanwhile. A held call is examined only when it is resumed, since nothing has happened before that. */
+/*
+ * With --changes FOLDER, the supervisor reports each call that changes a file or a name in that folder, and the harness may hold (pause) it. The other threads
+ * go on meanwhile. A held call is examined only when it is resumed, since nothing has happened before that. ../change-watch.ts is the other side.
+ */
 #include "supervisor.h"
 #include <libgen.h>
 

@@ -1,4 +1,9 @@
-/* The fence for files. A change outside the test is answered as if it had been made, so that a logger goes on working. */
+/*
+ * The fence's rules for files. While the fence is raised, a change outside the test is answered as if it had been made, so that a logger goes on working.
+ * fence.c calls one on_… function for each system call. That returns GO_ON to let the kernel carry the call out, or else the result that the program gets.
+ * `folder` and `address` are the call's directory descriptor and its pointer to a path. conformance/harness/fence/javascript/files.ts has the same rules for
+ * Node, so change both together.
+ */
 #include "fence.h"
 #include <libgen.h>
 #include <sys/mman.h>
@@ -116,7 +121,7 @@ Answer on_change_of_descriptor(const Call *call, int descriptor) {
   return is_raised() && is_outside_descriptor(call, descriptor, &file, &path) ? ignore(path.text, 0) : GO_ON;
 }
 
-/* The program takes a file for real whose creation was ignored. */
+/* A file whose creation was ignored still exists as far as the program knows. */
 static Answer ignore_if_known(const Path *path) {
   return exists(path) || has_entry("ignored", path->text) ? ignore(path->text, 0) : -ENOENT;
 }

@@ -1,5 +1,7 @@
-/* Finds out whose a server on this machine is. It is the test's if its socket is open in the harness, in a descendant of the harness, or
- * in a descendant of this supervisor, which a daemon's may no longer be. */
+/*
+ * Finds out whether a server on this machine belongs to the test, from the tables in /proc/PID/net. It does if its socket is open in the harness, in a
+ * descendant of the harness, or in a descendant of this supervisor. The last case is for a daemon, which may have left the harness's tree.
+ */
 #include "fence.h"
 #include <dirent.h>
 

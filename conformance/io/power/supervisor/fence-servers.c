@@ -1,4 +1,8 @@
-/* The fence for servers. A connection to a server outside the test gets an error, since no response can be made up. A datagram is dropped. */
+/*
+ * The fence's rules for servers. While the fence is raised, a connection to a server outside the test gets an error, since no response can be made up, and a
+ * datagram to one is dropped. Each on_… function returns GO_ON to let the kernel carry the call out, or else the result that the program gets.
+ * conformance/harness/fence/own-servers.ts has the same rules for Node, so change both together.
+ */
 #include "fence.h"
 #include <arpa/inet.h>
 #include <sys/un.h>

@@ -1,5 +1,8 @@
-/* With --fence FOLDER, the command changes no file and reaches no server outside the test while FOLDER has a file named "raised". This
- * file sorts the system calls. fence-files.c and fence-servers.c answer them. */
+/*
+ * With --fence FOLDER, the command changes no file and reaches no server outside the test while FOLDER has a file named "raised". The harness raises the fence
+ * while the program's clock is far ahead, so that a clean-up job cannot delete real data. This file sorts the system calls, and fence-files.c and
+ * fence-servers.c answer them.
+ */
 #include "fence.h"
 #include <sys/socket.h>
 #include <sys/uio.h>
@@ -29,7 +32,7 @@ void note_use(const Call *call, const char *what) {
   add_entry("used", entry.text);
 }
 
-/* Before the fence is raised, such a process keeps the harness from raising it. */
+/* Answers a call of a process that the fence cannot examine. Before the fence is raised, such a process keeps the harness from raising it. */
 static Answer on_unknown(const char *process) { return is_raised() ? refuse(process, EACCES) : (add_entry("unfenced", process), GO_ON); }
 
 Answer on_unreadable(void) {

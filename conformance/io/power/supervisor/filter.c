@@ -1,4 +1,7 @@
-/* Which system calls wait for the supervisor. The filter survives fork and exec, and holds for static programs too. */
+/*
+ * Builds and installs the seccomp filter, which says at which system calls a thread must wait for the supervisor. The filter survives fork and exec, and holds
+ * for static programs too. WATCH stops a call always, and WATCH_WITH_FLAG only if the given argument has one of the flags.
+ */
 #include "supervisor.h"
 #include <linux/filter.h>
 #include <linux/fs.h>

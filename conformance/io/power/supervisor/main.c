@@ -1,6 +1,9 @@
-/* Three processes. The first stands in for the command: the harness waits for it, and it ends as the command does. Its child is the
- * supervisor, which leaves the process group so that it outlives a kill, and stays as long as any daemon does. The supervisor's
- * child is the command, because many kernels let only an ancestor read the memory of a process. */
+/*
+ * Starts a command under the supervisor, and runs the loop that serves its system calls. supervisor.h explains the options.
+ * There are three processes. The first stands in for the command: the harness waits for it, and it ends as the command does. Its child is the supervisor, which
+ * leaves the process group so that it outlives a kill, and stays as long as any daemon does. The supervisor's child is the command, because many kernels let
+ * only an ancestor read the memory of a process.
+ */
 #include "supervisor.h"
 #include <sched.h>
 #include <signal.h>

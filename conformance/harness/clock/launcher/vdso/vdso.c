@@ -1,4 +1,7 @@
-/* Stands in for the kernel's vDSO. It has no data and no relocations, since no loader prepares it. */
+/*
+ * Replaces the kernel's vDSO in a launched program. Each function reads the real time by a system call, and adds the clock's offset. This code must have no
+ * data and no relocations, since no loader prepares it.
+ */
 #include "clock.h"
 #include "mark.h"
 
