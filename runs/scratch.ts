@@ -7,7 +7,7 @@ import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { announceTag, startJanitorOfAll } from '../conformance/io/launch/janitor.ts';
-import { killStrays, START_LISTENERS } from '../conformance/io/launch/process.ts';
+import { killLeftoverProcesses, START_LISTENERS } from '../conformance/io/launch/process.ts';
 import type { Tag } from '../conformance/io/launch/tree.ts';
 import { removeUnlessMounted } from '../conformance/io/mounts.ts';
 import { realProcess } from '../conformance/io/real-process.ts';
@@ -65,7 +65,7 @@ export class Scratch {
   readonly end = (): void => {
     START_LISTENERS.delete(this.tellJanitor);
     realProcess.removeListener('exit', this.end);
-    killStrays(this.path);
+    killLeftoverProcesses(this.path);
     const mountPoint = removeUnlessMounted(this.path);
     if (mountPoint !== undefined)
       notice(`note: ${this.path} is not removed, because something is mounted at ${mountPoint}. Unmount that first.`);

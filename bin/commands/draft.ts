@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { Command, Option } from 'commander';
-import { missing } from '../../conformance/io/libraries/optional.ts';
+import { missingLibraries } from '../../conformance/io/libraries/optional.ts';
 import { baselineDraftOf } from '../../model/composite/changed-transitions.ts';
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
 import { MACHINES } from '../../model/composite/machines.ts';
@@ -196,7 +196,7 @@ const shownComposite = (draft: Draft): ShownDraft => ({
 
 /** Writes each chart as SVG. Graphviz is an optional package, and is loaded only here. */
 async function writeCharts(graphs: readonly (readonly [string, string])[], folder: string): Promise<void> {
-  const [lack] = missing(['@viz-js/viz']);
+  const [lack] = missingLibraries(['@viz-js/viz']);
   if (lack !== undefined) throw new InputError('--svg', [lack]);
   const graphviz = await (await import('@viz-js/viz')).instance();
   for (const [kind, graph] of graphs) {

@@ -11,12 +11,12 @@ import type { Timeline } from '../../properties/results/timeline.ts';
 import { CouldNotRun } from '../io/could-not-run.ts';
 import type { Contract, Methods, ResultOf } from '../kit/contract/contract.ts';
 import { ERROR_CODES } from '../kit/contract/errors.ts';
-import { Incarnations, type Surroundings } from './process/incarnations.ts';
+import { Incarnations, type RoleCallbacks } from './process/incarnations.ts';
 import type { Target } from './process/targets/target.ts';
 import { Recorder } from './runner/recorder.ts';
 import { scheduleLines, type TraceFormat } from './runner/schedule-lines.ts';
 import { trialTimeline } from './runner/trial-timeline.ts';
-import { type Check, Trial, type TrialOptions } from './trial.ts';
+import { Trial, type TrialCheck, type TrialOptions } from './trial.ts';
 
 const JUDGEMENT = monitorSettingsFor(REFERENCE_SWITCHES, 'harness');
 
@@ -24,7 +24,7 @@ export interface Monitors {
   /** The ids of the properties to watch. A role that has a special monitor for a property gives the property in place of its id. */
   readonly properties: readonly (PropertyId | Property)[];
   /** The assumptions under which the monitors check the trace, where they differ from the default. */
-  readonly judgement?: Partial<Judgement>;
+  readonly judgement?: Partial<MonitorSettings>;
   /** True if more time could have avoided a violation of the property. By default it could not. */
   readonly mayBeLate?: (id: PropertyId) => boolean;
   readonly traceFormat: TraceFormat;
@@ -56,14 +56,14 @@ export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
     );
   }
 
-  override check(check: Check): void {
+  override check(check: TrialCheck): void {
     super.check(check.ok ? check : { ...check, after: check.after ?? this.recorder.trace.length });
   }
 
   /**
    * Creates the object that runs the target and talks to it. `surroundings.serve` handles the target's calls. By default each call gets an error and a warning.
    */
-  protected connect(contract: Contract<M>, surroundings: Partial<Surroundings<M>> = {}): Incarnations<M> {
+  protected connect(contract: Contract<M>, surroundings: Partial<RoleCallbacks<M>> = {}): Incarnations<M> {
     const onAnomaly = (what: string) => this.remark('outside-contract', what);
     const serve = (method: string) => {
       onAnomaly(`a call of ${method}: the role ${contract.role} calls no method of the harness`);

@@ -88,7 +88,7 @@ export class PlayAgain<Play extends object = object> extends NotJudged {
 }
 
 /** One observation of a test case, and whether it agrees with its rule. */
-export interface Check {
+export interface TrialCheck {
   /** The id of a clause of the specification, a rule of the contract, or a property. */
   readonly clause: string;
   readonly ok: boolean;
@@ -116,7 +116,7 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   /** The nonce and the name, as in `k3f.timer-log-empty`. Every id that the harness chooses begins with it. */
   readonly name: string;
   readonly timeoutFactor: number;
-  private readonly madeChecks: Check[] = [];
+  private readonly madeChecks: TrialCheck[] = [];
   /** The report lists each of these once for the whole run. */
   readonly remarks: Remark[] = [];
   /** The report shows this warning with the timeline of the case, if the case passes. */
@@ -135,7 +135,7 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   }
 
   /** The only way to a verdict: a case fails if one check does, and passes if there are checks and all hold. */
-  check(check: Check): void {
+  check(check: TrialCheck): void {
     this.madeChecks.push(check);
   }
 
@@ -151,16 +151,16 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
     if (isFirstOfItsId || this.remarks.length < MAX_REMARKS) this.remarks.push(added);
   }
 
-  get checks(): readonly Check[] {
+  get checks(): readonly TrialCheck[] {
     return this.madeChecks;
   }
 
-  get failures(): readonly Check[] {
+  get failures(): readonly TrialCheck[] {
     return this.madeChecks.filter(({ ok }) => !ok);
   }
 
   /** Why a check failed. It is asked when the trial is over, so a role can add what it reads from the whole trace. */
-  reasonsFor({ reason }: Check): readonly Reason[] {
+  reasonsFor({ reason }: TrialCheck): readonly Reason[] {
     return reason === undefined ? [] : [reason];
   }
 
@@ -183,7 +183,7 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
    * Call this for a check that `mayBeLate`. Returns whether lateness alone explains its failure, as it does for a timeout. If it does not, a
    * retry that passes leaves a warning.
    */
-  isExplainedByLateness(_check: Check): boolean {
+  isExplainedByLateness(_check: TrialCheck): boolean {
     return true;
   }
 

@@ -60,7 +60,7 @@ export function endOfConnection(at: Address, withinMs: number): Promise<boolean>
 export const isLoopback = (host: string): boolean => /^(localhost|127(\.\d+){3}|::1)$/i.test(host);
 
 /** Why a URL with a login is refused if it leads beyond loopback. The defaults of the stores' own clients check no certificate. */
-export const SILENT_ON_TLS = {
+export const MISSING_TLS_OPTION = {
   reason:
     'it names another machine and says nothing of TLS, so others on the network could read the login and forge answers',
   remedy: 'add ?sslmode=verify-full, or ?sslmode=disable if only trusted machines are on that network',

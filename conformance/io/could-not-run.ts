@@ -2,7 +2,7 @@
  * The errors by which a test case ends without a verdict on the target. A case or the harness throws one, and the runner turns it into the case's result:
  * "could not run", "not judged" or "not applicable".
  */
-import type { Fault } from '../../model/run-faults.ts';
+import type { CouldNotRunCause } from '../../model/run-faults.ts';
 
 /** For `finality doctor` with several processes, in which the one that has failed need not be the one that was asked last. */
 export interface Culprit {

@@ -4,7 +4,7 @@
  */
 
 import type { Decision } from '../../model/names.ts';
-import type { Incarnations, Surroundings } from '../harness/process/incarnations.ts';
+import type { Incarnations, RoleCallbacks } from '../harness/process/incarnations.ts';
 import { paceOf } from '../harness/process/pace.ts';
 import { TrialTime } from '../harness/process/time.ts';
 import type { Recorder } from '../harness/runner/recorder.ts';
@@ -48,7 +48,7 @@ export interface DriverContext {
   /** The driver's `observer` shows this monitor every response, in the moment in which the response arrives. */
   readonly monitor: ResponseMonitor;
   /** Prepares the connection to the sink. `Incarnations` starts and kills the sink's successive processes, and sends requests to them. */
-  connect(surroundings: Partial<Surroundings<SinkMethods>>): Incarnations<SinkMethods>;
+  connect(surroundings: Partial<RoleCallbacks<SinkMethods>>): Incarnations<SinkMethods>;
   warn(what: string): void;
   /** Reports an effect or a reservation for a child that the harness has not issued. */
   readonly reportUnissued: TraceWriter['reportUnissued'];

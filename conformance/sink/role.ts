@@ -11,7 +11,7 @@ import * as z from 'zod';
 import { unknownCapabilities } from '../harness/contract/unknown-capabilities.ts';
 import { defineRole } from '../harness/role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../harness/runner/role-options.ts';
-import { firstTurnOf } from '../harness/simulated/acts.ts';
+import { firstEdgeCaseOf } from '../harness/simulated/acts.ts';
 import { NotJudged } from '../io/could-not-run.ts';
 import { PROBE_METHODS } from '../kit/contract/probe-methods.ts';
 import {
@@ -101,7 +101,7 @@ export const SINK = defineRole({
   open(options, { isPlain }, testCase) {
     // The payments of a case cycle through a list of JSON edge cases. `firstTurn` is the first index, and is derived from the id of the case.
     // `finality doctor` has no case, and uses plain payments.
-    const firstTurn = isPlain || testCase === undefined ? undefined : firstTurnOf(testCase.id);
+    const firstTurn = isPlain || testCase === undefined ? undefined : firstEdgeCaseOf(testCase.id);
     // A case also has the settings of its trial, such as `withoutMonitors`.
     const settings: SinkTrialSettings = { ...testCase, firstTurn };
     return new Trial(options, settings);

@@ -215,7 +215,7 @@ export class TraceWriter implements TraceListener {
     this.record(child, { type: 'posted', effect: effectId, ...changed });
   }
 
-  refusedForGood(compositeId: string, childId: string): void {
+  refusedPermanently(compositeId: string, childId: string): void {
     const child = this.childOf(compositeId, childId);
     if (child !== undefined) this.recordedOf(child).isPostRefused = true;
   }

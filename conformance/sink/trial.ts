@@ -7,7 +7,7 @@ import { AdapterTrial } from '../harness/adapter-trial.ts';
 import type { Incarnations } from '../harness/process/incarnations.ts';
 import { ProcessClock } from '../harness/process/process-clock.ts';
 import { RealTimeWatch } from '../harness/process/real-time-watch.ts';
-import type { Check, Identity, TrialOptions } from '../harness/trial.ts';
+import type { Identity, TrialCheck, TrialOptions } from '../harness/trial.ts';
 import { CannotStart, Unanswered } from '../io/could-not-run.ts';
 import { SINK_CONTRACT, type SinkAnswer, type SinkMethods, type SinkResult } from '../kit/contract/sink-methods.ts';
 import { Diagnosis } from './diagnosis/diagnose.ts';
@@ -82,7 +82,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
     return this.driver.observer.name;
   }
 
-  override check(check: Check): void {
+  override check(check: TrialCheck): void {
     super.check(check.ok ? check : { ...check, reason: this.diagnosis.of(check) });
   }
 
@@ -107,7 +107,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
    * Whether a delay in real time may have caused a failed check. The monitors report what the sink has done or responded, which no delay excuses. Of
    * their checks, only those of the states and of the effects that a probe shows depend on timing.
    */
-  override isExplainedByLateness({ byMonitor, clause }: Check): boolean {
+  override isExplainedByLateness({ byMonitor, clause }: TrialCheck): boolean {
     const dependsOnMoment = byMonitor !== true || clause === 'CONTRACT-STATES' || this.options.probe !== undefined;
     return dependsOnMoment && this.driver.time.mayBeLate;
   }

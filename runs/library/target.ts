@@ -12,7 +12,7 @@ import type { Role } from '../../conformance/harness/role.ts';
 import { targetNamed, withServer, withSharedState } from '../../conformance/harness/runner/named-target.ts';
 import { ignoredOptions } from '../../conformance/harness/runner/role-options.ts';
 import { CouldNotRun } from '../../conformance/io/could-not-run.ts';
-import { StrayErrorWatch } from '../../conformance/io/stray-errors.ts';
+import { UncaughtErrorWatch } from '../../conformance/io/uncaught-errors.ts';
 import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { EXIT } from '../exit.ts';
@@ -98,7 +98,7 @@ export async function withTarget<T>(
   if (ignored.length > 0) throw new InputError(shown, ignored, EXIT.usage);
   const scratch = new Scratch();
   let target: TargetBase | undefined;
-  const strayErrors = new StrayErrorWatch(input);
+  const strayErrors = new UncaughtErrorWatch(input);
   try {
     const isModule = name.startsWith('module:');
     if (isModule) options.beforeLoading?.();

@@ -25,7 +25,10 @@ export const isContainerClient = (path: string): boolean => CONTAINER_CLIENTS.in
 /**
  * Returns why the library cannot be preloaded into this program, or undefined if it can or the file is unreadable. For a script, it examines the interpreter.
  */
-export function whyDeaf(path: string, { isInterpreter = false, allowsGo = false } = {}): string | undefined {
+export function whyLibraryCannotReach(
+  path: string,
+  { isInterpreter = false, allowsGo = false } = {},
+): string | undefined {
   const file = attempt(() => openSync(path, 'r'));
   if (file === undefined) return undefined;
   const at = (position: bigint) => {
@@ -36,7 +39,7 @@ export function whyDeaf(path: string, { isInterpreter = false, allowsGo = false 
   const why = attempt(() => {
     const head = at(0n);
     const interpreter = /^#! *(\S+)/.exec(head.toString('latin1'))?.[1];
-    if (interpreter !== undefined && !isInterpreter) return whyDeaf(interpreter, { isInterpreter: true });
+    if (interpreter !== undefined && !isInterpreter) return whyLibraryCannotReach(interpreter, { isInterpreter: true });
     if (head.toString('latin1', 1, 4) !== 'ELF') return undefined;
     if (head[4] !== 2) return 'it is a 32-bit program';
     // In an ELF64 header, the section table's offset is at byte 40, the size of an entry at 58, and the index of the section of names at 62.

@@ -5,15 +5,15 @@
 import { asDelay, yieldToEventLoop } from '../../io/clock.ts';
 import { procFile } from '../../io/launch/tree.ts';
 import { DAY, SECOND } from '../effects-file/lengths.ts';
+import { OffClockDetector } from './off-clock-detector.ts';
 import type { SharedClock } from './shared-clock.ts';
-import { Strays } from './strays.ts';
 import { Thread, threadIdsOf } from './threads.ts';
 import { armedTimersOf } from './unseen-waits.ts';
 import { type Sleeper, wakeOrder } from './wake-order.ts';
 import { type DueUntil, NOTHING_IS_DUE, WatchedThread } from './watched-thread.ts';
 
 /** A timed wait of one of the program's threads. */
-export interface Timer {
+export interface ThreadTimer {
   readonly tid: number;
   readonly dueInMs: number;
   readonly lengthMs: number;
@@ -68,7 +68,7 @@ export class Followers {
   runsSeen = 0;
   /** The caller adds each broker that it starts. */
   readonly brokers: Broker[] = [];
-  private readonly offClock: Strays;
+  private readonly offClock: OffClockDetector;
   private readonly processes = new Map<number, Follower>();
   /** Deadlines that have passed without their thread waking. The `WatchedThread`s fill this set, and ignore what is in it. */
   private readonly overdueDeadlines = new Set<number>();
@@ -80,7 +80,7 @@ export class Followers {
 
   constructor(clock: SharedClock) {
     this.clock = clock;
-    this.offClock = new Strays(clock);
+    this.offClock = new OffClockDetector(clock);
   }
 
   /** Why the virtual clock does not work for these processes, if so. It first reads the reports of new processes, and adds them. */
@@ -139,7 +139,7 @@ export class Followers {
   }
 
   /** The sleeps of the program at the last rest, without those of its stores. */
-  get timers(): readonly Timer[] {
+  get timers(): readonly ThreadTimer[] {
     const { now } = this.clock;
     return this.sleepers
       .filter(({ isOfStore }) => !isOfStore)

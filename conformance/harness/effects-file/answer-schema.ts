@@ -26,7 +26,7 @@ const matcher = z
     message: 'This fits every answer',
     params: { remedy: 'Write what the answer has, as in { "/state": "paid" }.' },
   });
-export type Sign = z.infer<typeof matcher>;
+export type ResponseMatcher = z.infer<typeof matcher>;
 
 const matchers = oneOrMore(matcher).optional();
 
@@ -38,6 +38,6 @@ export const MEANINGS = {
   done: matchers.describe('Matchers for responses that say that the request was carried out.'),
 };
 export type Meaning = keyof typeof MEANINGS;
-export type Meanings = { readonly [Each in Meaning]?: Sign | readonly Sign[] | undefined };
+export type Meanings = { readonly [Each in Meaning]?: ResponseMatcher | readonly ResponseMatcher[] | undefined };
 
 export const MEANING_NAMES = Object.keys(MEANINGS) as readonly Meaning[];

@@ -9,17 +9,17 @@
 import { misspeltName } from '../../../model/nearest-name.ts';
 import { type Answered, itemsIn, STATES, stateIn } from '../../io/listing.ts';
 import { asText, filled, leavesOf, pointedAt, type Values } from '../../io/values.ts';
-import type { Change } from '../events/events.ts';
+import type { EffectChange } from '../events/events.ts';
 import { amountFrom } from '../events/money.ts';
 import type { SightedValue } from '../events/records.ts';
-import { type Lookups, nearestOf, type Path } from './lookups.ts';
-import type { Effect, Route } from './spec.ts';
+import { type EffectsFilePath, type Lookups, nearestOf } from './lookups.ts';
+import type { EffectSpec, RouteSpec } from './spec.ts';
 
 /** Whether the query itself names the order or its id, so that all items of the response belong to that order. */
-export const isForOneOrder = (list: Route): boolean =>
+export const isForOneOrder = (list: RouteSpec): boolean =>
   /\{order\}|\{id\}|:id\b/.test(JSON.stringify([list.call, list.run, list.sql, list.with, list.body, list.form]));
 
-function filterByOrder(list: Route, items: readonly unknown[], values: Values): readonly unknown[] {
+function filterByOrder(list: RouteSpec, items: readonly unknown[], values: Values): readonly unknown[] {
   if (list.count !== undefined) return items;
   if (list.where !== undefined) {
     const conditions = Object.entries(list.where).map(([pointer, wanted]) => ({
@@ -33,12 +33,12 @@ function filterByOrder(list: Route, items: readonly unknown[], values: Values): 
   return isForOneOrder(list) ? items : items.filter((item) => JSON.stringify(item).includes(String(values('order'))));
 }
 
-export const itemsOfOrder = (list: Route, answer: Answered, values: Values): readonly unknown[] =>
+export const itemsOfOrder = (list: RouteSpec, answer: Answered, values: Values): readonly unknown[] =>
   filterByOrder(list, itemsIn(list, answer, values), values);
 
 export interface Listed {
   /** One change for each item that is held or applied, as if it had just been made. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly EffectChange[];
   /** The count in words for a report, such as "2 refund for order-1a (paid, paid)". */
   readonly text: string;
   /** How many items were not counted only because they name no order. */
@@ -49,10 +49,10 @@ export interface Listed {
 }
 
 /** Looks up the pointers of `where`, `amount` and `state`. If no item has such a field, the count is wrong, so nothing passes. */
-function lookUpPointers(path: Path, list: Route, items: readonly unknown[], lookups: Lookups): void {
+function lookUpPointers(path: EffectsFilePath, list: RouteSpec, items: readonly unknown[], lookups: Lookups): void {
   const { state, amount, where = {} } = list;
   const fields = leavesOf(items[0]).map(([name]) => `/${name.replaceAll('.', '/')}`);
-  const lookUp = (pointer: string, place: Path) => {
+  const lookUp = (pointer: string, place: EffectsFilePath) => {
     if (items.some((item) => pointedAt(item, pointer) !== undefined)) lookups.find(place);
     else lookups.miss(place, `no item of "list" had "${pointer}"${nearestOf(pointer, fields)}`, true);
   };
@@ -65,7 +65,7 @@ function lookUpPointers(path: Path, list: Route, items: readonly unknown[], look
  * Looks up the words under `held`, `stands` and `gone`. An item whose word the file does not list counts as gone. So a misspelling
  * under `held` or `stands` hides an effect, while one under `gone` changes no count.
  */
-function lookUpStateWords(path: Path, list: Route, items: readonly unknown[], lookups: Lookups): void {
+function lookUpStateWords(path: EffectsFilePath, list: RouteSpec, items: readonly unknown[], lookups: Lookups): void {
   const { state: pointer } = list;
   if (pointer === undefined) return;
   const seenWords = items.map((item) => pointedAt(item, pointer));
@@ -90,7 +90,7 @@ function lookUpStateWords(path: Path, list: Route, items: readonly unknown[], lo
 }
 
 /** A list either counts a fixed text (`count`), or has items with fields. */
-export function lookUpNames(path: Path, list: Route, items: readonly unknown[], lookups: Lookups): void {
+export function lookUpNames(path: EffectsFilePath, list: RouteSpec, items: readonly unknown[], lookups: Lookups): void {
   if (list.count !== undefined) {
     if (items.length > 0) lookups.find([...path, 'count']);
     else lookups.miss([...path, 'count'], `no answer to "list" had "${list.count}"`, false);
@@ -100,16 +100,22 @@ export function lookUpNames(path: Path, list: Route, items: readonly unknown[], 
   }
 }
 
-const pathOfList = ({ name, place }: Effect): Path => place ?? ['effects', name, 'list'];
+const pathOfList = ({ name, place }: EffectSpec): EffectsFilePath => place ?? ['effects', name, 'list'];
 
 /** Where the file has, or would have, the `where` of this effect's list. */
-export const whereOf = (effect: Effect): Path => [...pathOfList(effect), 'where'];
+export const whereOf = (effect: EffectSpec): EffectsFilePath => [...pathOfList(effect), 'where'];
 
 /** Matches the name of any order that the harness makes up. */
 const ORDER_NAME = /order-[\da-f]{10}/;
 
 /** Reads the response to the `list` of an effect or a book, for the order that `values` names. */
-export function listed(counted: Effect, list: Route, answer: Answered, values: Values, lookups: Lookups): Listed {
+export function countListedEffects(
+  counted: EffectSpec,
+  list: RouteSpec,
+  answer: Answered,
+  values: Values,
+  lookups: Lookups,
+): Listed {
   const { name: effect, place } = counted;
   const all = itemsIn(list, answer, values);
   lookUpNames(pathOfList(counted), list, all, lookups);

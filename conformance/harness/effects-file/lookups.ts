@@ -23,7 +23,7 @@ export type Miss = z.infer<typeof missSchema>;
 export const lookedUpSchema = z.object({ found: z.array(z.string()), missed: z.array(missSchema) });
 export type LookedUp = z.infer<typeof lookedUpSchema>;
 
-export type Path = readonly (string | number)[];
+export type EffectsFilePath = readonly (string | number)[];
 
 export class Lookups {
   private readonly spec: Spec;
@@ -34,11 +34,11 @@ export class Lookups {
     this.spec = spec;
   }
 
-  find(path: Path): void {
+  find(path: EffectsFilePath): void {
     this.found.add(pointerOf(path));
   }
 
-  miss(path: Path, text: string, isDecisive: boolean): void {
+  miss(path: EffectsFilePath, text: string, isDecisive: boolean): void {
     const id = pointerOf(path);
     const known = this.missed.get(id);
     if (known === undefined || (isDecisive && !known.isDecisive))
@@ -46,14 +46,14 @@ export class Lookups {
   }
 
   /** A system may have a store that its actions do not need. But the program may also use another one, where it gets no faults. */
-  missStore(path: Path, store: string): void {
+  missStore(path: EffectsFilePath, store: string): void {
     const id = pointerOf(path);
     const text = `${placeOf(this.spec, path)}: the program neither read nor wrote ${store} while it was tested`;
     this.missed.set(id, { id, text, isDecisive: false, store });
   }
 
   /** Notes a field that has no effect. */
-  hint(path: Path, text: string): void {
+  hint(path: EffectsFilePath, text: string): void {
     const id = pointerOf(path);
     if (!this.missed.has(id))
       this.missed.set(id, { id, text: `${placeOf(this.spec, path)}: ${text}`, isDecisive: false, isHint: true });
@@ -64,7 +64,7 @@ export class Lookups {
   }
 }
 
-export function placeOf({ lineOf, source }: Spec, path: Path): string {
+export function placeOf({ lineOf, source }: Spec, path: EffectsFilePath): string {
   const line = lineOf?.(pointerOf(path));
   return line === undefined ? pointerInSource(source, pointerOf(path)) : `line ${line} of the file`;
 }

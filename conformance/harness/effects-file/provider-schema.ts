@@ -4,7 +4,7 @@
  * into the reference in docs/, and docs/extras/effects/providers.md explains the fields.
  */
 import * as z from 'zod';
-import { QUIRKS } from '../../harness/search/faults.ts';
+import { PROVIDER_FAULTS } from '../../harness/search/faults.ts';
 import { call, command, length, pointer } from './parts.ts';
 
 export const PAYMENT_PRESETS = ['stripe', 'paypal', 'adyen'] as const;
@@ -175,7 +175,7 @@ export const PROVIDER_SERVICE = {
     .optional()
     .describe('The port on localhost at which a contained program always calls this provider.'),
   has: z
-    .array(z.enum(QUIRKS))
+    .array(z.enum(PROVIDER_FAULTS))
     .optional()
     .describe('The optional faults to inject at this provider, such as `pending-fails`.'),
   replies: z

@@ -36,7 +36,7 @@ export const WEBHOOK_PATH = /^[^:]*(webhook|\bhooks?\b|\bipn\b|callback)[^:]*$/i
 export const EVENTS_PATH = /^[^:]*\bevents?$/i;
 
 /** One request or query, such as `commit: POST /payments/:id/capture`. For a command or SQL, `method` and `path` may be empty. */
-export interface Route extends WrittenRoute, WrittenList, Pick<WrittenStep, 'keep'> {
+export interface RouteSpec extends WrittenRoute, WrittenList, Pick<WrittenStep, 'keep'> {
   readonly verb: Verb;
   readonly method: string;
   readonly path: string;
@@ -48,15 +48,15 @@ export interface Route extends WrittenRoute, WrittenList, Pick<WrittenStep, 'kee
  * A name with its routes. Under `effects`, this is a side effect that the harness counts, such as a payment. Steps, actions, books and
  * invariants have the same form, so that the same code can send their requests.
  */
-export interface Effect extends Omit<WrittenEffect, Verb> {
+export interface EffectSpec extends Omit<WrittenEffect, Verb> {
   readonly name: string;
-  readonly routes: readonly Route[];
+  readonly routes: readonly RouteSpec[];
   /** Only of a step, action, book or invariant: its path in the file, such as `['actions', 'buy']`. Each of those has at most one route. */
   readonly place?: readonly (string | number)[];
 }
 
 /** A request to the program that is tested under faults. Its one route has the verb `do`. */
-export interface Action extends Effect, Pick<WrittenAction, 'atMost' | 'retry' | 'unpaid'> {
+export interface Action extends EffectSpec, Pick<WrittenAction, 'atMost' | 'retry' | 'unpaid'> {
   /** The money that the action must move. The file calls this `amount`, but the inherited `amount` is the name of a field. */
   readonly sum?: number | undefined;
   /** The actions that must be done before this one. */
@@ -68,12 +68,12 @@ export interface Action extends Effect, Pick<WrittenAction, 'atMost' | 'retry' |
 }
 
 /** A request under `given`, which prepares a test. */
-export type Step = Effect & Pick<WrittenStep, 'once' | 'before'>;
+export type GivenStep = EffectSpec & Pick<WrittenStep, 'once' | 'before'>;
 /** One query of a sum. */
-export type Term = Effect & Pick<WrittenTerm, 'value' | 'once'>;
+export type Term = EffectSpec & Pick<WrittenTerm, 'value' | 'once'>;
 
 /** A query under `always`, whose result must show no violation. */
-export interface Invariant extends Effect, Pick<WrittenInvariant, 'unchangedAfter' | 'eventually'> {
+export interface Invariant extends EffectSpec, Pick<WrittenInvariant, 'unchangedAfter' | 'eventually'> {
   /** The queries that a `sum` adds up. Such an invariant has no route of its own. */
   readonly terms?: readonly Term[] | undefined;
 }
@@ -81,7 +81,7 @@ export interface Invariant extends Effect, Pick<WrittenInvariant, 'unchangedAfte
 /** A provider, which the harness mocks. */
 export interface Service extends Omit<WrittenService, 'webhook'>, Pick<WrittenMock, 'webhook'> {
   readonly name: string;
-  readonly effects: readonly Effect[];
+  readonly effects: readonly EffectSpec[];
 }
 
 /** The defaults of the file's `limits`. `schema.ts` describes each. */
@@ -183,11 +183,11 @@ export interface Spec extends Omit<CoreFile, Completed> {
   /** The program, if the harness sends it requests. */
   readonly server: ServerSpec | undefined;
   readonly services: readonly Service[];
-  readonly effects: readonly Effect[];
-  readonly given: readonly Step[];
+  readonly effects: readonly EffectSpec[];
+  readonly given: readonly GivenStep[];
   readonly actions: readonly Action[];
   /** The queries that count an effect in the program's own records. A book's one route has the verb `list`, as an invariant's has. */
-  readonly books: readonly Effect[];
+  readonly books: readonly EffectSpec[];
   readonly always: readonly Invariant[];
   readonly limits: Readonly<typeof LIMITS & { holdMs?: number }>;
   /** The line of a field, by its JSON pointer. Absent if the file was not read from text. */
@@ -233,13 +233,14 @@ export const BUILT_IN = ['order', 'schedule', 'key', 'dir', 'here', 'port'];
 export const variableOf = ({ env = {}, passEnv }: Spec, name: string): string | undefined =>
   Object.hasOwn(env, name) ? env[name] : passEnv?.includes(name) ? process.env[name] : undefined;
 
-export const routeOf = ({ routes }: Effect, verb: Verb): Route | undefined => routes.find((each) => each.verb === verb);
+export const routeOf = ({ routes }: EffectSpec, verb: Verb): RouteSpec | undefined =>
+  routes.find((each) => each.verb === verb);
 
 /** Returns the queries of an invariant. A sum has one for each term. */
-export const queriesOf = (record: Invariant): readonly Effect[] => record.terms ?? [record];
+export const queriesOf = (record: Invariant): readonly EffectSpec[] => record.terms ?? [record];
 
 /** Returns the steps, actions, books and queries of invariants. */
-export const flowPartsOf = ({ given, actions, books, always }: Spec): readonly Effect[] => [
+export const flowPartsOf = ({ given, actions, books, always }: Spec): readonly EffectSpec[] => [
   ...given,
   ...actions,
   ...books,
@@ -250,27 +251,30 @@ export const keptNamesOf = (spec: Spec): readonly string[] =>
   flowPartsOf(spec).flatMap(({ routes }) => routes.flatMap(({ keep = {} }) => Object.keys(keep)));
 
 /** Whether the route is a command or SQL, which the harness runs without asking the program. */
-export const isLocal = ({ run, sql }: Route): boolean => (run ?? sql) !== undefined;
+export const isLocal = ({ run, sql }: RouteSpec): boolean => (run ?? sql) !== undefined;
 
-export const routeText = ({ method, path }: Pick<Route, 'method' | 'path'>): string => `${method} ${path}`;
+export const routeText = ({ method, path }: Pick<RouteSpec, 'method' | 'path'>): string => `${method} ${path}`;
 
 /** Returns the faults that neither the file nor the effect lists under `without`. */
-export const allowed = <Name extends FaultName>(faults: readonly Name[], spec: Spec, effect?: Effect): Name[] =>
+export const allowed = <Name extends FaultName>(faults: readonly Name[], spec: Spec, effect?: EffectSpec): Name[] =>
   faults.filter((fault) => spec.without?.includes(fault) !== true && effect?.without?.includes(fault) !== true);
 
 /** Whether the file asks the effect to withstand this fault, even if `--only` leaves it out of this search. */
-export const isAskedFor = (fault: FaultName, spec: Spec, effect: Effect): boolean =>
+export const isAskedFor = (fault: FaultName, spec: Spec, effect: EffectSpec): boolean =>
   effect.without?.includes(fault) !== true &&
   (spec.without?.includes(fault) !== true || spec.unselected?.includes(fault) === true);
 
-export function routeFrom(verb: Verb, written: string | ((WrittenRoute | WrittenList) & Pick<Route, 'at'>)): Route {
+export function routeFrom(
+  verb: Verb,
+  written: string | ((WrittenRoute | WrittenList) & Pick<RouteSpec, 'at'>),
+): RouteSpec {
   const route = typeof written === 'string' ? { call: written } : written;
   const [method = '', path = ''] = route.tool === undefined ? (route.call?.split(' ') ?? []) : [TOOL, route.tool];
   return { ...route, verb, method, path };
 }
 
 /** The effects at providers that carry out an effect of the program. A program with one effect needs no `through`. */
-export function providersOf({ through }: Effect, { effects }: Spec): readonly Effect[] {
+export function providersOf({ through }: EffectSpec, { effects }: Spec): readonly EffectSpec[] {
   const isAlone = effects.filter(({ at }) => at === undefined).length === 1;
   return effects.filter(({ name, at }) => at !== undefined && (through?.includes(name) ?? isAlone));
 }
@@ -287,5 +291,5 @@ export function formOf({ actions, server }: Spec): Form {
 }
 
 /** Whether the request contains the id from the response to the creating request. In a GraphQL query, `{id}` only selects a field. */
-export const needsId = (route: Route): boolean =>
+export const needsId = (route: RouteSpec): boolean =>
   route.graphql === undefined && /\{id\}|:id\b/.test(JSON.stringify(route));

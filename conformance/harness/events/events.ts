@@ -26,7 +26,7 @@ export const NO_REPLY = 'no reply';
 export const HUNG_UP = 'the caller had hung up';
 
 /** Why the mock of a provider has refused a call. */
-export type Failure =
+export type ProviderFailure =
   | 'declined'
   | 'not_found'
   | 'wrong_state'
@@ -41,15 +41,15 @@ export type Failure =
 export type Phase = 'background' | 'recover';
 
 /** The state of an effect, in the words of the effects file: it is held, it is applied (`stands`), or it is reverted (`gone`). */
-export type State = 'held' | 'stands' | 'gone';
+export type EffectState = 'held' | 'stands' | 'gone';
 
 /** One resource, such as a payment, gets a new state. It has an amount if the file counts amounts. */
-export interface Change extends Money {
+export interface EffectChange extends Money {
   readonly effect: string;
   /** The order that the resource is for. */
   readonly subject: string;
   readonly id: string;
-  readonly to: State;
+  readonly to: EffectState;
   /** Only a part is refunded, so the resource keeps its state. */
   readonly isPart?: true;
   /** The resource is what a partial capture has left of a hold, and so is no second effect. */
@@ -57,7 +57,7 @@ export interface Change extends Money {
 }
 
 /** What a caller can conclude from a response. `busy` means "not now", and after `unknown` it may or may not have happened. */
-export type Outcome = 'ok' | 'refused' | 'busy' | 'unknown';
+export type CallOutcome = 'ok' | 'refused' | 'busy' | 'unknown';
 
 /** `upkeep` is a statement that changes no data, such as `BEGIN`, or what a database driver or a connection pool sends on its own. */
 export type StatementKind = 'upkeep' | 'read' | 'write' | 'commit';
@@ -202,8 +202,8 @@ interface CallBase extends Recorded {
   /** When its response passed the harness, or its connection broke. */
   endedAt?: number;
 
-  changes: readonly Change[];
-  outcome: Outcome;
+  changes: readonly EffectChange[];
+  outcome: CallOutcome;
   /** The response in a few words. It is empty if the fault tells what happened. */
   reply: string;
   /** The body of the response. A report shows it only if it is untrue, or was likely not understood. */
@@ -213,7 +213,7 @@ interface CallBase extends Recorded {
 interface ProviderCallFields {
   /** The response is the one that was stored under the key. */
   isReplay: boolean;
-  failure?: Failure | undefined;
+  failure?: ProviderFailure | undefined;
   /** The success is not final: the provider has not decided yet, or its search is behind. */
   caveat?: 'undecided' | 'stale' | undefined;
   /** True if the call only prepares a payment page, on which the customer pays after the program's response. */
@@ -290,7 +290,7 @@ interface ProgramRequestFields {
 export interface LateEvent extends Recorded {
   readonly type: 'late';
   readonly call: CallEvent;
-  readonly changes: readonly Change[];
+  readonly changes: readonly EffectChange[];
 }
 
 /** An event that involves no call, such as "the program is killed". Code reads the fields, and never the text. */
@@ -323,7 +323,7 @@ export interface NoteEvent extends Recorded {
 
 export type Event = CallEvent | LateEvent | NoteEvent;
 
-export const changesIn = (event: Event): readonly Change[] => (event.type === 'note' ? [] : event.changes);
+export const changesIn = (event: Event): readonly EffectChange[] => (event.type === 'note' ? [] : event.changes);
 
 export const callsIn = (events: readonly Event[]): readonly CallEvent[] =>
   events.filter((event) => event.type === 'call');

@@ -3,17 +3,17 @@
  * A *sighting* is one reading of a record while a failure is replayed, which serves to find the step that made it wrong.
  */
 import { isObject } from '../../io/values.ts';
-import { type Effect, routeOf, type Spec } from '../effects-file/spec.ts';
+import { type EffectSpec, routeOf, type Spec } from '../effects-file/spec.ts';
 import type { Span } from './events.ts';
 
 /** The book, list or invariant of this name. */
-export function queryFor(name: string | null, { books, always, effects }: Spec): Effect | undefined {
-  const isReadFromProgram = (each: Effect) => !each.at && routeOf(each, 'list') !== undefined;
+export function queryFor(name: string | null, { books, always, effects }: Spec): EffectSpec | undefined {
+  const isReadFromProgram = (each: EffectSpec) => !each.at && routeOf(each, 'list') !== undefined;
   return [...books, ...always, ...effects].find((each) => each.name === name && isReadFromProgram(each));
 }
 
 /** Whether the record is read by SQL. Such a query does not pass through the program, so it can be sent at any moment. */
-export const isSql = (record: Effect): boolean => routeOf(record, 'list')?.sql !== undefined;
+export const isSql = (record: EffectSpec): boolean => routeOf(record, 'list')?.sql !== undefined;
 
 /** `from` and `to` are the times at which the reading began and ended. */
 export interface Sighting extends Span {

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { excerpt } from '../../../model/excerpt.ts';
 import { type Address, remoteHostOf } from '../../io/address.ts';
-import { ENCLOSURES, type Enclosure } from '../../io/launch/supervision.ts';
+import { type CommandFence, OPEN_FENCES } from '../../io/launch/supervision.ts';
 import { attempt, procFile } from '../../io/launch/tree.ts';
 import { supervisorProgram } from '../../io/power/supervisor-program.ts';
 import type { Followers } from '../clock/followers.ts';
@@ -52,9 +52,9 @@ function pathOfSupervisor(): string | undefined {
   return 'path' in supervisor ? supervisor.path : undefined;
 }
 
-export class Fence implements Enclosure {
+export class Fence implements CommandFence {
   readonly journal: Journal;
-  readonly supervisor: Enclosure['supervisor'];
+  readonly supervisor: CommandFence['supervisor'];
   private readonly setting: FenceSetting;
   /** Why the supervisor does not run the programs. They must then be Node programs, which fence themselves. */
   private readonly whyNoSupervisor: string | undefined;
@@ -80,7 +80,7 @@ export class Fence implements Enclosure {
     const supervisor = clockPath === undefined || isLifted ? undefined : supervisorProgram();
     if (supervisor && 'path' in supervisor) this.supervisor = { path: supervisor.path, options: ['--fence', folder] };
     else this.whyNoSupervisor = supervisor?.whyNot;
-    ENCLOSURES.set(folder, this);
+    OPEN_FENCES.set(folder, this);
   }
 
   /** Each `Process` that has these variables runs behind the fence. */
@@ -177,7 +177,7 @@ export class Fence implements Enclosure {
 
   /** The fence stays raised for any daemon that is left, until the test ends that daemon and removes its folder. */
   close(): void {
-    ENCLOSURES.delete(this.journal.folder);
+    OPEN_FENCES.delete(this.journal.folder);
     if (this.isRaised) this.journal.keepRaised();
     this.guard?.close();
   }

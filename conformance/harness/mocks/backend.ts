@@ -15,14 +15,14 @@ import { type CallResult, Mock, type MockFault } from './mock.ts';
 import { obstacleTo } from './obstacles.ts';
 import { PRESETS } from './presets/index.ts';
 import {
-  type Call,
   httpReply,
   keyOf,
+  type MockCall,
+  type MockReply,
+  type MockRequest,
   parametersOf,
   type RawReply,
   type RawRequest,
-  type Reply,
-  type Request,
 } from './request.ts';
 import type { Resource } from './resource.ts';
 import { SandboxEffects } from './sandbox-effects.ts';
@@ -33,16 +33,16 @@ export type BackendResult = CallResult & { readonly isReplay: boolean };
 
 /** What is kept under an idempotency key. `at` is the time on the program's clock. */
 interface Stored {
-  readonly call: Call;
+  readonly call: MockCall;
   readonly result: CallResult;
   readonly at: number;
 }
 
 /** Returns a string that is equal for two requests with the same route and the same fields, in any order. */
-const payloadOf = ({ request }: Call): string =>
+const payloadOf = ({ request }: MockCall): string =>
   JSON.stringify([request.method, request.path, leavesOf(request.fields).map(String).sort()]);
 
-const isFromUpstream = ({ raw }: Reply): boolean => raw !== undefined;
+const isFromUpstream = ({ raw }: MockReply): boolean => raw !== undefined;
 
 export class Backend {
   readonly service: Service;
@@ -69,7 +69,7 @@ export class Backend {
   }
 
   /** Handles a request for an effect. */
-  async handle(call: Call, fault?: MockFault): Promise<BackendResult> {
+  async handle(call: MockCall, fault?: MockFault): Promise<BackendResult> {
     const invalid = this.invalid(call);
     if (invalid !== undefined) return { reply: invalid, changes: [], isReplay: false };
     const key = this.keyOf(call);
@@ -98,7 +98,7 @@ export class Backend {
     return this.sandboxEffects.doubt;
   }
 
-  keyOf({ request, route }: Call): string | null {
+  keyOf({ request, route }: MockCall): string | null {
     return isRead(route.verb) ? null : keyOf(this.service.key, request);
   }
 
@@ -112,18 +112,18 @@ export class Backend {
   }
 
   /** Returns the resource that the request is about. */
-  target(call: Call): Resource | undefined {
+  target(call: MockCall): Resource | undefined {
     return this.dialect.target(call, this.ledger);
   }
 
   /** Whether the request would change something: it is a write, its key is unknown, and the state allows it. */
-  isNew(call: Call): boolean {
+  isNew(call: MockCall): boolean {
     if (isRead(call.route.verb) || this.storedByKey.has(this.keyOf(call) ?? '')) return false;
     return (this.invalid(call) ?? obstacleTo(call, this.ledger, this.dialect)) === undefined;
   }
 
   /** Returns a message if the request uses a feature that the preset lacks. With an upstream, or a `reply` in the file, none is lacking. */
-  whyUnmodelled(call: Call): string | undefined {
+  whyUnmodelled(call: MockCall): string | undefined {
     const { preset, upstream } = this.service;
     if (upstream !== undefined || call.route.reply !== undefined) return undefined;
     const feature = this.dialect.unsupportedFeature?.(call);
@@ -134,7 +134,7 @@ export class Backend {
   }
 
   /** Whether the fault `refused` can be injected at this call. */
-  canDecline(call: Call): boolean {
+  canDecline(call: MockCall): boolean {
     const asksForEffect = isCreating(call.route.verb) || call.route.verb === 'commit';
     return asksForEffect && this.dialect.mayDecline?.(call) !== false && this.isNew(call);
   }
@@ -143,7 +143,7 @@ export class Backend {
    * Finds a route without an effect, such as `GET /rates`, that fits the request. Its JSON is from the file's `routes`, or else from the
    * preset. A template under the file's `replies` overrides either.
    */
-  fixedReply(request: Request): { readonly route: string; reply(): Reply } | undefined {
+  fixedReply(request: MockRequest): { readonly route: string; reply(): MockReply } | undefined {
     const { routes = {}, replies = {}, preset } = this.service;
     const ofPreset = (preset && PRESETS[preset].replies) ?? {};
     for (const route of Object.keys({ ...routes, ...replies, ...ofPreset })) {
@@ -161,7 +161,7 @@ export class Backend {
   }
 
   /** Returns the upstream's response to a request without an effect, or `otherwise` if there is no upstream. */
-  async forwardOr(raw: RawRequest, otherwise: Reply): Promise<Reply> {
+  async forwardOr(raw: RawRequest, otherwise: MockReply): Promise<MockReply> {
     return this.service.upstream === undefined ? otherwise : this.forward(this.service.upstream, raw);
   }
 
@@ -173,17 +173,17 @@ export class Backend {
   }
 
   /** Returns the response as it goes on the wire. */
-  encoded(raw: RawRequest, reply: Reply): RawReply {
+  encoded(raw: RawRequest, reply: MockReply): RawReply {
     return this.service.mcp === true && !isFromUpstream(reply) ? toolReply(raw, reply) : httpReply(reply);
   }
 
   /** An upstream checks its own limits. */
-  private invalid(call: Call): Reply | undefined {
+  private invalid(call: MockCall): MockReply | undefined {
     const isForMock = this.service.upstream === undefined && call.request.method !== 'GET';
     return isForMock ? this.dialect.invalid?.(call, this.keyOf(call)) : undefined;
   }
 
-  private replay(call: Call, stored: Stored): BackendResult {
+  private replay(call: MockCall, stored: Stored): BackendResult {
     const { ignoresPayload, replaysLatest } = this.dialect;
     if (ignoresPayload !== true && payloadOf(stored.call) !== payloadOf(call))
       return { ...this.mock.fails('key_reused', call), isReplay: false };
@@ -195,12 +195,12 @@ export class Backend {
   }
 
   /** Replaces the response by a 500, and keeps the effects. */
-  private withInternalError(call: Call, result: CallResult): CallResult {
+  private withInternalError(call: MockCall, result: CallResult): CallResult {
     return { ...result, ...this.mock.fails('internal', call), changes: result.changes, resource: result.resource };
   }
 
   /** Returns the values of `{request.FIELD}` and `{EFFECT.balance}` in a fixed reply. */
-  private placeholdersFor({ fields }: Request, parameters: Readonly<Record<string, string>>): Values {
+  private placeholdersFor({ fields }: MockRequest, parameters: Readonly<Record<string, string>>): Values {
     return (name) => {
       if (name.startsWith('request.')) return fieldOf({ ...fields, ...parameters }, name.slice('request.'.length));
       const effect = this.service.effects.find((each) => each.balance !== undefined && name === `${each.name}.balance`);
@@ -209,27 +209,27 @@ export class Backend {
   }
 
   /** Returns undefined if the mock responds: there is no upstream, or the call is to be refused, or is about a declined resource. */
-  private upstreamFor(call: Call, fault: MockFault): string | undefined {
+  private upstreamFor(call: MockCall, fault: MockFault): string | undefined {
     const { upstream } = this.service;
     if (upstream === undefined || fault === 'refused') return undefined;
     const target = call.id === undefined ? undefined : this.target(call);
     return target !== undefined && this.declinedResources.has(target) ? undefined : upstream;
   }
 
-  private async askUpstream(upstream: string, call: Call): Promise<CallResult> {
+  private async askUpstream(upstream: string, call: MockCall): Promise<CallResult> {
     const reply = await this.forward(upstream, call.request.raw);
     this.sandboxEffects.requireClarity(call, reply, payloadOf(call), this.effectsWithBook.includes(call.effect.name));
     return { reply, ...this.sandboxEffects.record(call, reply) };
   }
 
-  private askMock(call: Call, fault: MockFault): CallResult {
+  private askMock(call: MockCall, fault: MockFault): CallResult {
     const result = this.mock.handle(call, fault);
     const isDeclinedCreation = fault === 'refused' && call.id === undefined && isCreating(call.route.verb);
     if (isDeclinedCreation && result.resource !== undefined) this.declinedResources.add(result.resource);
     return result;
   }
 
-  private async forward(upstream: string, request: RawRequest): Promise<Reply> {
+  private async forward(upstream: string, request: RawRequest): Promise<MockReply> {
     const raw = await forwarded(upstream, request, this.signal, this.connect);
     const text = raw.body.toString();
     if (this.service.mcp !== true || raw.status !== 200) return { status: raw.status, json: jsonIn(text), text, raw };

@@ -14,11 +14,11 @@
 
 import { asText, fieldOf, filled, filledText, pointedAt, type Values } from '../../io/values.ts';
 import type { WrittenReply } from '../effects-file/provider-schema.ts';
-import type { Failure } from '../events/events.ts';
+import type { ProviderFailure } from '../events/events.ts';
 import type { Money } from '../events/money.ts';
 import { moneyIn } from '../events/money.ts';
 import type { Ledger } from './ledger.ts';
-import type { Call, Reply } from './request.ts';
+import type { MockCall, MockReply } from './request.ts';
 import { type Resource, wordOf } from './resource.ts';
 
 /** What we can read about a resource from a sandbox's response. For a missing field, the caller consults the request. */
@@ -44,52 +44,52 @@ export interface Dialect {
 
   // How the provider writes ids.
   /** Returns the prefix for the id of a new resource, such as `pi` in `pi_123`. */
-  idPrefix(call: Call): string;
+  idPrefix(call: MockCall): string;
   /** Rewrites an id that the ledger has generated into the provider's own format. */
   formatId?(id: string): string;
 
   // What a request means.
   /** Returns the error for a request that breaks a documented limit, such as the length of its `key`. It has no effect, and is not stored. */
-  invalid?(call: Call, key: string | null): Reply | undefined;
+  invalid?(call: MockCall, key: string | null): MockReply | undefined;
   /** Names a feature that the request uses and the mock does not model, such as "several purchase units". */
-  unsupportedFeature?(call: Call): string | undefined;
+  unsupportedFeature?(call: MockCall): string | undefined;
   /** Only for an agent: starts, polls or cancels the resource's task, before the request moves the resource. Returns false if the request must change nothing else. */
-  advanceTask?(call: Call, resource: Resource, fault: string | undefined): boolean;
+  advanceTask?(call: MockCall, resource: Resource, fault: string | undefined): boolean;
   /** Finds the existing resource that the request refers to. */
-  target(call: Call, ledger: Ledger): Resource | undefined;
+  target(call: MockCall, ledger: Ledger): Resource | undefined;
   /** Reads the amount and the currency from the request. */
-  money(call: Call): Money;
+  money(call: MockCall): Money;
   /** Returns the state into which a creating request with these fields puts its resource. */
-  initialState(call: Call, fields: Resource['fields']): Resource['state'];
+  initialState(call: MockCall, fields: Resource['fields']): Resource['state'];
   /** Whether the resource reaches that state only after the customer has visited the provider's payment page. */
-  awaitsCustomer(call: Call): boolean;
+  awaitsCustomer(call: MockCall): boolean;
   /** Whether a commit of a part of a hold leaves the rest on hold. By default the rest is released. */
-  keepsRest?(call: Call): boolean;
+  keepsRest?(call: MockCall): boolean;
   /** Whether an undo can release this hold, although the service has an abort route for that purpose. */
-  isReleasedByUndo?(call: Call, resource: Resource): boolean;
+  isReleasedByUndo?(call: MockCall, resource: Resource): boolean;
   /** Whether the provider is able to decline this creating request or commit. By default it is. */
-  mayDecline?(call: Call): boolean;
+  mayDecline?(call: MockCall): boolean;
   /** Whether a special rule of this provider forbids this write to the resource. The write then gets `wrong_state`. */
-  forbids?(call: Call, resource: Resource): boolean;
+  forbids?(call: MockCall, resource: Resource): boolean;
 
   // What the responses look like.
   /** Returns the HTTP status of a success, or undefined to use the status of the route. */
-  successStatus?(call: Call, isReplay: boolean): number | undefined;
+  successStatus?(call: MockCall, isReplay: boolean): number | undefined;
   /** Returns the JSON body that represents the resource. */
-  object(call: Call, resource: Resource): unknown;
+  object(call: MockCall, resource: Resource): unknown;
   /** Returns the response to a request that lists or searches resources. */
-  list(call: Call, ledger: Ledger): Reply;
+  list(call: MockCall, ledger: Ledger): MockReply;
   /** Returns the error response for this kind of failure. */
-  failure(kind: Failure, call: Call, resource?: Resource): Reply;
+  failure(kind: ProviderFailure, call: MockCall, resource?: Resource): MockReply;
   /** Reads a sandbox's response. This is the reverse of `object`. */
-  readResponse(call: Call, reply: Reply): Observed;
+  readResponse(call: MockCall, reply: MockReply): Observed;
 }
 
 /** The `status` texts of a response, unless the effects file has its own under `states`. */
 const DEFAULT_TEXT_OF_STATE = { created: 'draft', held: 'held', applied: 'done', reverted: 'undone' } as const;
 const DEFAULT_TEXT_OF_SUBSTATE = { pending: 'pending', action: 'requires_action', failed: 'failed' } as const;
 
-const HTTP_STATUS_OF_FAILURE: Readonly<Record<Failure, number>> = {
+const HTTP_STATUS_OF_FAILURE: Readonly<Record<ProviderFailure, number>> = {
   declined: 402,
   not_found: 404,
   wrong_state: 409,
@@ -110,7 +110,7 @@ const REQUEST_PREFIX = 'request.';
 export function valuesOf(
   { id, subject, fields }: Pick<Resource, 'id' | 'subject' | 'fields'>,
   status: string,
-  currentCall?: Call,
+  currentCall?: MockCall,
 ): Values {
   const ofResource = { id, status, order: subject };
   return (placeholder) => {
@@ -121,11 +121,11 @@ export function valuesOf(
 }
 
 /** Returns the extra JSON fields that the effects file, under `answer`, adds to every response about a resource. */
-export const extraFieldsOf = ({ effect }: Call, resource: Resource, status: string): object =>
+export const extraFieldsOf = ({ effect }: MockCall, resource: Resource, status: string): object =>
   filled(effect.answer ?? {}, valuesOf(resource, status)) as object;
 
 /** Returns the `status` text of a resource. A substate such as `pending` takes precedence over the state. */
-export function statusOf({ effect: { states: customTexts } }: Call, resource: Resource): string {
+export function statusOf({ effect: { states: customTexts } }: MockCall, resource: Resource): string {
   // A wait on the payment page is shown like any other wait for the customer. An expiry has no text of its own.
   const substate = resource.substate === 'customer' ? 'action' : resource.substate;
   if (substate !== undefined && substate !== 'expired')
@@ -144,9 +144,9 @@ const escapeXml = (text: string | undefined): string | undefined =>
  */
 export function replyFromTemplate(
   written: WrittenReply | number | undefined,
-  defaultReply: Reply,
+  defaultReply: MockReply,
   values: Values,
-): Reply {
+): MockReply {
   if (written === undefined) return defaultReply;
   const template = typeof written === 'number' ? ({ status: written } as WrittenReply) : written;
   const { status = defaultReply.status, json, text, type } = template;
@@ -163,7 +163,7 @@ export function replyFromTemplate(
 }
 
 /** The plain dialect echoes the fields of the requests, and adds an id and a status. */
-function plainObject(call: Call, resource: Resource): object {
+function plainObject(call: MockCall, resource: Resource): object {
   const status = statusOf(call, resource);
   return { ...resource.fields, id: resource.id, status, ...extraFieldsOf(call, resource, status) };
 }
@@ -172,7 +172,7 @@ function plainObject(call: Call, resource: Resource): object {
  * Reads a resource's state from a sandbox's response. With `states: { at: '/state', stands: 'paid' }` in the effects file,
  * `{ "state": "paid" }` means `applied`, and `{ "state": "queued" }` means `created`. Undefined means that we cannot tell.
  */
-function stateInResponse({ effect }: Call, json: unknown): Observed['state'] {
+function stateInResponse({ effect }: MockCall, json: unknown): Observed['state'] {
   const { at: pointer, ...customTexts } = effect.states ?? {};
   const text = asText(pointedAt(json, pointer ?? '/status'));
   if (text === undefined) return undefined;

@@ -8,11 +8,11 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { wallTime } from '../../io/clock.ts';
-import type { Effect } from '../effects-file/spec.ts';
-import type { Change } from '../events/events.ts';
+import type { EffectSpec } from '../effects-file/spec.ts';
+import type { EffectChange } from '../events/events.ts';
 import { type Money, sumOf } from '../events/money.ts';
 import { matchesQuery, sameIn, targetAmong, valuesIn } from './matching.ts';
-import type { Call } from './request.ts';
+import type { MockCall } from './request.ts';
 import { isLive, leftOf, type Refund, type Resource, type ResourceState, wordOf } from './resource.ts';
 
 /** A provider without a preset has a webhook for each of these, such as `pay.held`. `done` is applied without a hold. */
@@ -24,7 +24,7 @@ export interface LedgerEvent {
   readonly kind: (typeof PLAIN_EVENT_KINDS)[number] | 'rejected' | 'approved';
   readonly resource: Resource;
   /** The request that was rejected, or that has aborted or undone the resource. */
-  readonly call?: Call;
+  readonly call?: MockCall;
   /** When the event has happened, in seconds since 1970. */
   readonly at?: number;
 }
@@ -37,7 +37,7 @@ export class Ledger {
   /** A part of every id that is new in every run, because the program's own database may outlive the run. */
   private readonly nonce: string;
   /** Returns the order that a request is for, or undefined if the request does not say. */
-  readonly subjectOf: (call: Call) => string | undefined;
+  readonly subjectOf: (call: MockCall) => string | undefined;
   readonly emit: (event: LedgerEvent) => void;
 
   constructor(nonce: string, subjectOf: Ledger['subjectOf'], emit: Ledger['emit'] = () => {}) {
@@ -51,11 +51,11 @@ export class Ledger {
   }
 
   /** Returns the resources of one effect. The rest of a partial capture is among them only if it has become a duplicate. */
-  of({ effect }: Pick<Call, 'effect'>): readonly Resource[] {
+  of({ effect }: Pick<MockCall, 'effect'>): readonly Resource[] {
     return this.resources.filter((resource) => resource.effect === effect.name && !isRest(resource));
   }
 
-  add(call: Call, id: string): Resource {
+  add(call: MockCall, id: string): Resource {
     const resource: Resource = {
       effect: call.effect.name,
       id,
@@ -74,7 +74,11 @@ export class Ledger {
   }
 
   /** Puts the resource into a state. A hold or a capture is for `amount`, by default all that there is. What is not captured is released. */
-  move(resource: Resource, to: ResourceState, amount = leftOf(resource) ?? resource.money.amount): readonly Change[] {
+  move(
+    resource: Resource,
+    to: ResourceState,
+    amount = leftOf(resource) ?? resource.money.amount,
+  ): readonly EffectChange[] {
     const from = resource.state;
     resource.state = to;
     resource.wasApplied ||= to === 'applied';
@@ -94,7 +98,7 @@ export class Ledger {
    * - With other fields, such as the amount 5, it is another part of the same payment.
    * - With the same fields, it is the first capture sent again. The customer has paid 4 twice, so the rest `isDuplicate`: a second effect.
    */
-  capture(resource: Resource, call: Call, amount: number | undefined, keepsRest: boolean): readonly Change[] {
+  capture(resource: Resource, call: MockCall, amount: number | undefined, keepsRest: boolean): readonly EffectChange[] {
     const restAmount = amount === undefined ? 0 : sumOf([leftOf(resource) ?? amount, -amount]);
     // This is set before the move, whose change must say whether the resource is a mere rest or a second effect.
     const previousCapture = resource.restOf?.capture;
@@ -118,7 +122,7 @@ export class Ledger {
   }
 
   /** Accepts an undo or an abort, by default for all that is left. `leftOf` deducts the refund at once, but it is no effect until `payOut`. */
-  acceptRefund(resource: Resource, id: string, call: Call, money: Money): Refund {
+  acceptRefund(resource: Resource, id: string, call: MockCall, money: Money): Refund {
     const amount = money.amount ?? (isLive(resource) ? leftOf(resource) : resource.taken);
     const refund: Refund = { id, call, amount, currency: money.currency, state: 'pending' };
     resource.refunds.push(refund);
@@ -126,7 +130,7 @@ export class Ledger {
   }
 
   /** Completes an accepted refund. The resource is reverted, unless a part of its amount is left. */
-  payOut(resource: Resource, refund: Refund): readonly Change[] {
+  payOut(resource: Resource, refund: Refund): readonly EffectChange[] {
     const from = resource.state;
     const isPart = (from === 'held' || from === 'applied') && (leftOf(resource) ?? 0) > 0;
     const to = isPart ? from : 'reverted';
@@ -139,28 +143,28 @@ export class Ledger {
   }
 
   /** Returns the change for an undo that the provider pays out although there is no resource to undo. */
-  phantom(call: Call): readonly Change[] {
+  phantom(call: MockCall): readonly EffectChange[] {
     const subject = this.subjectOf(call) ?? '';
     return [{ effect: call.effect.name, subject, id: this.newId('nothing'), to: wordOf('reverted') }];
   }
 
   /** Returns the resource that a request is about. */
-  target(call: Call): Resource | undefined {
+  target(call: MockCall): Resource | undefined {
     return targetAmong(this.of(call), call);
   }
 
   /** Returns the resources that this list can show. A list with `lags` in the effects file may be behind. */
-  listable(call: Call): readonly Resource[] {
+  listable(call: MockCall): readonly Resource[] {
     return this.of(call).filter(({ isUnlisted }) => isUnlisted !== true || call.route.lags !== true);
   }
 
   /** Returns the resources that this list shows for the fields of its query. */
-  matching(call: Call): readonly Resource[] {
+  matching(call: MockCall): readonly Resource[] {
     return this.listable(call).filter((resource) => matchesQuery(call, resource));
   }
 
   /** Returns what is left of the effect's `balance`, for the order that one of the fields names. */
-  balance(effect: Effect, fields: unknown): number {
+  balance(effect: EffectSpec, fields: unknown): number {
     const values = valuesIn(fields);
     const isOfOrder = (resource: Resource) =>
       effect.same === undefined || values.includes(sameIn(resource.call, resource) ?? '');
@@ -184,7 +188,7 @@ const isCounted = ({ call }: Resource, state: ResourceState): boolean =>
 /** Whether the resource is only a further part of a hold, and so no effect of its own. */
 const isRest = ({ restOf, isDuplicate }: Resource): boolean => restOf !== undefined && isDuplicate !== true;
 
-function changeOf(resource: Resource, to: Exclude<ResourceState, 'created'>, money: Money): Change {
+function changeOf(resource: Resource, to: Exclude<ResourceState, 'created'>, money: Money): EffectChange {
   const { effect, subject, id } = resource;
   const { amount, currency = resource.money.currency } = money;
   const knownMoney = amount === undefined ? {} : { amount, currency };

@@ -5,16 +5,16 @@
  */
 import { asText, fieldOf, leavesOf } from '../../io/values.ts';
 import { isCreating } from '../effects-file/spec.ts';
-import type { Call } from './request.ts';
+import type { MockCall } from './request.ts';
 import { isLive, type Resource } from './resource.ts';
 
 /** Returns the request's value of the field `same`. A query may shorten the name: `?order=A` for `metadata.order`. */
-export function sameOf({ effect: { same }, fields }: Pick<Call, 'effect' | 'fields'>): string | undefined {
+export function sameOf({ effect: { same }, fields }: Pick<MockCall, 'effect' | 'fields'>): string | undefined {
   return same === undefined ? undefined : asText(fieldOf(fields, same) ?? fieldOf(fields, same.replace(/.*\./, '')));
 }
 
 /** Returns the resource's value of the field `same`. */
-export const sameIn = ({ effect }: Call, { fields }: Resource): string | undefined => sameOf({ effect, fields });
+export const sameIn = ({ effect }: MockCall, { fields }: Resource): string | undefined => sameOf({ effect, fields });
 
 /** Returns all values of nested fields as strings. */
 export const valuesIn = (fields: unknown): readonly string[] => leavesOf(fields).map(([, value]) => String(value));
@@ -25,7 +25,7 @@ export const valuesIn = (fields: unknown): readonly string[] => leavesOf(fields)
  * 2. `POST /refunds { "payment": "pay_1" }` has the id in some field.
  * 3. `POST /refunds { "order": "A" }` has no id, and means the latest resource of that order, preferably a live one.
  */
-export function targetAmong(resources: readonly Resource[], call: Call): Resource | undefined {
+export function targetAmong(resources: readonly Resource[], call: MockCall): Resource | undefined {
   if (call.id !== undefined) return resources.find(({ id }) => id === call.id);
 
   const values = valuesIn(call.fields);
@@ -42,7 +42,7 @@ export function targetAmong(resources: readonly Resource[], call: Call): Resourc
 }
 
 /** Whether a list shows the resource: each field of the query that the resource has too must have the same value. */
-export function matchesQuery(call: Call, resource: Resource): boolean {
+export function matchesQuery(call: MockCall, resource: Resource): boolean {
   const same = sameOf(call);
   if (same !== undefined && sameIn(call, resource) !== same) return false;
   return leavesOf(call.fields).every(
@@ -56,7 +56,7 @@ const normalized = (name: string): string => name.toLowerCase().replace(/[^a-z\d
  * Whether the request has an id that cannot be this resource's. After `POST /payments`, the request
  * `{ "order": "A", "payment_id": "typo" }` must get `not_found`, although its order fits.
  */
-function hasForeignId({ effect, fields }: Call, resource: Resource): boolean {
+function hasForeignId({ effect, fields }: MockCall, resource: Resource): boolean {
   // The file's `answer` adds fields to each response. If one is computed from the request, the program may use it as an id.
   const mayHaveComputedId = valuesIn(effect.answer).some((value) => /\{(order|request\.)/.test(value));
   if (mayHaveComputedId) return false;

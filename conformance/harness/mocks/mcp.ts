@@ -6,7 +6,7 @@
 import { jsonText } from '../../io/exact-json.ts';
 import { asText, fieldOf, isObject, jsonIn, leavesOf, withField } from '../../io/values.ts';
 import { isCreating, type Service, TOOL } from '../effects-file/spec.ts';
-import { jsonReply, type RawReply, type RawRequest, type Reply, type Request } from './request.ts';
+import { jsonReply, type MockReply, type MockRequest, type RawReply, type RawRequest } from './request.ts';
 
 export const MCP_VERSION = '2025-06-18';
 /** The revision without `initialize`: each request says in `_meta` which revision it speaks. */
@@ -14,7 +14,7 @@ export const STATELESS_VERSION = '2026-07-28';
 export const VERSION_KEY = 'io.modelcontextprotocol/protocolVersion';
 
 /** Converts a `tools/call` message into a request. Returns undefined for any other message. */
-export function toolRequest(raw: RawRequest): Request | undefined {
+export function toolRequest(raw: RawRequest): MockRequest | undefined {
   const text = raw.body.toString();
   const message = jsonIn(text);
   if (fieldOf(message, 'method') !== 'tools/call') return undefined;
@@ -40,7 +40,7 @@ function responseTo(raw: RawRequest, member: { result?: object; error?: object }
 const UNCACHED = { ttlMs: 0, cacheScope: 'private' };
 
 /** A refusal and a rate limit are both results with `isError`, which a caller must tell apart; a 5xx comes from the transport. */
-export function toolReply(raw: RawRequest, { status, text, json = text }: Reply): RawReply {
+export function toolReply(raw: RawRequest, { status, text, json = text }: MockReply): RawReply {
   if (status >= 500) return jsonReply(status, json);
   const content = [{ type: 'text', text: typeof json === 'string' ? json : jsonText(json) }];
   const structured = isObject(json) && !Array.isArray(json) ? { structuredContent: json } : {};

@@ -6,32 +6,32 @@
  * resource, and builds the response last.
  */
 
-import type { Quirk } from '../../harness/search/faults.ts';
+import type { ProviderFault } from '../../harness/search/faults.ts';
 import { isObject } from '../../io/values.ts';
 import type { WrittenReply } from '../effects-file/provider-schema.ts';
 import { isCreating, isReverting, type Service } from '../effects-file/spec.ts';
-import type { CallEvent, Change, Failure } from '../events/events.ts';
+import type { CallEvent, EffectChange, ProviderFailure } from '../events/events.ts';
 import { type Dialect, replyFromTemplate, statusOf, valuesOf } from './dialect.ts';
 import { pageEndOf } from './expiry.ts';
 import type { Ledger } from './ledger.ts';
 import { namedResource, type Obstacle, obstacleTo } from './obstacles.ts';
-import type { Call, Reply } from './request.ts';
+import type { MockCall, MockReply } from './request.ts';
 import { isLive, type Refund, type Resource } from './resource.ts';
 
 export interface CallResult extends Pick<CallEvent, 'failure' | 'caveat'> {
-  readonly reply: Reply;
+  readonly reply: MockReply;
   /** The effects that the request has had so far. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly EffectChange[];
   readonly resource?: Resource | undefined;
   /** Present if the outcome is still pending. `lasting-faults.ts` or `pages.ts` calls it later, and it returns the effects that happen then. */
-  readonly decide?: () => readonly Change[];
+  readonly decide?: () => readonly EffectChange[];
 }
 
 /** An injected fault that changes what the provider decides. `refused` declines the request, and `provider-faults.ts` describes the others. */
-export type MockFault = Quirk | 'refused' | undefined;
+export type MockFault = ProviderFault | 'refused' | undefined;
 
 /** Moves a resource into the state that a request asks for. */
-type Move = () => readonly Change[];
+type Move = () => readonly EffectChange[];
 
 /** A response as the effects file describes it. A bare number is an HTTP status. */
 type Template = WrittenReply | number | undefined;
@@ -47,7 +47,7 @@ export class Mock {
     this.dialect = dialect;
   }
 
-  handle(call: Call, fault?: MockFault): CallResult {
+  handle(call: MockCall, fault?: MockFault): CallResult {
     const { verb, unchecked } = call.route;
     if (verb === 'list') return this.list(call);
     if (fault === 'refused') return this.decline(call);
@@ -67,13 +67,13 @@ export class Mock {
   }
 
   /** Builds the result of a failure. It changes nothing in the ledger. */
-  fails(kind: Failure, call: Call, resource?: Resource, template?: Template): CallResult {
+  fails(kind: ProviderFailure, call: MockCall, resource?: Resource, template?: Template): CallResult {
     const defaultReply = this.dialect.failure(kind, call, resource);
     return { reply: this.render(template, defaultReply, call, resource), changes: [], failure: kind, resource };
   }
 
   /** Builds the response of a success. */
-  success(call: Call, resource: Resource, isReplay = false): Reply {
+  success(call: MockCall, resource: Resource, isReplay = false): MockReply {
     const status = this.dialect.successStatus?.(call, isReplay) ?? call.route.status ?? 200;
     const gist = resource.task && { gist: `"${resource.task.state}"` };
     const defaultReply = { status, json: this.dialect.object(call, resource), ...gist };
@@ -82,18 +82,18 @@ export class Mock {
 
   // The methods that carry out the verbs:
 
-  private list(call: Call): CallResult {
+  private list(call: MockCall): CallResult {
     const reply = this.dialect.list(call, this.ledger);
     return { reply: { ...reply, status: call.route.status ?? reply.status }, changes: [] };
   }
 
   /** A route with `updates` also changes fields, as Stripe's `POST /v1/payment_intents/:id` does. It never changes the state. */
-  private read(call: Call, resource: Resource): CallResult {
+  private read(call: MockCall, resource: Resource): CallResult {
     if (call.route.updates === true) this.mergeFields(call, resource);
     return this.ok(call, resource);
   }
 
-  private create(call: Call, fault: MockFault): CallResult {
+  private create(call: MockCall, fault: MockFault): CallResult {
     const { ledger, dialect } = this;
     const resource = this.findOrAdd(call);
     dialect.advanceTask?.(call, resource, fault);
@@ -111,14 +111,14 @@ export class Mock {
     return { ...waiting, decide: pay };
   }
 
-  private commit(call: Call, resource: Resource, fault: MockFault): CallResult {
+  private commit(call: MockCall, resource: Resource, fault: MockFault): CallResult {
     const keepsRest = this.dialect.keepsRest?.(call) === true;
     const capture = () => this.ledger.capture(resource, call, this.dialect.money(call).amount, keepsRest);
     return this.moveNowOrLater(call, resource, fault, capture);
   }
 
   /** Handles an abort or an undo. */
-  private revert(call: Call, resource: Resource, fault: MockFault): CallResult {
+  private revert(call: MockCall, resource: Resource, fault: MockFault): CallResult {
     const refund = this.acceptRefund(call, resource);
     if (fault !== 'refund-fails') {
       resource.substate = undefined;
@@ -136,7 +136,7 @@ export class Mock {
   }
 
   /** An undo with `unchecked` in the effects file pays out every time, like a credit note, even if there is nothing to undo. */
-  private undoUnchecked(call: Call, resource: Resource | undefined): CallResult {
+  private undoUnchecked(call: MockCall, resource: Resource | undefined): CallResult {
     const { ledger } = this;
     const changes =
       resource === undefined ? ledger.phantom(call) : ledger.payOut(resource, this.acceptRefund(call, resource));
@@ -148,7 +148,7 @@ export class Mock {
 
   // Requests that do not get what they ask for:
 
-  private respondToObstacle(call: Call, obstacle: Obstacle): CallResult {
+  private respondToObstacle(call: MockCall, obstacle: Obstacle): CallResult {
     const { kind, resource } = obstacle;
     const hasOvertakenCreation = kind === 'not_found' && isReverting(call.route.verb);
     if (hasOvertakenCreation && call.effect.fenced === true) return this.leaveTombstone(call);
@@ -160,14 +160,14 @@ export class Mock {
   }
 
   /** Adds a reverted resource, which fences off a creating request that arrives late. That is no effect, so it bypasses `ledger.move`. */
-  private leaveTombstone(call: Call): CallResult {
+  private leaveTombstone(call: MockCall): CallResult {
     const tombstone = this.findOrAdd(call);
     tombstone.state = 'reverted';
     return this.ok(call, tombstone);
   }
 
   /** The status under the route's `repeat` decides whether a repeat succeeds. Without one, the dialect decides. */
-  private respondToRepeat(call: Call, resource: Resource): CallResult {
+  private respondToRepeat(call: MockCall, resource: Resource): CallResult {
     const { repeat } = call.route;
     const isAccepted = repeat?.status === undefined ? this.dialect.acceptsRepeats : repeat.status < 300;
     if (!isAccepted) return this.fails('wrong_state', call, resource, repeat);
@@ -176,7 +176,7 @@ export class Mock {
   }
 
   /** Some providers keep a declined payment, which the program can read and try again. */
-  private decline(call: Call): CallResult {
+  private decline(call: MockCall): CallResult {
     const { refusal } = call.effect;
     if (!this.dialect.keepsDeclined) return this.fails('declined', call, undefined, refusal);
     if (!isCreating(call.route.verb))
@@ -186,14 +186,14 @@ export class Mock {
     return this.fails('declined', call, resource, refusal);
   }
 
-  private expireHold(call: Call, resource: Resource): CallResult {
+  private expireHold(call: MockCall, resource: Resource): CallResult {
     resource.substate = 'expired';
     const changes = this.ledger.move(resource, 'reverted');
     return this.emitIfFailureIsHidden(call, { ...this.fails('wrong_state', call, resource), changes });
   }
 
   /** Adyen responds to a capture that it cannot make with 201 "received". Only a webhook reports such a failure. */
-  private emitIfFailureIsHidden(call: Call, result: CallResult): CallResult {
+  private emitIfFailureIsHidden(call: MockCall, result: CallResult): CallResult {
     const { failure, reply, resource } = result;
     // A response with a `gist` names its error in the body, as one of JSON-RPC does under the status 200.
     const looksLikeSuccess = reply.status <= 299 && reply.gist === undefined;
@@ -206,7 +206,7 @@ export class Mock {
   // Steps that several verbs share:
 
   /** Moves the resource at once, unless the fault `pending` delays the move, or `pending-fails` replaces it by a later failure. */
-  private moveNowOrLater(call: Call, resource: Resource, fault: MockFault, move: Move): CallResult {
+  private moveNowOrLater(call: MockCall, resource: Resource, fault: MockFault, move: Move): CallResult {
     if (fault !== 'pending' && fault !== 'pending-fails') {
       resource.substate = undefined;
       const changes = move();
@@ -228,7 +228,7 @@ export class Mock {
   }
 
   /** Returns the resource that the request names, or else a new one. Either gets the request's fields. */
-  private findOrAdd(call: Call): Resource {
+  private findOrAdd(call: MockCall): Resource {
     const { ledger, dialect } = this;
     const newId = () => this.formatId(ledger.newId(dialect.idPrefix(call)));
     const resource = namedResource(call, ledger, dialect) ?? ledger.add(call, call.id ?? newId());
@@ -237,7 +237,7 @@ export class Mock {
   }
 
   /** An object such as `metadata` is merged one level deep. The amount is fixed once the resource is held or applied. */
-  private mergeFields(call: Call, resource: Resource): void {
+  private mergeFields(call: MockCall, resource: Resource): void {
     const { amount = resource.money.amount, currency = resource.money.currency } = this.dialect.money(call);
     const merged = Object.entries(call.fields).map(([name, value]) => {
       const old = resource.fields[name];
@@ -248,7 +248,7 @@ export class Mock {
   }
 
   /** The second refund of `pi_n_1` gets the id `re_n_1_2`. */
-  private acceptRefund(call: Call, resource: Resource): Refund {
+  private acceptRefund(call: MockCall, resource: Resource): Refund {
     const id = this.formatId(`re_${resource.id.replace(/^[a-z]+_/, '')}_${resource.refunds.length + 1}`);
     return this.ledger.acceptRefund(resource, id, call, this.dialect.money(call));
   }
@@ -257,12 +257,12 @@ export class Mock {
     return this.dialect.formatId?.(id) ?? id;
   }
 
-  private ok(call: Call, resource: Resource, changes: readonly Change[] = []): CallResult {
+  private ok(call: MockCall, resource: Resource, changes: readonly EffectChange[] = []): CallResult {
     return { reply: this.success(call, resource), changes, resource };
   }
 
   /** Fills in the template, if there is one. A refusal that has left no resource gets a fresh id for the placeholder `{id}`. */
-  private render(template: Template, defaultReply: Reply, call: Call, resource?: Resource): Reply {
+  private render(template: Template, defaultReply: MockReply, call: MockCall, resource?: Resource): MockReply {
     if (template === undefined) return defaultReply;
     if (resource !== undefined)
       return replyFromTemplate(template, defaultReply, valuesOf(resource, statusOf(call, resource), call));

@@ -11,22 +11,26 @@
 import { fieldOf } from '../../io/values.ts';
 import type { WrittenReply } from '../effects-file/provider-schema.ts';
 import { isCreating, routeOf } from '../effects-file/spec.ts';
-import type { Failure } from '../events/events.ts';
+import type { ProviderFailure } from '../events/events.ts';
 import { amountFrom, isOtherCurrency } from '../events/money.ts';
 import type { Dialect } from './dialect.ts';
 import type { Ledger } from './ledger.ts';
 import { sameIn, sameOf } from './matching.ts';
-import type { Call } from './request.ts';
+import type { MockCall } from './request.ts';
 import { isLive, leftOf, type Resource, type ResourceState } from './resource.ts';
 
 export type Obstacle =
   /** The resource is already in the state that the request asks for. The provider may or may not call that an error. */
   | { readonly kind: 'repeat'; readonly resource: Resource }
   /** The request fails. `template` is the response that the effects file gives for this failure. */
-  | { readonly kind: Failure; readonly resource?: Resource | undefined; readonly template?: WrittenReply | undefined };
+  | {
+      readonly kind: ProviderFailure;
+      readonly resource?: Resource | undefined;
+      readonly template?: WrittenReply | undefined;
+    };
 
 /** Returns what keeps the request from having an effect, or undefined if it may proceed. The first rule that applies wins. */
-export function obstacleTo(call: Call, ledger: Ledger, dialect: Dialect): Obstacle | undefined {
+export function obstacleTo(call: MockCall, ledger: Ledger, dialect: Dialect): Obstacle | undefined {
   const { verb, unchecked } = call.route;
   const isUncheckedUndo = verb === 'undo' && unchecked === true;
   if (verb === 'read' || isUncheckedUndo) return undefined;
@@ -44,14 +48,14 @@ export function obstacleTo(call: Call, ledger: Ledger, dialect: Dialect): Obstac
 }
 
 /** Returns the states from which this commit, abort or undo can move the resource. */
-function statesThatAllow(call: Call, resource: Resource, dialect: Dialect): readonly ResourceState[] {
+function statesThatAllow(call: MockCall, resource: Resource, dialect: Dialect): readonly ResourceState[] {
   if (call.route.verb === 'commit') return ['held'];
   if (call.route.verb === 'abort') return ['held', 'created'];
   const undoReleasesHolds = dialect.isReleasedByUndo?.(call, resource) || routeOf(call.effect, 'abort') === undefined;
   return undoReleasesHolds ? ['applied', 'held'] : ['applied'];
 }
 
-function isAlreadyDone({ route: { verb } }: Call, { state, wasApplied }: Resource): boolean {
+function isAlreadyDone({ route: { verb } }: MockCall, { state, wasApplied }: Resource): boolean {
   if (verb === 'commit') return state === 'applied';
   // A payment that was captured and then refunded is reverted too, but no abort has done that.
   if (verb === 'abort') return state === 'reverted' && !wasApplied;
@@ -59,12 +63,12 @@ function isAlreadyDone({ route: { verb } }: Call, { state, wasApplied }: Resourc
 }
 
 /** A creating request may name its resource, as `PUT /seats/:id` or Stripe's `POST /v1/payment_intents/:id/confirm` do. */
-export const namedResource = (call: Call, ledger: Ledger, dialect: Dialect): Resource | undefined =>
+export const namedResource = (call: MockCall, ledger: Ledger, dialect: Dialect): Resource | undefined =>
   call.id === undefined ? undefined : dialect.target(call, ledger);
 
 const isLiveOrPending = (resource: Resource): boolean => isLive(resource) || resource.substate === 'pending';
 
-function obstacleToCreating(call: Call, ledger: Ledger, dialect: Dialect): Obstacle | undefined {
+function obstacleToCreating(call: MockCall, ledger: Ledger, dialect: Dialect): Obstacle | undefined {
   const { effect, route } = call;
   const named = namedResource(call, ledger, dialect);
   if (named !== undefined && dialect.forbids?.(call, named)) return { kind: 'wrong_state', resource: named };
@@ -86,7 +90,7 @@ function obstacleToCreating(call: Call, ledger: Ledger, dialect: Dialect): Obsta
 }
 
 /** With `fenced` in the effects file, a provider refuses to create again what has been reverted for the same id or order. */
-function isFencedOff(call: Call, named: Resource | undefined, ledger: Ledger): boolean {
+function isFencedOff(call: MockCall, named: Resource | undefined, ledger: Ledger): boolean {
   const mayBeOfSameOrder = (resource: Resource) =>
     call.effect.same === undefined
       ? resource.subject === '' || resource.subject === (ledger.subjectOf(call) ?? resource.subject)
@@ -96,7 +100,7 @@ function isFencedOff(call: Call, named: Resource | undefined, ledger: Ledger): b
 }
 
 /** With `balance` in the effects file, each resource draws on an account. The field `expected` says what the caller believes is left. */
-function obstacleOfBalance(call: Call, ledger: Ledger, dialect: Dialect): Obstacle | undefined {
+function obstacleOfBalance(call: MockCall, ledger: Ledger, dialect: Dialect): Obstacle | undefined {
   const { effect, fields } = call;
   if (effect.balance === undefined) return undefined;
   const balance = ledger.balance(effect, fields);

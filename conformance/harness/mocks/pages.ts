@@ -17,7 +17,7 @@
  */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Spec } from '../effects-file/spec.ts';
-import { type CallEvent, type Change, type Event, NO_REPLY, requestsFor } from '../events/events.ts';
+import { type CallEvent, type EffectChange, type Event, NO_REPLY, requestsFor } from '../events/events.ts';
 import { isLive, type Resource } from './resource.ts';
 
 /** A call to a provider that has left its outcome for later. */
@@ -25,7 +25,7 @@ export interface Undecided {
   readonly event: CallEvent;
   readonly resource: Resource;
   /** Lets the outcome happen, and returns its effects. */
-  readonly decide: () => readonly Change[];
+  readonly decide: () => readonly EffectChange[];
 }
 
 interface Page extends Undecided {

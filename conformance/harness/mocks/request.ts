@@ -7,7 +7,7 @@ import type { IncomingHttpHeaders, ServerResponse } from 'node:http';
 import { decoded } from '../../../model/lenient.ts';
 import { jsonText } from '../../io/exact-json.ts';
 import { asText, fieldOf } from '../../io/values.ts';
-import { type Effect, type Route, type Service, TOOL } from '../effects-file/spec.ts';
+import { type EffectSpec, type RouteSpec, type Service, TOOL } from '../effects-file/spec.ts';
 import { type Body, bodyOf, formFields } from './body.ts';
 
 export interface RawRequest {
@@ -18,7 +18,7 @@ export interface RawRequest {
   readonly body: Buffer;
 }
 
-export interface Request extends Body {
+export interface MockRequest extends Body {
   readonly raw: RawRequest;
   readonly method: string;
   readonly path: string;
@@ -32,7 +32,7 @@ export interface RawReply {
   readonly body: Buffer;
 }
 
-export interface Reply {
+export interface MockReply {
   readonly status: number;
   readonly json: unknown;
   /** If set, this text is sent in the place of the JSON. */
@@ -45,17 +45,17 @@ export interface Reply {
 }
 
 /** A request that has been matched to a route of an effect. */
-export interface Call {
-  readonly request: Request;
-  readonly effect: Effect;
-  readonly route: Route;
+export interface MockCall {
+  readonly request: MockRequest;
+  readonly effect: EffectSpec;
+  readonly route: RouteSpec;
   /** The request's fields and the parameters of its path. */
   readonly fields: Readonly<Record<string, unknown>>;
   /** The `:id` of its path, or the field that the route names as `by`. */
   readonly id: string | undefined;
 }
 
-export function httpRequest(raw: RawRequest): Request {
+export function httpRequest(raw: RawRequest): MockRequest {
   const [path = '', query = ''] = raw.url.split(/\?(.*)/s);
   const body = bodyOf(raw.headers, raw.body);
   return { ...body, raw, method: raw.method, path, fields: { ...formFields(query), ...body.fields } };
@@ -66,7 +66,7 @@ export function jsonReply(status: number, json: unknown): RawReply {
   return { status, headers, body: Buffer.from(status === 204 || json === undefined ? '' : jsonText(json)) };
 }
 
-export function httpReply({ status, json, text, headers, raw }: Reply): RawReply {
+export function httpReply({ status, json, text, headers, raw }: MockReply): RawReply {
   if (raw !== undefined) return raw;
   const plain = jsonReply(status, json);
   return {
@@ -81,8 +81,8 @@ const PARAMETER = /((?<=^|\/):\w+|\{\w+\})/g;
 
 /** The parameters of the path, or undefined if the request is not for this route. */
 export function parametersOf(
-  route: Pick<Route, 'method' | 'path'>,
-  { method, path }: Request,
+  route: Pick<RouteSpec, 'method' | 'path'>,
+  { method, path }: MockRequest,
 ): Readonly<Record<string, string>> | undefined {
   if (route.method !== method) return undefined;
   if (method === TOOL) return route.path === path ? {} : undefined;
@@ -108,7 +108,7 @@ const CONDITION_BONUS = 100;
  * Of several routes that fit, the one with the lowest rank wins. A condition (`when`) counts most. After that, each parameter adds 1 to
  * the rank, and a segment that has nothing but parameters adds 1 more. So `/pay_:id` wins over `/:id`.
  */
-export function callOf({ effects }: Service, request: Request): Call | undefined {
+export function callOf({ effects }: Service, request: MockRequest): MockCall | undefined {
   const fitting = effects.flatMap((effect) =>
     effect.routes.flatMap((route) => {
       const parameters = parametersOf(route, request);
@@ -130,7 +130,7 @@ export function callOf({ effects }: Service, request: Request): Call | undefined
  * Returns the request's idempotency key, or null. `place` is `header:NAME`, `body:FIELD` or `argument:NAME`. A header may be a quoted string, as in the IETF's
  * draft for `Idempotency-Key`.
  */
-export function keyOf(place: string | undefined, { raw, fields }: Request): string | null {
+export function keyOf(place: string | undefined, { raw, fields }: MockRequest): string | null {
   if (place === undefined) return null;
   const name = place.slice(place.indexOf(':') + 1);
   const key = asText(place.startsWith('header:') ? raw.headers[name.toLowerCase()] : fieldOf(fields, name));

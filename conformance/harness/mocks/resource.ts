@@ -3,9 +3,9 @@
  *
  *     created --prepare--> held --commit--> applied --undo--> reverted     (shortcuts: `do` to applied, `abort` to reverted)
  */
-import type { State } from '../events/events.ts';
+import type { EffectState } from '../events/events.ts';
 import { type Money, sumOf } from '../events/money.ts';
-import type { Call } from './request.ts';
+import type { MockCall } from './request.ts';
 
 /** A `created` resource has an id, but has had no effect yet. */
 export type ResourceState = 'created' | 'held' | 'applied' | 'reverted';
@@ -23,7 +23,7 @@ type Substate = 'pending' | 'customer' | 'action' | 'failed' | 'expired';
 /** An undo or an abort that the provider has accepted. */
 export interface Refund extends Money {
   readonly id: string;
-  readonly call: Call;
+  readonly call: MockCall;
   state: 'pending' | 'succeeded' | 'failed';
 }
 
@@ -34,7 +34,7 @@ export interface Resource {
   /** The order that it is for; empty if that is not known. */
   readonly subject: string;
   /** The request that has created it. */
-  readonly call: Call;
+  readonly call: MockCall;
   /** The fields of the requests that have created or updated it. */
   fields: Readonly<Record<string, unknown>>;
   state: ResourceState;
@@ -61,7 +61,7 @@ export interface Resource {
   /** The rest that a partial capture of this resource has left. */
   rest?: Resource | undefined;
   /** Only of a rest: the original hold, and the capture that has left the rest. */
-  readonly restOf?: { readonly whole: Resource; readonly capture: Call };
+  readonly restOf?: { readonly whole: Resource; readonly capture: MockCall };
   /** Only of a rest: that very capture has come again, and has taken of the rest. So the rest counts as a second effect. */
   isDuplicate?: boolean;
 }
@@ -69,7 +69,7 @@ export interface Resource {
 const WORD_OF_STATE = { held: 'held', applied: 'stands', reverted: 'gone' } as const;
 
 /** Translates a state into the word that effects files and recorded events have for it. */
-export const wordOf = (state: Exclude<ResourceState, 'created'>): State => WORD_OF_STATE[state];
+export const wordOf = (state: Exclude<ResourceState, 'created'>): EffectState => WORD_OF_STATE[state];
 
 export const isLive = ({ state }: Resource): boolean => state === 'held' || state === 'applied';
 

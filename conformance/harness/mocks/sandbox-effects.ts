@@ -9,7 +9,7 @@ import type { Money } from '../events/money.ts';
 import type { Dialect } from './dialect.ts';
 import type { Ledger } from './ledger.ts';
 import type { CallResult } from './mock.ts';
-import type { Call, Reply } from './request.ts';
+import type { MockCall, MockReply } from './request.ts';
 import type { Resource, ResourceState } from './resource.ts';
 
 type Inferred = Omit<CallResult, 'reply'>;
@@ -45,7 +45,7 @@ export class SandboxEffects {
    * A 5xx does not say whether a write took effect, so this method throws. If the effect `hasBook`, the program's own records would
    * show a second effect, and it is enough that another try with the same `payload` succeeds.
    */
-  requireClarity({ route }: Call, { status }: Reply, payload: string, hasBook: boolean): void {
+  requireClarity({ route }: MockCall, { status }: MockReply, payload: string, hasBook: boolean): void {
     if (status < 300) this.unclearRequests.set(payload, 'cleared');
     if (status < 500 || isRead(route.verb)) return;
     const ifOwn =
@@ -59,7 +59,7 @@ export class SandboxEffects {
   }
 
   /** Updates the ledger by the sandbox's response, and returns the effects. */
-  record(call: Call, reply: Reply): Inferred {
+  record(call: MockCall, reply: MockReply): Inferred {
     const { ledger, dialect } = this;
     const { verb, unchecked } = call.route;
     if (verb === 'list' || reply.status < 200 || reply.status > 299) return { changes: [] };
@@ -82,7 +82,7 @@ export class SandboxEffects {
       : this.recordProgress(call, resource, reading);
   }
 
-  private recordReversal(call: Call, resource: Resource, { id, state, money }: Reading): Inferred {
+  private recordReversal(call: MockCall, resource: Resource, { id, state, money }: Reading): Inferred {
     const { verb, unchecked } = call.route;
     const cameTooLate = verb === 'abort' && state === 'applied';
     if (state === 'created' || cameTooLate) return { changes: [], resource, caveat: 'undecided' };
@@ -97,7 +97,7 @@ export class SandboxEffects {
   }
 
   /** Records a creating request, a commit or a read. A write whose response names no state is taken to have done what it asks for. */
-  private recordProgress(call: Call, resource: Resource, { state, money }: Reading): Inferred {
+  private recordProgress(call: MockCall, resource: Resource, { state, money }: Reading): Inferred {
     const isReading = isRead(call.route.verb);
     const to = state ?? (isReading ? undefined : this.requestedState(call, resource));
     if (to === undefined || to === 'created')
@@ -107,11 +107,11 @@ export class SandboxEffects {
     return { resource, changes: isForward ? this.ledger.move(resource, to, money.amount) : [] };
   }
 
-  private requestedState(call: Call, resource: Resource): ResourceState {
+  private requestedState(call: MockCall, resource: Resource): ResourceState {
     return call.route.verb === 'commit' ? 'applied' : this.dialect.initialState(call, resource.fields);
   }
 
-  private findOrAdd(call: Call, idInResponse: string | undefined): Resource {
+  private findOrAdd(call: MockCall, idInResponse: string | undefined): Resource {
     const { ledger } = this;
     const givenId = idInResponse ?? (this.needsSandboxId(call) ? undefined : ledger.newId(call.effect.name));
     const id = call.id ?? givenId;
@@ -123,7 +123,7 @@ export class SandboxEffects {
   }
 
   /** Whether the response must have an id. Where none is needed, as for sending a mail, each success is a new effect with a made-up id. */
-  private needsSandboxId({ effect, route }: Call): boolean {
+  private needsSandboxId({ effect, route }: MockCall): boolean {
     const mayDeduplicate = this.service.key !== undefined || effect.unique !== undefined;
     const fileSaysWhereIdIs = route.id !== undefined || route.idPattern !== undefined;
     const mayBeNamedLater = effect.routes.length > 1;
@@ -131,7 +131,7 @@ export class SandboxEffects {
   }
 }
 
-function idIn({ route }: Call, { json, text = '' }: Reply): string | undefined {
+function idIn({ route }: MockCall, { json, text = '' }: MockReply): string | undefined {
   if (route.idPattern !== undefined) return new RegExp(route.idPattern).exec(text)?.[1];
   return asText(pointedAt(json, route.id ?? '/id'));
 }

@@ -6,7 +6,7 @@
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import type { Loss } from '../../io/power/losses.ts';
-import type { Commitment, Control, Cut, PowerLoss, PowerSupply } from './supply.ts';
+import type { Commitment, Cut, PowerLoss, PowerSupply, ReplayControl } from './supply.ts';
 
 /** Each suspect costs one more run of the case. */
 const MAX_SUSPECTS = 4;
@@ -14,7 +14,7 @@ const MAX_SUSPECTS = 4;
 const SCRATCH = /(-shm|\.(log|out|pid|lock|tmp|new))$/;
 
 /** With this control, each kill of a replay ends only the processes, and nothing is lost. */
-const NO_LOSS: Control = {};
+const NO_LOSS: ReplayControl = {};
 
 export interface Suspect {
   readonly loss: Loss;
@@ -58,7 +58,7 @@ export function reasonOf({ loss, cut }: Suspect): Reason {
 export async function culpritIn(
   cuts: readonly Cut[],
   { culprits }: Pick<PowerLoss, 'culprits'>,
-  passesWith: (control: Control) => Promise<boolean>,
+  passesWith: (control: ReplayControl) => Promise<boolean>,
 ): Promise<Suspect | undefined> {
   const [likeliest, ...others] = suspectsIn(cuts, culprits);
   if (likeliest === undefined || others.length === 0 || culprits.has(likeliest.loss.path)) return likeliest;
@@ -99,7 +99,7 @@ function withReason(failure: CaseResult, first: Reason): CaseResult {
 }
 
 /** Runs the failed case again, with a control or without the supervisor. */
-type Replay = (control: Control | 'unsupervised') => Promise<CaseResult>;
+type Replay = (control: ReplayControl | 'unsupervised') => Promise<CaseResult>;
 
 const hasPassed = ({ verdict }: CaseResult): boolean => verdict.verdict === 'passed';
 
@@ -119,7 +119,7 @@ async function excuseIfNeedsAsyncIo(failure: CaseResult, supply: PowerSupply, re
  * - It fails too: the loss is not the cause, and the failure is treated like one without a loss.
  * - It has no verdict: the first reason names the likeliest loss, and says that this is not confirmed.
  */
-export async function blamed(
+export async function explainPowerFailure(
   failure: CaseResult,
   supply: PowerSupply,
   powerLoss: PowerLoss,

@@ -28,7 +28,7 @@ export interface PowerLoss {
 }
 
 /** A failed case is run again with less loss, to find its cause. */
-export interface Control {
+export interface ReplayControl {
   /** The only path that loses nothing. Absent: no path loses anything. */
   readonly spared?: string;
 }
@@ -70,7 +70,7 @@ export class PowerSupply {
   interruption: () => Interrupt | undefined = () => undefined;
   private readonly powerLoss: PowerLoss;
   private readonly injector: Injector<string> | undefined;
-  private readonly control: Control | undefined;
+  private readonly control: ReplayControl | undefined;
   private readonly disks = new Set<Disk>();
   /** Set while a thread is held at a sync for this fault. The next `afterKill` takes it. */
   private pendingFault: { readonly fault: SyncFault; readonly seed: string } | undefined;
@@ -78,7 +78,7 @@ export class PowerSupply {
   private lastCommitment: Commitment | undefined;
 
   /** Without an injector no sync is a fault point, and a kill loses all that was not synced. Only a replay has a `control`. */
-  constructor(powerLoss: PowerLoss, injector?: Injector<string>, control?: Control) {
+  constructor(powerLoss: PowerLoss, injector?: Injector<string>, control?: ReplayControl) {
     this.powerLoss = powerLoss;
     this.injector = injector;
     this.control = control;

@@ -31,11 +31,11 @@ import { HARNESS_METHODS, isHarnessMethod } from '../../kit/contract/harness-met
 import { readMessage } from '../../kit/contract/read-as.ts';
 import type { PowerSupply } from '../power/supply.ts';
 import { NAMED_KEYS } from '../simulated/keys.ts';
-import type { CodeWatch, Exception, Incarnation, Target, Variables } from './targets/target.ts';
+import type { CodeWatch, EnvironmentVariables, Exception, Incarnation, Target } from './targets/target.ts';
 import { Transcript } from './transcript.ts';
 import { HarnessServer } from './wire/harness-server.ts';
 import type { OutlivingServer } from './wire/outliving-server.ts';
-import { type Arrived, Peer, type Reply, type Served } from './wire/peer.ts';
+import { type Arrived, Peer, type PeerReply, type Served } from './wire/peer.ts';
 import type { LineFaults } from './wire/wire.ts';
 
 export interface IncarnationOptions {
@@ -61,7 +61,7 @@ export interface Opening {
 }
 
 /** What a role gives to `Incarnations`: how the target's calls are served, and who observes the harness's calls. */
-export interface Surroundings<M extends Methods> {
+export interface RoleCallbacks<M extends Methods> {
   /**
    * Only for a role that calls neither the decision log nor the provider: builds the params of `initialize`. Every other role gets the URLs of these two
    * services, and the keys with which the target verifies the harness's signatures.
@@ -74,7 +74,7 @@ export interface Surroundings<M extends Methods> {
   answered<K extends keyof M & string>(method: K, params: ParamsOf<M, K>, result: ResultOf<M, K>): void;
   onAnomaly(what: string): void;
   /** Is called at each start, for further variables in the environment of the target's processes. */
-  variables?(): Variables | undefined;
+  variables?(): EnvironmentVariables | undefined;
   /** For a target that runs in the harness's process. */
   readonly watch?: CodeWatch | undefined;
   /** Another server that the target calls over HTTP. */
@@ -92,7 +92,7 @@ const SHUTDOWN_MS = 2_000;
 export class Incarnations<M extends Methods> {
   readonly contract: Contract<M>;
   private readonly options: IncarnationOptions;
-  private readonly surroundings: Surroundings<M>;
+  private readonly surroundings: RoleCallbacks<M>;
   private readonly transcript: Transcript;
 
   /** True before the first start, and from the moment in which a `stop` begins. The process may still be dying then. */
@@ -121,7 +121,7 @@ export class Incarnations<M extends Methods> {
   /** The target has called the harness over HTTP. The timeouts of its client are in real time, whatever the trial's clock says. */
   callsByUrl = false;
 
-  constructor(contract: Contract<M>, options: IncarnationOptions, surroundings: Surroundings<M>) {
+  constructor(contract: Contract<M>, options: IncarnationOptions, surroundings: RoleCallbacks<M>) {
     this.contract = contract;
     this.options = options;
     this.transcript = options.transcript ?? new Transcript();
@@ -369,7 +369,7 @@ export class Incarnations<M extends Methods> {
     if (!ONLY_READS.test(method)) power?.committed(dataDir, event);
   }
 
-  private missingResponseError(method: string, reply: Reply, timeoutMs: number): CouldNotRun {
+  private missingResponseError(method: string, reply: PeerReply, timeoutMs: number): CouldNotRun {
     if (reply.kind === 'silence') {
       const soFar = reply.soFar === undefined ? '' : `: ${reply.soFar}`;
       return new TimedOut(`no answer to ${method} in ${timeoutMs} ms${soFar}${this.endOfLog()}`);

@@ -5,7 +5,7 @@
 import { sleep } from '../../io/clock.ts';
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 import { LONGEST_TTL_MS, type Pace, withSettling } from './pace.ts';
-import { type Clock, VirtualClock, WallClock } from './trial-clocks.ts';
+import { type TrialClock, VirtualClock, WallClock } from './trial-clocks.ts';
 
 /** What a sink declares in its response to `initialize`. */
 interface DeclaredTiming {
@@ -27,7 +27,7 @@ const VIRTUAL_STEPS_MS = [10_000, 50_000, ...Array<number>(6).fill(600_000)];
 const ROUNDING_MS = 2;
 
 export class TrialTime {
-  private clock: Clock;
+  private clock: TrialClock;
   private pace: Pace;
   private readonly onTimePassed: () => void;
   /** How many calls the sink has made to the harness. */

@@ -14,19 +14,19 @@ import { Dice } from '../search/dice.ts';
 import { DrawingInjector } from '../search/drawn-faults.ts';
 import type { AnyGenerator } from '../search/generator.ts';
 import type { ReuseSlot } from '../search/reuse-slot.ts';
-import type { Outcome } from '../search/tally.ts';
-import { type Branch, branchText, type Calls, Walks } from '../search/walks.ts';
+import type { TalliedOutcome } from '../search/tally.ts';
+import { type Branch, branchText, type RunCalls, Walks } from '../search/walks.ts';
 import type { ScheduleOutcome, ScheduleRunner } from './schedule-runner.ts';
 import { batchSize, type SearchPlan } from './search-record.ts';
 
 /** An outcome gets its number only when a batch counts it. */
-type UnnumberedOutcome = Omit<Outcome, 'run'>;
+type UnnumberedOutcome = Omit<TalliedOutcome, 'run'>;
 
 /** The result of running one branch. */
 interface Visit {
   readonly outcome: UnnumberedOutcome;
   /** The calls at which a walk can add a fault. It is undefined if the run has not passed, or has missed one of its faults. */
-  readonly calls: Calls | undefined;
+  readonly calls: RunCalls | undefined;
 }
 
 export class Batches {
@@ -48,8 +48,13 @@ export class Batches {
   }
 
   /** Runs `count` schedules of the batch, or fewer if `shouldStop` returns true after one of them. */
-  async run(batch: number, count: number, reuse: ReuseSlot, shouldStop: () => boolean): Promise<readonly Outcome[]> {
-    const outcomes: Outcome[] = [];
+  async run(
+    batch: number,
+    count: number,
+    reuse: ReuseSlot,
+    shouldStop: () => boolean,
+  ): Promise<readonly TalliedOutcome[]> {
+    const outcomes: TalliedOutcome[] = [];
     const nextRun = (): number => batch * batchSize(this.plan) + outcomes.length;
     const isDone = (): boolean => outcomes.length >= count || shouldStop();
     for await (const { outcome } of this.runSystematicPart(batch, reuse)) {
@@ -103,7 +108,7 @@ export class Batches {
 
   /** Runs each base scenario without a fault, to see its calls. A walk can begin with any fault at those that `mayBeFirst` accepts. */
   private async planWalks(mayBeFirst: (fault: string) => boolean, reuse: ReuseSlot): Promise<Walks> {
-    const callsByBase: (Calls | undefined)[] = [];
+    const callsByBase: (RunCalls | undefined)[] = [];
     for (const base of this.baseScenarios.keys()) {
       const { calls } = await this.visitBase(base, reuse);
       callsByBase.push(calls && withOnlyFaults(mayBeFirst, calls));
@@ -138,7 +143,7 @@ export class Batches {
   }
 }
 
-const withOnlyFaults = (isKept: (fault: string) => boolean, calls: Calls): Calls => ({
+const withOnlyFaults = (isKept: (fault: string) => boolean, calls: RunCalls): RunCalls => ({
   ...calls,
   points: calls.points.map((point) => ({ ...point, faults: point.faults.filter(isKept) })),
 });
@@ -146,7 +151,7 @@ const withOnlyFaults = (isKept: (fault: string) => boolean, calls: Calls): Calls
 /** Returns what the journal stores of a schedule. A schedule that breaks only clauses below the level of the run has passed. */
 function summarize(
   { result, schedule, brokenRules, remarks }: ScheduleOutcome,
-  { isDrawn }: Pick<Outcome, 'isDrawn'>,
+  { isDrawn }: Pick<TalliedOutcome, 'isDrawn'>,
 ): UnnumberedOutcome {
   const [label] = brokenRules;
   const isBelowLevel = result.verdict.verdict === 'failed' && label === undefined;

@@ -5,7 +5,7 @@ import type { CaseResult } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import type { Transcript } from '../process/transcript.ts';
 import type { CaseRow } from '../role.ts';
-import type { Check, Trial } from '../trial.ts';
+import type { Trial, TrialCheck } from '../trial.ts';
 import { withoutTrialName } from './schedule-lines.ts';
 
 /** A failed result quotes at most this many characters of the latest messages. The transcript has more. */
@@ -61,7 +61,7 @@ export const rulesBrokenIn = ({ failed, violated }: CaseResult): readonly string
 ];
 
 /** A case's own checks are closer to its topic than those of the monitors, which watch every case. */
-const ownChecksFirst = (checks: readonly Check[]): readonly Check[] => [
+const ownChecksFirst = (checks: readonly TrialCheck[]): readonly TrialCheck[] => [
   ...checks.filter(({ byMonitor }) => byMonitor !== true),
   ...checks.filter(({ byMonitor }) => byMonitor === true),
 ];

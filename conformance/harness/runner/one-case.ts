@@ -13,10 +13,10 @@
  * passes. The case then passes, and the report gets a remark about the first trial.
  */
 import type { CaseResult } from '../../../properties/results/result.ts';
-import { blamed } from '../power/blame.ts';
+import { explainPowerFailure } from '../power/blame.ts';
 import { PowerCoverage } from '../power/coverage.ts';
 import { defaultPowerLossFor, powerNotCut } from '../power/run.ts';
-import type { Control } from '../power/supply.ts';
+import type { ReplayControl } from '../power/supply.ts';
 import type { CaseContext, CaseSettings, RunnableCase, TrialOutcome } from './one-trial.ts';
 import type { CaseSource } from './plays.ts';
 import { type OtherCases, runWithRetries } from './retries.ts';
@@ -72,16 +72,16 @@ async function runWithControls(source: CaseSource, context: CaseContext, others:
   const makeControlCase = (): RunnableCase => ({ ...source.again(), id: `${result.id}-control-${++controlTrials}` });
 
   /** Only the result of a control run is used. What it has found out about the target is dropped. */
-  const runControl = async (control: Control | 'unsupervised'): Promise<CaseResult> => {
+  const runControl = async (control: ReplayControl | 'unsupervised'): Promise<CaseResult> => {
     const controlSource = { first: makeControlCase(), again: makeControlCase };
     const controlContext = { ...context, settings: settingsOfControl(context.settings, control), facts };
     return (await runWithRetries(controlSource, controlContext, others)).result;
   };
-  return { ...outcome, result: await blamed(result, power, powerLoss, runControl) };
+  return { ...outcome, result: await explainPowerFailure(result, power, powerLoss, runControl) };
 }
 
 /** An `unsupervised` control run has plain kills in place of power cuts. The transcript of a control run is never reported. */
-function settingsOfControl(settings: CaseSettings, control: Control | 'unsupervised'): CaseSettings {
+function settingsOfControl(settings: CaseSettings, control: ReplayControl | 'unsupervised'): CaseSettings {
   const { powerLoss, onTranscript: _, ...plainSettings } = settings;
   return control === 'unsupervised' ? plainSettings : { ...plainSettings, powerLoss, control };
 }

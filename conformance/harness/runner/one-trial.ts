@@ -16,7 +16,7 @@ import {
   unlessEnded,
 } from '../../io/could-not-run.ts';
 import { unlessInDoubt } from '../power/blame.ts';
-import { type Control, PowerSupply } from '../power/supply.ts';
+import { PowerSupply, type ReplayControl } from '../power/supply.ts';
 import { SLOWER } from '../process/pace.ts';
 import type { TargetBase } from '../process/targets/target.ts';
 import { Transcript } from '../process/transcript.ts';
@@ -29,7 +29,7 @@ import { mergeFacts, type TargetFacts } from './target-facts.ts';
 
 export interface CaseSettings extends TrialSettings, Pick<TrialOptions, 'reuse'> {
   /** Set only in a control run under `--power-loss`. It says which data the power cuts of that run must not lose. */
-  readonly control?: Control;
+  readonly control?: ReplayControl;
 }
 
 /** All that is needed to run a case, besides the case itself. */

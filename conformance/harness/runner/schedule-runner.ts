@@ -12,8 +12,8 @@ import { Injector } from '../search/injector.ts';
 import type { ReuseSlot } from '../search/reuse-slot.ts';
 import { type Schedule, scheduleId } from '../search/saved.ts';
 import { shrinkSchedule } from '../search/shrink.ts';
-import type { Failure } from '../search/tally.ts';
-import type { Calls } from '../search/walks.ts';
+import type { TalliedFailure } from '../search/tally.ts';
+import type { RunCalls } from '../search/walks.ts';
 import type { TrialSettings } from '../trial.ts';
 import { runCase } from './one-case.ts';
 import type { CaseContext, RunnableCase } from './one-trial.ts';
@@ -25,7 +25,7 @@ export interface ScheduleOutcome {
   /** The schedule with only those faults that were really injected. */
   readonly schedule: Schedule;
   /** The calls that the target has made, at which a longer schedule could inject a further fault. */
-  readonly calls: Calls;
+  readonly calls: RunCalls;
   /** The ids of the broken clauses and properties that count at the level of the run. The first is the *label* of the failure. */
   readonly brokenRules: readonly string[];
   readonly remarks: readonly Remark[];
@@ -95,7 +95,7 @@ export class ScheduleRunner {
   }
 
   /** Returns the simplest schedule that breaks the same rule again. If none does, it returns the first failure, marked as not reproduced. */
-  async shrinkAndConfirm(failure: Failure): Promise<FoundScheduleResult> {
+  async shrinkAndConfirm(failure: TalliedFailure): Promise<FoundScheduleResult> {
     const { label, run, schedule, result } = failure;
     const confirmed = await this.confirm(failure, await this.shrink(failure));
     if (confirmed !== undefined) return this.describeFailure(label, run, confirmed);
@@ -154,7 +154,7 @@ export class ScheduleRunner {
     };
   }
 
-  private shrink({ label, run, schedule }: Failure): Promise<Schedule> {
+  private shrink({ label, run, schedule }: TalliedFailure): Promise<Schedule> {
     const { generator, settings } = this;
     const deadline = preciseTime() + (generator.shrinkingMs ?? MAX_SHRINKING_MS);
     // Each run of a target that does not respond takes the whole timeout, so such a failure is not shrunk.
@@ -173,7 +173,10 @@ export class ScheduleRunner {
    * Runs candidates, now with retries, until one breaks the rule again: the shrunk schedule, the original one, and then schedules of one
    * fault. Those are for a failure that a slow machine has brought about, which comes again only if a fault causes the delay.
    */
-  private async confirm({ label, run, schedule }: Failure, shrunk: Schedule): Promise<ScheduleOutcome | undefined> {
+  private async confirm(
+    { label, run, schedule }: TalliedFailure,
+    shrunk: Schedule,
+  ): Promise<ScheduleOutcome | undefined> {
     const seenToFail = shrunk === schedule ? [schedule] : [shrunk, schedule];
     const candidates = [...seenToFail, ...this.singleFaultsLike(schedule.steps)];
     for (const [index, candidate] of candidates.entries()) {

@@ -8,9 +8,9 @@ import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { FoundScheduleResult, RandomResult } from '../../../properties/results/result.ts';
 import { faultSchema } from '../../../properties/results/verdict.ts';
 import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
-import { Driver, type Entry } from '../search/driver.ts';
+import { Driver, type JournalSlot } from '../search/driver.ts';
 import type { SavedSchedule } from '../search/saved.ts';
-import { type Outcome, outcomeSchema, type SearchSize, searchSizeSchema, Tally } from '../search/tally.ts';
+import { outcomeSchema, type SearchSize, searchSizeSchema, type TalliedOutcome, Tally } from '../search/tally.ts';
 
 export interface SearchPlan {
   readonly seed: string;
@@ -65,14 +65,14 @@ const batchSchema = z.array(outcomeSchema);
 const numberedKey = (name: string, index: number): string => `${name} ${String(index).padStart(9, '0')}`;
 
 export const JOURNAL_ENTRIES = {
-  size: (): Entry<SearchSize> => ({ key: numberedKey('search', 0), schema: searchSizeSchema }),
-  corpus: (): Entry<CorpusResult> => ({ key: numberedKey('search corpus', 0), schema: corpusResultSchema }),
-  batch: (batch: number): Entry<readonly Outcome[]> => ({
+  size: (): JournalSlot<SearchSize> => ({ key: numberedKey('search', 0), schema: searchSizeSchema }),
+  corpus: (): JournalSlot<CorpusResult> => ({ key: numberedKey('search corpus', 0), schema: corpusResultSchema }),
+  batch: (batch: number): JournalSlot<readonly TalliedOutcome[]> => ({
     key: numberedKey('search batch', batch),
     schema: batchSchema,
   }),
   /** The failure of the schedule with this number, after shrinking. */
-  failure: (run: number): Entry<FoundScheduleResult> => ({
+  failure: (run: number): JournalSlot<FoundScheduleResult> => ({
     key: numberedKey('search failure', run),
     schema: foundScheduleResultSchema,
   }),

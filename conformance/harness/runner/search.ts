@@ -14,7 +14,7 @@ import { CouldNotRun, unlessEnded } from '../../io/could-not-run.ts';
 import { isError } from '../../io/realms.ts';
 import { Driver } from '../search/driver.ts';
 import { ReuseSlot } from '../search/reuse-slot.ts';
-import { type Blocker, type Failure, type Outcome, type SearchSize, Tally } from '../search/tally.ts';
+import { type Blocker, type SearchSize, type TalliedFailure, type TalliedOutcome, Tally } from '../search/tally.ts';
 import { Batches } from './batches.ts';
 import { replayCorpus } from './corpus.ts';
 import { startTarget } from './one-trial.ts';
@@ -56,7 +56,7 @@ export async function runSearch(context: SearchContext, jobs: () => number): Pro
 
 const isAborted = ({ signal }: SearchOptions): boolean => signal?.aborted === true;
 const blockerOfAbort = ({ signal }: SearchOptions): Blocker => ({ fault: 'limit', why: String(signal?.reason) });
-const hasVerdict = ({ verdict }: Outcome): boolean => verdict.verdict !== 'could not run';
+const hasVerdict = ({ verdict }: TalliedOutcome): boolean => verdict.verdict !== 'could not run';
 
 /**
  * Work that has no verdict usually stays out of the journal, so that `--resume` tries it again. A shard that was not aborted stores such
@@ -97,7 +97,7 @@ async function resultWithoutTarget(context: SearchContext, driver: Driver, block
   );
   const corpus: CorpusResult = { found: [], stuck: blocker };
   if (storesUnjudgedWork(options)) {
-    const firstSchedule: Outcome = {
+    const firstSchedule: TalliedOutcome = {
       run: 0,
       verdict: { verdict: 'could not run', ...blocker },
       faults: 0,
@@ -139,10 +139,10 @@ async function runBatches(search: RunningSearch, { runs }: SearchSize, tally: Ta
     return !tally.isOver && firstRun < maxRuns && (firstRun < minRuns || options.isOutOfTime?.() !== true);
   };
 
-  const runBatchOnce = (batch: number, reuse: ReuseSlot): Promise<readonly Outcome[]> => {
+  const runBatchOnce = (batch: number, reuse: ReuseSlot): Promise<readonly TalliedOutcome[]> => {
     const count = Math.min(batchSize(plan), maxRuns - batch * batchSize(plan));
     const shouldStop = (): boolean => tally.isOver || isAborted(options);
-    const belongsInJournal = (outcomes: readonly Outcome[]): boolean =>
+    const belongsInJournal = (outcomes: readonly TalliedOutcome[]): boolean =>
       outcomes.length === count && !isAborted(options) && (storesUnjudgedWork(options) || outcomes.every(hasVerdict));
     return driver.once(
       JOURNAL_ENTRIES.batch(batch),
@@ -151,7 +151,7 @@ async function runBatches(search: RunningSearch, { runs }: SearchSize, tally: Ta
     );
   };
 
-  const addToTally = inOrder((outcomes: readonly Outcome[]) => tally.add(outcomes));
+  const addToTally = inOrder((outcomes: readonly TalliedOutcome[]) => tally.add(outcomes));
   let nextTurn = 0;
   const job = async (reuse: ReuseSlot): Promise<void> => {
     while (isWanted(batchAt(nextTurn))) {
@@ -182,7 +182,10 @@ function inOrder<Value extends object>(consume: (value: Value) => void): (index:
 }
 
 /** After an abort, the failure is reported as it was found, and a resumed run shrinks it. */
-async function shrinkOnce({ options, driver, runner }: RunningSearch, failure: Failure): Promise<FoundScheduleResult> {
+async function shrinkOnce(
+  { options, driver, runner }: RunningSearch,
+  failure: TalliedFailure,
+): Promise<FoundScheduleResult> {
   if (isAborted(options)) return runner.describeFailure(failure.label, failure.run, failure);
   return driver.once(
     JOURNAL_ENTRIES.failure(failure.run),

@@ -20,7 +20,7 @@ import { lastEvents } from '../../../properties/last-events.ts';
 import { isPropertyId, property } from '../../../properties/registry.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { timelineOf } from '../../../properties/timeline.ts';
-import type { Check } from '../trial.ts';
+import type { TrialCheck } from '../trial.ts';
 import type { Recorder, Violation } from './recorder.ts';
 import { nameInComposite, type TraceFormat, withoutTrialName } from './schedule-lines.ts';
 
@@ -30,14 +30,14 @@ const MAX_EVENTS = 1_000;
 const MAX_CHECK_CHARACTERS = 200;
 
 /** A failed check that is drawn just before the observation with the number `beforeSeq`. */
-interface PlacedCheck extends Pick<Check, 'clause' | 'saw'> {
+interface PlacedCheck extends Pick<TrialCheck, 'clause' | 'saw'> {
   readonly beforeSeq: number;
 }
 
 export function trialTimeline(
   recorder: Pick<Recorder, 'trace' | 'violations' | 'properties' | 'judgement'>,
   format: TraceFormat,
-  failures: readonly Check[] = [],
+  failures: readonly TrialCheck[] = [],
 ): Timeline {
   const { trace, properties, judgement } = recorder;
   const violation = violationToShow(recorder.violations);
@@ -116,8 +116,8 @@ function asStep(
 const asDetail = ({ isDetail: _, ...event }: TimelineEvent): TimelineEvent => ({ ...event, isDetail: true });
 
 /** Returns the failed check of a clause that was made first. The checks of properties are shown by their witnesses instead. */
-function earliestCheck(failures: readonly Check[], trace: readonly Observation[]): PlacedCheck | undefined {
-  const place = ({ clause, saw, byMonitor, after: traceLength = trace.length }: Check): PlacedCheck => {
+function earliestCheck(failures: readonly TrialCheck[], trace: readonly Observation[]): PlacedCheck | undefined {
+  const place = ({ clause, saw, byMonitor, after: traceLength = trace.length }: TrialCheck): PlacedCheck => {
     // The monitor of a sink's responses runs just before a response is recorded, as `child.receipt`. The reader should see the response first.
     const isAboutNextObservation = byMonitor === true && trace[traceLength]?.type === 'child.receipt';
     return { clause, saw, beforeSeq: isAboutNextObservation ? traceLength + 1 : traceLength };

@@ -16,7 +16,7 @@ export interface DriverOptions {
 }
 
 /** A place in the journal. A value there that does not fit the schema counts as absent. */
-export interface Entry<Value> {
+export interface JournalSlot<Value> {
   readonly key: string;
   readonly schema: z.ZodType<Value>;
 }
@@ -46,13 +46,13 @@ export class Driver {
     return belongsToShard(workNumber, this.options.part);
   }
 
-  recalled<Value>({ key, schema }: Entry<Value>): Value | undefined {
+  recalled<Value>({ key, schema }: JournalSlot<Value>): Value | undefined {
     return schema.safeParse(this.options.journal?.recalled(key)).data;
   }
 
   /** Does the work unless the journal has its result. A result that is not final is not kept, so a resumed run tries again. */
   async once<Value, Result extends Value | undefined>(
-    entry: Entry<Value>,
+    entry: JournalSlot<Value>,
     work: () => Promise<Result>,
     isFinal: (value: Value) => boolean = () => true,
   ): Promise<Value | Result> {

@@ -5,7 +5,7 @@
 import type { CallFault } from './faults.ts';
 
 /** One call, and the connection that waits for its answer. Each step reads the row for how it is to be done. */
-export interface Exchange<Fault> {
+export interface FaultExchange<Fault> {
   /** Holds the call back for a while. */
   wait(fault: Fault): unknown;
   /** Lets the request take effect, postpones it or declines it, and keeps the true answer. */
@@ -13,11 +13,11 @@ export interface Exchange<Fault> {
   kill(fault: Fault): unknown;
   answer(fault: Fault): unknown;
 }
-export type Step = keyof Exchange<unknown>;
+export type ExchangeStep = keyof FaultExchange<unknown>;
 
 /** Returns the steps of a fault in their order. A party on a virtual clock takes them one by one, since it waits by moving the clock. */
-export function stepsOf({ effect, delay, kills, reply }: CallFault<string>): readonly Step[] {
-  const only = (isSo: boolean, step: Step): readonly Step[] => (isSo ? [step] : []);
+export function stepsOf({ effect, delay, kills, reply }: CallFault<string>): readonly ExchangeStep[] {
+  const only = (isSo: boolean, step: ExchangeStep): readonly ExchangeStep[] => (isSo ? [step] : []);
   return [
     ...only(delay === 'request', 'wait'),
     ...only(effect !== 'never', 'carryOut'),
@@ -28,6 +28,9 @@ export function stepsOf({ effect, delay, kills, reply }: CallFault<string>): rea
   ];
 }
 
-export async function execute<Fault extends CallFault<string>>(fault: Fault, exchange: Exchange<Fault>): Promise<void> {
+export async function execute<Fault extends CallFault<string>>(
+  fault: Fault,
+  exchange: FaultExchange<Fault>,
+): Promise<void> {
   for (const step of stepsOf(fault)) await exchange[step](fault);
 }

@@ -115,8 +115,8 @@ const QUIRK_FAULTS = {
   /** At any cancel, the agent responds with "canceled", and the effect remains. */
   'cancel-leaves': { effect: 'now', reply: 'true', text: 'the task was canceled, and its effect stays' },
 } as const satisfies Readonly<Record<string, CallFault>>;
-export type Quirk = keyof typeof QUIRK_FAULTS;
-export const QUIRKS = Object.keys(QUIRK_FAULTS) as readonly Quirk[];
+export type ProviderFault = keyof typeof QUIRK_FAULTS;
+export const PROVIDER_FAULTS = Object.keys(QUIRK_FAULTS) as readonly ProviderFault[];
 
 /** `test effects` tries these in this order, at each call that they fit. The faults that break most programs come first. */
 export const CALL_FAULTS = {

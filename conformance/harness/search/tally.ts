@@ -29,8 +29,8 @@ export const outcomeSchema = z.object({
     })
     .optional(),
 });
-export type Outcome = Plain<typeof outcomeSchema>;
-export type Failure = NonNullable<Outcome['failure']> & { readonly run: number };
+export type TalliedOutcome = Plain<typeof outcomeSchema>;
+export type TalliedFailure = NonNullable<TalliedOutcome['failure']> & { readonly run: number };
 
 /** How much a search is to run, once the target is known. The journal stores this too. */
 export const searchSizeSchema = z.object({
@@ -58,7 +58,7 @@ const MAX_REMARKS = 20;
 
 export class Tally {
   /** The first failure of each label. */
-  readonly failures: Failure[] = [];
+  readonly failures: TalliedFailure[] = [];
   /** How many schedules have ended, with a verdict or without. */
   finished = 0;
   private readonly size: SearchSize;
@@ -105,7 +105,7 @@ export class Tally {
   }
 
   /** Counts the outcomes one by one, and ignores those that come after the end of the search. */
-  add(outcomes: readonly Outcome[]): void {
+  add(outcomes: readonly TalliedOutcome[]): void {
     for (const outcome of outcomes) {
       if (this.isOver) return;
       this.finished++;
@@ -118,7 +118,7 @@ export class Tally {
     }
   }
 
-  private addJudged({ run, faults, isDrawn, failure }: Outcome): void {
+  private addJudged({ run, faults, isDrawn, failure }: TalliedOutcome): void {
     this.judgedRunsByFaults[faults] = (this.judgedRunsByFaults[faults] ?? 0) + 1;
     if (isDrawn) this.judgedDrawnRuns++;
     if (failure === undefined || run === null) return;

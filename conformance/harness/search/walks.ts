@@ -8,7 +8,7 @@ import { type FaultKind, type FaultSchedule, type Injection, scheduleText } from
 import type { Point } from './injector.ts';
 
 /** The calls of a run that has passed, and in which all its faults were injected. */
-export interface Calls {
+export interface RunCalls {
   readonly points: readonly Point<string>[];
   /** For each fault of the run, the index of its point. */
   readonly injectedAt: readonly number[];
@@ -49,7 +49,7 @@ export class Walks {
 
   /** `callsByBase` has the calls of each base scenario without faults. It has undefined for a scenario that has failed even so. */
   constructor(
-    callsByBase: readonly (Calls | undefined)[],
+    callsByBase: readonly (RunCalls | undefined)[],
     faultKinds: Readonly<Record<string, FaultKind>>,
     seed: string,
   ) {
@@ -72,7 +72,7 @@ export class Walks {
    * Returns the branch with one more fault, at a call after its last one. The possible faults are put into a seeded order, and `choice` is
    * an index into that order. Returns undefined if there are not so many.
    */
-  next(branch: Branch, { points, injectedAt }: Calls, choice: number): Branch | undefined {
+  next(branch: Branch, { points, injectedAt }: RunCalls, choice: number): Branch | undefined {
     const laterPoints = points.slice((injectedAt.at(-1) ?? -1) + 1);
     const candidates = laterPoints.flatMap((point, distance) =>
       injectionsAt(point).map((injection) => ({ injection, distance })),
@@ -88,7 +88,7 @@ export class Walks {
   }
 
   /** Orders the single faults in rounds, so that each fault is tried at each kind of call before any is tried there twice. */
-  private orderSingleFaults(callsByBase: readonly (Calls | undefined)[]): readonly Branch[] {
+  private orderSingleFaults(callsByBase: readonly (RunCalls | undefined)[]): readonly Branch[] {
     const singles = callsByBase.flatMap((calls, base) =>
       (calls?.points ?? []).flatMap((point) => injectionsAt(point).map((injection) => ({ base, point, injection }))),
     );

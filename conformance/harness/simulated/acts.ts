@@ -133,7 +133,7 @@ export const difficultPayment = (composite: number, index: number, edgeCase: num
 });
 
 /** Hashes a case's name to the index of its first difficulty. So that index is the same in every run of the case, and differs between cases. */
-export function firstTurnOf(name: string): number {
+export function firstEdgeCaseOf(name: string): number {
   let edgeCase = 0;
   for (const character of name) edgeCase = (edgeCase * 31 + (character.codePointAt(0) ?? 0)) % 65_521;
   return edgeCase;

@@ -15,6 +15,6 @@ export function expireReservations(
   for (const handleId of simulatedProvider.reservedBefore(listener.now() - providerExpiryMs)) {
     simulatedProvider.expire(handleId);
     const child = listener.childOf('', undefined, handleId);
-    if (child !== undefined) listener.refusedForGood(child.compositeId, child.childId);
+    if (child !== undefined) listener.refusedPermanently(child.compositeId, child.childId);
   }
 }

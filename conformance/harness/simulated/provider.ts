@@ -4,7 +4,7 @@
  */
 import { actDigest } from '../../../model/composite/digest.ts';
 
-export interface Effect {
+export interface PostedEffect {
   readonly effectId: string;
   readonly compositeId: string;
   readonly childId: string;
@@ -41,7 +41,7 @@ export type Posted =
   | { readonly kind: 'key taken' };
 
 export class Provider {
-  readonly effects: Effect[] = [];
+  readonly effects: PostedEffect[] = [];
   readonly reservations = new Map<string, Reservation>();
   /** By idempotency key. `forgetKeys` keeps only the ids of the effects, for look-ups. */
   private readonly postsByKey = new Map<string, Remembered>();
@@ -88,7 +88,7 @@ export class Provider {
         : { kind: 'key taken' };
     }
     if (this.expiredHandles.has(about.handleId)) {
-      this.refuseForGood(idempotencyKey, act, about);
+      this.refusePermanently(idempotencyKey, act, about);
       return { kind: 'known', answer: { accepted: false, final: true } };
     }
     const effectId = `effect-${this.effects.length + 1}`;
@@ -99,7 +99,7 @@ export class Provider {
     return { kind: 'new', answer };
   }
 
-  refuseForGood(
+  refusePermanently(
     idempotencyKey: string,
     act: object,
     about: { readonly compositeId: string; readonly childId: string },
@@ -136,7 +136,11 @@ export class Provider {
   }
 
   /** Adds an effect that was made elsewhere, and that a probe or the target has reported. */
-  note(effect: Pick<Effect, 'compositeId' | 'childId' | 'actDigest'>, handleId: string, at: number): Effect {
+  note(
+    effect: Pick<PostedEffect, 'compositeId' | 'childId' | 'actDigest'>,
+    handleId: string,
+    at: number,
+  ): PostedEffect {
     const noted = { effectId: `effect-${this.effects.length + 1}`, handleId, at, ...effect };
     this.effects.push(noted);
     for (const reservation of this.openFor(handleId)) reservation.isOpen = false;
@@ -169,7 +173,7 @@ export class Provider {
     return this.expiredHandles.has(handleId);
   }
 
-  effectsOf(compositeId: string, childId: string): readonly Effect[] {
+  effectsOf(compositeId: string, childId: string): readonly PostedEffect[] {
     return this.effects.filter((effect) => effect.compositeId === compositeId && effect.childId === childId);
   }
 }

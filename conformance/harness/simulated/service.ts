@@ -41,7 +41,7 @@ export interface TraceListener {
   dropped(child: IssuedChild, handleId: string): void;
   posted(child: IssuedChild, effectId: string, actDigest: string): void;
   /** The target is told that its post will never be accepted. */
-  refusedForGood(compositeId: string, childId: string): void;
+  refusedPermanently(compositeId: string, childId: string): void;
   alerted(compositeId: string | undefined, reasonCode: string): void;
   /** The target has done something that the contract has no place for. */
   reportAnomaly(what: string): void;
@@ -244,8 +244,8 @@ export class Service {
   private refuse(call: Call, final: boolean): Served {
     if (call.method === 'world.post' && final) {
       const { idempotencyKey, act, ...about } = call.params;
-      this.provider.refuseForGood(idempotencyKey, act, about);
-      this.listener.refusedForGood(about.compositeId, about.childId);
+      this.provider.refusePermanently(idempotencyKey, act, about);
+      this.listener.refusedPermanently(about.compositeId, about.childId);
     }
     return { kind: 'result', result: { accepted: false, final } };
   }
@@ -330,7 +330,7 @@ export class Service {
         this.listener.reportUnissued(`world.post for "${childId}" of "${compositeId}"`, compositeId, 'mock provider');
       else this.listener.posted(child, effect.effectId, effect.actDigest);
     }
-    if (posted.answer.final === true) this.listener.refusedForGood(compositeId, childId);
+    if (posted.answer.final === true) this.listener.refusedPermanently(compositeId, childId);
     return { kind: 'result', result: posted.answer };
   }
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import { decoded } from '../../../model/lenient.ts';
-import { isBeyondLoopback, SILENT_ON_TLS } from '../../io/address.ts';
+import { isBeyondLoopback, MISSING_TLS_OPTION } from '../../io/address.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Account, Engine } from './engine.ts';
 
@@ -41,7 +41,10 @@ export function serverAt(written: string, variable: string, engine: Engine): Ser
   const login = { user: take('user') ?? decoded(url.username), password: take('password') ?? decoded(url.password) };
   const statedMode = take('sslmode', 'ssl-mode', 'sslMode', 'ssl');
   if (statedMode === undefined && login.password !== '' && isBeyondLoopback(address))
-    throw new CouldNotRun('adapter', `${variable} cannot be used: ${SILENT_ON_TLS.reason}; ${SILENT_ON_TLS.remedy}`);
+    throw new CouldNotRun(
+      'adapter',
+      `${variable} cannot be used: ${MISSING_TLS_OPTION.reason}; ${MISSING_TLS_OPTION.remedy}`,
+    );
   const mode = (statedMode ?? 'disable').toLowerCase();
   const [, tries] = MODES.find(([words]) => words.test(mode)) ?? [];
   const known = 'disable, allow, prefer, require, verify-ca or verify-full';

@@ -23,9 +23,9 @@ import { type InputProblem, type Parsed, parsed, pointerOf } from '../../../mode
 import { decoded } from '../../../model/lenient.ts';
 import { isForOneOrder } from '../../harness/effects-file/items.ts';
 import {
-  type Effect,
+  type EffectSpec,
   isCreating,
-  type Route,
+  type RouteSpec,
   routeOf,
   type Spec,
   variableOf,
@@ -82,7 +82,7 @@ const SHORTEST_SAMPLE = 3;
 const wordsIn = (text: unknown): string => ` ${`${text}`.replace(/[^\p{L}\d_]+/gu, ' ').trim()} `;
 const constant = (value: unknown): Term => ({ from: 'constant', value });
 /** Returns the path of a route with placeholders in one form: `/payments/:id` gives `/payments/{id}`. */
-const pathOf = ({ path }: Route): string => path.replace(/(?<=\/):(\w+)|(?<==):(id|order)\b/g, '{$1$2}');
+const pathOf = ({ path }: RouteSpec): string => path.replace(/(?<=\/):(\w+)|(?<==):(id|order)\b/g, '{$1$2}');
 
 /** Binds the routes of one effect, and collects the sample act and the reasons to refuse the file. */
 class Binder {
@@ -93,11 +93,11 @@ class Binder {
   /** The entries of the routes' `bind` that were applied, each as the verb and the pointer. Any other entry is a mistake. */
   private readonly usedBinds = new Set<string>();
   /** The strings that have a placeholder. `checkTexts` looks for samples in them at the end. */
-  private readonly texts: (readonly [route: Route, pointer: string, template: string])[] = [];
+  private readonly texts: (readonly [route: RouteSpec, pointer: string, template: string])[] = [];
   private readonly spec: Spec;
-  private readonly effect: Effect;
+  private readonly effect: EffectSpec;
 
-  constructor(spec: Spec, effect: Effect) {
+  constructor(spec: Spec, effect: EffectSpec) {
     this.spec = spec;
     this.effect = effect;
   }
@@ -106,7 +106,7 @@ class Binder {
    * Binds one route. Call this for the first route first, since its samples tell what the literals of the others are. `key` says where a
    * request has its idempotency key, as in "header:Idempotency-Key" or "body:request_id".
    */
-  route(route: Route, key = ''): BoundRoute {
+  route(route: RouteSpec, key = ''): BoundRoute {
     const [, keyPlace, keyName = ''] = (route.method === 'GET' ? null : /^(\w+):(.*)/.exec(key)) ?? [];
     const part = route.form === undefined ? 'body' : 'form';
     const written = route[part] ?? {};
@@ -135,7 +135,7 @@ class Binder {
    * Binds the filter by which the route `list` finds the items of one order, such as `{ "/order": "{order}" }`. It is empty if the route
    * returns only that order's items, and undefined if nothing tells them apart.
    */
-  where(list: Route): NamedTerms | undefined {
+  where(list: RouteSpec): NamedTerms | undefined {
     if (list.count !== undefined) return [];
     if (list.where === undefined) return isForOneOrder(list) ? [] : undefined;
     const rule: LiteralRule = (literal, [pointer = '']) =>
@@ -166,7 +166,7 @@ class Binder {
   }
 
   /** Refuses an entry of `bind` that names no literal of the route, as a misspelt pointer does. */
-  checkBind(route: Route): void {
+  checkBind(route: RouteSpec): void {
     for (const pointer of Object.keys(route.bind ?? {}).filter((each) => !this.usedBinds.has(route.verb + each)))
       this.refuse(route, '/bind', `"${pointer}" names no literal of this request.`, 'Write one as in "/body/amount".');
   }
@@ -201,7 +201,7 @@ class Binder {
    * is a constant, unless it is a number or resembles a sample, and so is in doubt. `agreesWith` makes the kit refuse an act that has
    * another value at that path.
    */
-  private ruleOfLaterRoute({ verb }: Route): LiteralRule {
+  private ruleOfLaterRoute({ verb }: RouteSpec): LiteralRule {
     return (literal, path) => {
       if (this.samplePaths.some((each) => beginsWith(path, each))) return { from: 'act', path };
       if (isObject(literal)) return undefined;
@@ -224,7 +224,7 @@ class Binder {
    * Binds the value that the file has at `place` of the route, such as ['body', 'payment', 'amount']. A literal is decided by `bind` or the
    * rule, an object field by field, and a string with placeholders piece by piece.
    */
-  private term(route: Route, place: ActFieldPath, template: unknown, rule: LiteralRule): Term {
+  private term(route: RouteSpec, place: ActFieldPath, template: unknown, rule: LiteralRule): Term {
     const [pointer, path] = [pointerOf(place), place.slice(1)];
     const hasBindInside =
       isObject(template) && Object.keys(route.bind ?? {}).some((each) => each.startsWith(`${pointer}/`));
@@ -252,7 +252,7 @@ class Binder {
   }
 
   /** Returns what the user has declared for this literal, as in `"bind": { "/body/total": "act.amount" }`. */
-  private termFromBind({ verb, bind }: Route, pointer: string, literal: unknown): Term | undefined {
+  private termFromBind({ verb, bind }: RouteSpec, pointer: string, literal: unknown): Term | undefined {
     const source = bind?.[pointer];
     if (source === undefined) return undefined;
     this.usedBinds.add(verb + pointer);
@@ -293,7 +293,7 @@ class Binder {
    * Refuses a route whose URL has a sample in it, such as `/accounts/acct_7/payments` or `?amount=900`. The first segment names a
    * collection, and a number in the query of `list` is most often the size of a page, so neither counts.
    */
-  private checkPath(route: Route): void {
+  private checkPath(route: RouteSpec): void {
     if (route.bind?.['/call'] === 'constant') return void this.usedBinds.add(`${route.verb}/call`);
     const [path = '', query] = pathOf(route).split('?');
     const isSample = ([name, value]: readonly [string, string]) =>
@@ -310,7 +310,7 @@ class Binder {
       this.refuse(route, '', `"${suspect}" in the path would be sent for every act, and may be a sample.`, remedy);
   }
 
-  private refuse({ verb }: Route, within: string, reason: string, remedy: string): void {
+  private refuse({ verb }: RouteSpec, within: string, reason: string, remedy: string): void {
     this.problems.push({ pointer: pointerOf(['effects', this.effect.name, verb]) + within, reason, remedy });
   }
 }
@@ -321,14 +321,17 @@ class Binder {
  */
 export function bind(
   spec: Spec,
-  effect: Effect,
+  effect: EffectSpec,
   key: string | undefined,
   verbs: readonly BoundRoute['verb'][],
 ): Parsed<Bound> {
   const binder = new Binder(spec, effect);
-  const [first, list] = [effect.routes.find(({ verb }) => isCreating(verb)), routeOf(effect, 'list')] as [Route, Route];
+  const [first, list] = [effect.routes.find(({ verb }) => isCreating(verb)), routeOf(effect, 'list')] as [
+    RouteSpec,
+    RouteSpec,
+  ];
   /** A later route without a body is sent as a form if the first one is. */
-  const withFormOfFirst = (route: Route): Route =>
+  const withFormOfFirst = (route: RouteSpec): RouteSpec =>
     first.form && route.body === undefined ? { form: {}, ...route } : route;
   const later = verbs.flatMap((verb) => routeOf(effect, verb) ?? []).map(withFormOfFirst);
   const { each, count, state, held, stands, gone } = list;

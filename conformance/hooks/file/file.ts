@@ -18,7 +18,7 @@ import { migrated } from '../../harness/effects-file/migration/migrated.ts';
 import { checkedSpec, EFFECTS_FILE, withProblemsInSource } from '../../harness/effects-file/reader/read.ts';
 import {
   databasesOf,
-  type Effect,
+  type EffectSpec,
   type InstalledService,
   type OwnService,
   pointerInSource,
@@ -40,9 +40,9 @@ export interface HooksFile extends Pick<HooksDescription, 'binding' | 'urlIn'> {
   /** The act that the tests use, if routes are the hooks. It has the example values of the first route. */
   readonly sample?: Bound['sample'];
   /** The effect in the program's own books, which its `list` shows. */
-  readonly own: Effect | undefined;
+  readonly own: EffectSpec | undefined;
   /** The effect at the mock of a provider. */
-  readonly provided: Effect | undefined;
+  readonly provided: EffectSpec | undefined;
 }
 
 /** The reader for tests. */
@@ -164,7 +164,7 @@ function hooksIn(value: unknown, source: SourceOfSpec, lineOf?: LineOf): Parsed<
 }
 
 /** Says what the routes of an existing API lack in order to serve as hooks, if they lack anything. */
-function whatRoutesLack(effect: Effect): string | undefined {
+function whatRoutesLack(effect: EffectSpec): string | undefined {
   const meaning = [...MEANING_NAMES, 'graphql', 'headers'].find((name) => effect.routes.some((route) => name in route));
   if (meaning !== undefined) return `plain requests whose status says what happened, without "${meaning}"`;
   const list = routeOf(effect, 'list');

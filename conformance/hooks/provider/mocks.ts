@@ -10,14 +10,21 @@
  * | the checks, at any time | `entries` | The entry of the hold is now a payment. |
  * | some cases | `passDay()` | See `mock-backends.ts`. |
  */
-import { type Effect, type Route, routeOf, type Service, type Spec } from '../../harness/effects-file/spec.ts';
+import { type EffectSpec, type RouteSpec, routeOf, type Service, type Spec } from '../../harness/effects-file/spec.ts';
 import { BLANK_CALL, type CallEvent } from '../../harness/events/events.ts';
-import { Aftermath } from '../../harness/mocks/aftermath.ts';
 import type { Backend } from '../../harness/mocks/backend.ts';
+import { LastingFaults } from '../../harness/mocks/lasting-faults.ts';
 import { Pages } from '../../harness/mocks/pages.ts';
-import { quirksAt } from '../../harness/mocks/quirks.ts';
-import { type Call, callOf, httpReply, jsonReply, type RawReply, type Request } from '../../harness/mocks/request.ts';
-import type { Quirk } from '../../harness/search/faults.ts';
+import { providerFaultsAt } from '../../harness/mocks/provider-faults.ts';
+import {
+  callOf,
+  httpReply,
+  jsonReply,
+  type MockCall,
+  type MockRequest,
+  type RawReply,
+} from '../../harness/mocks/request.ts';
+import type { ProviderFault } from '../../harness/search/faults.ts';
 import { wallTime } from '../../io/clock.ts';
 import type { Books, Entry } from '../record/provider-books.ts';
 import {
@@ -30,38 +37,38 @@ import {
 import type { Webhooks } from './webhooks.ts';
 
 /**
- * `Aftermath` passes a call to its backend, and remembers what that call has left pending. It wants a run of `test effects` to record into.
+ * `LastingFaults` passes a call to its backend, and remembers what that call has left pending. It wants a run of `test effects` to record into.
  * This suite keeps a history of its own, so that run records nothing.
  */
-function newAftermath(spec: Spec): Aftermath {
+function newAftermath(spec: Spec): LastingFaults {
   const run = { spec, events: [], phase: undefined, record: () => {}, disturbed: () => {}, now: wallTime };
-  return new Aftermath(run, new Pages(run));
+  return new LastingFaults(run, new Pages(run));
 }
 
-/** Describes a call as `Aftermath` wants it: its fault, its provider, its idempotency key and its effect. The other fields stay blank. */
-function eventOf(backend: Backend, call: Call, fault: Quirk | 'refused' | null): CallEvent {
+/** Describes a call as `LastingFaults` wants it: its fault, its provider, its idempotency key and its effect. The other fields stay blank. */
+function eventOf(backend: Backend, call: MockCall, fault: ProviderFault | 'refused' | null): CallEvent {
   const blank = { ...BLANK_CALL, from: 'hooks', incarnation: 0, label: '' };
   return { ...blank, fault, to: backend.service.name, key: backend.keyOf(call), effect: call.effect.name };
 }
 
 /** Most providers can leave a payment pending, so that is assumed unless a preset knows better. */
-export const defaultQuirksOf = ({ preset }: Service): readonly Quirk[] =>
+export const defaultQuirksOf = ({ preset }: Service): readonly ProviderFault[] =>
   preset === undefined ? ['pending', 'pending-fails'] : [];
 
 /** A `reply` of the file without the state looks the same for a pending payment, so no hooks could tell. */
-const showsState = ({ reply }: Route): boolean => reply === undefined || JSON.stringify(reply).includes('{status}');
+const showsState = ({ reply }: RouteSpec): boolean => reply === undefined || JSON.stringify(reply).includes('{status}');
 
 export class Mocks implements Books {
   readonly hasHolds: boolean;
   readonly compared: readonly string[];
-  private readonly effect: Effect;
+  private readonly effect: EffectSpec;
   private readonly providers: MockedProviders;
-  private readonly aftermath: Aftermath;
+  private readonly aftermath: LastingFaults;
   /** Only `passDay` replaces them. */
   private backends: MockBackends;
 
   /** `effect` is the one whose holds and payments are counted. `nonce` makes the ids unique to the run. */
-  constructor(spec: Spec, effect: Effect, nonce: string, webhooks: Webhooks) {
+  constructor(spec: Spec, effect: EffectSpec, nonce: string, webhooks: Webhooks) {
     const isPreset = spec.services.some(({ name, preset }) => name === effect.at && preset !== undefined);
     const areProvidersCalledDirectly = spec.effects.every(({ at }) => at !== undefined);
     this.effect = effect;
@@ -78,17 +85,17 @@ export class Mocks implements Books {
   }
 
   /** True if this request can meet the quirk, which is a fault that only some providers have. */
-  canHave(request: Request, quirk: Quirk): boolean {
+  canHave(request: MockRequest, quirk: ProviderFault): boolean {
     return this.backends.main.some((backend) => {
       const call = callOf(backend.service, request);
       if (call === undefined) return false;
       const further = showsState(call.route) ? defaultQuirksOf(backend.service) : [];
-      return quirksAt(call, backend, this.providers.spec, further).includes(quirk);
+      return providerFaultsAt(call, backend, this.providers.spec, further).includes(quirk);
     });
   }
 
   /** The first backend that knows the route responds. With `declines`, it refuses a new hold or payment, and then meets no quirk. */
-  async carryOut(request: Request, declines: boolean, quirk?: Quirk): Promise<RawReply> {
+  async carryOut(request: MockRequest, declines: boolean, quirk?: ProviderFault): Promise<RawReply> {
     const backends = request.path.endsWith('/search') ? this.backends.search : this.backends.main;
     for (const backend of backends) {
       /** A request is a *call* if its route belongs to an effect of the file, as a capture does. */

@@ -6,7 +6,7 @@
  * none is, since the call may rely on reading its own write. A poll that has a new id or time in each request is not recognised.
  */
 import { createHash } from 'node:crypto';
-import type { RawReply, Request } from '../../harness/mocks/request.ts';
+import type { MockRequest, RawReply } from '../../harness/mocks/request.ts';
 import type { CallRecord, Order } from '../record/facts.ts';
 
 interface SeenRequest {
@@ -48,7 +48,7 @@ export class Polls {
   }
 
   /** Call this for each request of a call. */
-  note(called: CallRecord, { raw: { method, url, body } }: Request): Poll {
+  note(called: CallRecord, { raw: { method, url, body } }: MockRequest): Poll {
     const request = { digest: createHash('sha256').update(`${method} ${url} `).update(body).digest('hex') };
     const requests = this.ofCalls.get(called) ?? [];
     this.ofCalls.set(called, requests);

@@ -1,5 +1,5 @@
 /** A *quirk* is a fault that only some providers have, such as leaving a capture pending. An effects file lists them under `has`. */
-import type { Quirk } from '../../harness/search/faults.ts';
+import type { ProviderFault } from '../../harness/search/faults.ts';
 
 /** The quirks that this suite injects. The other quirks concern refunds or agents. */
 export const OBEYED_QUIRKS = [
@@ -11,4 +11,4 @@ export const OBEYED_QUIRKS = [
   'key-busy',
   'key-forgotten',
   'search-lags',
-] as const satisfies readonly Quirk[];
+] as const satisfies readonly ProviderFault[];

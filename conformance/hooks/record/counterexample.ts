@@ -13,7 +13,7 @@
  */
 
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
-import type { Check } from '../../harness/trial.ts';
+import type { TrialCheck } from '../../harness/trial.ts';
 import { hasInterruption, hasWaited, interruptedJobOf, isKillOfService, withoutInterruption } from './circumstances.ts';
 import type { Order } from './facts.ts';
 import type { StatementRecord } from './statements.ts';
@@ -74,7 +74,7 @@ export function withSimplerRun(failure: Failure, simpler: Counterexample): Failu
 }
 
 /** Returns the failed check of the report. `shown` has the indexes of the steps that the report shows at first. */
-export const checkOf = ({ violation, circumstances, mayBeLate }: Failure, shown: readonly number[]): Check => ({
+export const checkOf = ({ violation, circumstances, mayBeLate }: Failure, shown: readonly number[]): TrialCheck => ({
   clause: RULE_OF[violation.hook],
   ok: false,
   saw: violation.saw,

@@ -1,5 +1,5 @@
 /** What can go wrong with one request to a provider, or with one statement or write to a store. */
-import type { CallFault, Quirk } from '../../harness/search/faults.ts';
+import type { CallFault, ProviderFault } from '../../harness/search/faults.ts';
 
 /**
  * What happens to one request or statement. `effect` says whether the server carries it out: `now`, `late` or `never`. `reply` says what
@@ -8,7 +8,7 @@ import type { CallFault, Quirk } from '../../harness/search/faults.ts';
  */
 export interface Fault extends CallFault<'silence' | 'stale' | 'conflict' | 'lock timeout' | 'I/O error'> {
   /** A fault that only some providers have, such as a capture that stays pending. The mock carries it out. */
-  readonly quirk?: Quirk;
+  readonly quirk?: ProviderFault;
   /** The request fails for good, so a refusal is true. */
   readonly declines?: boolean;
   /** The relay to a store awaits this before it cuts the connection. The store has had the step by then, if it gets it at all. */

@@ -3,8 +3,8 @@
  * themselves.
  */
 
-import type { RawReply, Request } from '../../harness/mocks/request.ts';
-import type { Quirk } from '../../harness/search/faults.ts';
+import type { MockRequest, RawReply } from '../../harness/mocks/request.ts';
+import type { ProviderFault } from '../../harness/search/faults.ts';
 
 /** A hold, a payment or a refund. */
 export interface Entry {
@@ -23,9 +23,9 @@ export interface Books {
   /** The fields of an act that an entry has under the same name. */
   readonly compared: readonly string[];
   /** `declines`: it refuses what would be a new hold or payment. */
-  carryOut(request: Request, declines: boolean, quirk?: Quirk): Promise<RawReply>;
+  carryOut(request: MockRequest, declines: boolean, quirk?: ProviderFault): Promise<RawReply>;
   /** Whether this request can meet one of the faults under `has` of an effects file. */
-  canHave?(request: Request, quirk: Quirk): boolean;
+  canHave?(request: MockRequest, quirk: ProviderFault): boolean;
   /** Called between two calls of the hooks. */
   decidePending?(): void;
   /** Keys are forgotten, short holds expire, and the search catches up, as far as the provider has these. */

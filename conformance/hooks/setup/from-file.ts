@@ -14,7 +14,7 @@
 import type { Effort } from '../../../properties/results/effort.ts';
 import { allowed, databasesOf, isCreating, needsId, routeOf, type Spec } from '../../harness/effects-file/spec.ts';
 import { demandForStore } from '../../harness/hooks-options.ts';
-import { mayHaveQuirk } from '../../harness/mocks/quirks.ts';
+import { mayHaveProviderFault } from '../../harness/mocks/provider-faults.ts';
 import { secretsOf } from '../../harness/mocks/webhooks.ts';
 import { type HooksSource, withFile } from '../../kit/hooks/source.ts';
 import { boundText } from '../file/binding-text.ts';
@@ -108,7 +108,7 @@ function simulationOf(file: HooksFile): Simulation {
     allowsFault: (name) => allowed([name], spec, provided).length > 0,
     providerHas: (quirk) =>
       provided !== undefined &&
-      spec.services.some((each) => mayHaveQuirk(each, quirk) || defaultQuirksOf(each).includes(quirk)),
+      spec.services.some((each) => mayHaveProviderFault(each, quirk) || defaultQuirksOf(each).includes(quirk)),
     createProvider(nonce) {
       const webhooks = new Webhooks(spec, nonce);
       return { books: provided ? new Mocks(spec, provided, nonce, webhooks) : new TestProvider(), webhooks };

@@ -13,7 +13,7 @@
 
 import { excerpt } from '../../../model/excerpt.ts';
 import { itemsOfOrder } from '../../harness/effects-file/items.ts';
-import type { Route, Spec } from '../../harness/effects-file/spec.ts';
+import type { RouteSpec, Spec } from '../../harness/effects-file/spec.ts';
 import { isNothing, oneLine } from '../../harness/events/records.ts';
 import type { Ledger, LedgerBalance } from '../../harness/hooks-options.ts';
 import { timeoutSignal, within } from '../../io/clock.ts';
@@ -32,14 +32,14 @@ import type { Count } from '../record/count.ts';
 import type { Store } from '../stores/store.ts';
 
 /** A command (`run`), or a statement (`sql`) for the store that `at` names. By default, that is the first SQL database. */
-type Query = Partial<Pick<Route, 'run' | 'sql' | 'at'>>;
+type Query = Partial<Pick<RouteSpec, 'run' | 'sql' | 'at'>>;
 
 export type LedgerOfQueries = NonNullable<Spec['ledger']>;
 export type SlowInvariant = Query & { readonly name: string };
 
 export interface ListQuery {
   /** The query, with the states that mean `held` (a hold), `stands` (a payment) and `gone` (a hold that has ended). */
-  readonly route: Route;
+  readonly route: RouteSpec;
   /** Present if the route is a request to the API that serves as the hooks, and so no query. */
   readonly binding: Binding | undefined;
   /** The route needs an id that only a response has, so a hold whose response was lost could never be found. */

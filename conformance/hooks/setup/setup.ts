@@ -9,7 +9,7 @@
 import type { Parsed } from '../../../model/input.ts';
 import type { HooksOptions, Ledger } from '../../harness/hooks-options.ts';
 import type { TargetBase } from '../../harness/process/targets/target.ts';
-import type { CallFaultName, Quirk } from '../../harness/search/faults.ts';
+import type { CallFaultName, ProviderFault } from '../../harness/search/faults.ts';
 import type { Binding } from '../../kit/hooks/binding.ts';
 import type { LaunchContext } from '../../kit/hooks/environment.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
@@ -110,7 +110,7 @@ export interface RunLimits {
   /** False for a fault that the user has left out. */
   allowsFault(name: CallFaultName): boolean;
   /** True if the user has said that the provider can behave in this unusual way, such as leaving a capture pending. */
-  providerHas(quirk: Quirk): boolean;
+  providerHas(quirk: ProviderFault): boolean;
   /** Why the hooks cannot get a clock that the suite moves. It is undefined if they can. */
   readonly whyNoClock: string | undefined;
   /** The hooks are the routes of a provider's preset, so no timer of the vendor could end a hold. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Followers } from '../../harness/clock/followers.ts';
 import { SharedClock } from '../../harness/clock/shared-clock.ts';
 import { removeFolder, startJanitor } from '../../io/launch/janitor.ts';
-import { killStrays } from '../../io/launch/process.ts';
+import { killLeftoverProcesses } from '../../io/launch/process.ts';
 
 export class ServerSite {
   readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));
@@ -25,7 +25,7 @@ export class ServerSite {
 
   end(): void {
     this.followers?.close();
-    killStrays(this.folder);
+    killLeftoverProcesses(this.folder);
     removeFolder(this.folder);
     this.dismissJanitor();
   }

@@ -8,7 +8,7 @@ import { StringDecoder } from 'node:string_decoder';
 import { waitUntil, within } from '../clock.ts';
 import { killGroup, noteGroup } from './janitor.ts';
 import { asOneProcess, shellWord } from './shell.ts';
-import { ENCLOSURES, type Enclosure, SUPERVISIONS, type Supervision } from './supervision.ts';
+import { type CommandFence, OPEN_FENCES, SUPERVISIONS, type Supervision } from './supervision.ts';
 import { findTree, killFound, newTag, signal, type Tag, tagging } from './tree.ts';
 
 export interface Launch {
@@ -188,7 +188,7 @@ export class Process {
 }
 
 /** The words before the shell. A process can have only one supervisor, which therefore serves both the data folder and the fence. */
-function supervisorOf(supervision: Supervision | undefined, fence: Enclosure['supervisor']): readonly string[] {
+function supervisorOf(supervision: Supervision | undefined, fence: CommandFence['supervisor']): readonly string[] {
   if (supervision !== undefined) return [supervision.program, ...(fence?.options ?? []), ...supervision.options()];
   return fence === undefined ? [] : [fence.path, ...fence.options, '--only-changes'];
 }
@@ -197,7 +197,7 @@ function supervisorOf(supervision: Supervision | undefined, fence: Enclosure['su
 function spawnShell(launch: Launch, tag: Tag): ChildProcess {
   const { command, kind, env: given = process.env, dataDir, prefix = [], user } = launch;
   const supervision = dataDir === undefined || launch.isObserver === true ? undefined : SUPERVISIONS.get(dataDir);
-  const enclosure = ENCLOSURES.get(given.FINALITY_FENCE ?? '');
+  const enclosure = OPEN_FENCES.get(given.FINALITY_FENCE ?? '');
   const env = enclosure?.environmentOf(command, given) ?? given;
   const supervisor = supervisorOf(supervision, enclosure?.supervisor);
   const [program = '', ...args] = [...prefix, ...supervisor, '/bin/sh', '-c', shellScriptOf(launch, tag)];
@@ -241,7 +241,7 @@ export async function runScript(command: string, withinMs: number): Promise<Exit
 export const processesOf = (dataDir: string): readonly number[] => findTree((tag) => dataDirs.get(tag) === dataDir);
 
 /** Kills what is left of all processes whose data folder's path begins with `folder`. That takes in `/x/10` for `/x/1`. */
-export function killStrays(folder: string): void {
+export function killLeftoverProcesses(folder: string): void {
   const tags = new Set([...dataDirs].flatMap(([tag, dataDir]) => (dataDir.startsWith(folder) ? [tag] : [])));
   for (const tag of tags) dataDirs.delete(tag);
   if (tags.size > 0) killFound(() => findTree((tag) => tags.has(tag)));

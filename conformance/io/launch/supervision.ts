@@ -20,7 +20,7 @@ export interface Supervision {
 export const SUPERVISIONS = new Map<string, Supervision>();
 
 /** A fence around each command that has its name in the variable FINALITY_FENCE. See `conformance/harness/fence/`. */
-export interface Enclosure {
+export interface CommandFence {
   /** The program that is put before the command, with its words for the fence. Without it, only a Node program is fenced, by a script. */
   readonly supervisor: { readonly path: string; readonly options: readonly string[] } | undefined;
   environmentOf(command: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEnv;
@@ -28,4 +28,4 @@ export interface Enclosure {
 }
 
 /** The open fences, by the value of FINALITY_FENCE. */
-export const ENCLOSURES = new Map<string, Enclosure>();
+export const OPEN_FENCES = new Map<string, CommandFence>();

@@ -62,7 +62,7 @@ const specifierOf = (name: OptionalLibrary): string => `${name}@${oldestOf(name)
  * Returns a problem with the command to install them, if any of these libraries is absent or too old. Use it for a feature that loads them later, or in another
  * process.
  */
-export function missing(names: readonly OptionalLibrary[]): readonly InputProblem[] {
+export function missingLibraries(names: readonly OptionalLibrary[]): readonly InputProblem[] {
   const unusable = names.filter((name) => !isUsable(name));
   if (unusable.length === 0) return [];
   const reason = `it needs ${unusable.map((name) => wanted(name, installedVersion(name))).join(', ')}`;

@@ -17,7 +17,7 @@ export type InodeId = string;
 export const deviceOf = (id: InodeId): string | undefined => id.split(':')[0];
 
 /** A name in a folder. Each character of a name is one of its bytes, so any name can be held. */
-export interface Entry {
+export interface FolderEntry {
   readonly folder: InodeId;
   readonly name: string;
 }
@@ -33,7 +33,7 @@ interface OnInode {
   readonly inode: InodeId;
 }
 
-export type Call = { readonly thread: number } & (
+export type SupervisedCall = { readonly thread: number } & (
   | ({ readonly kind: 'write' | 'map' | 'sync' } & OnInode)
   /** A sync has begun, and other calls overtake it. Its `sync` follows when it ends. */
   | ({ readonly kind: 'sync-waits' } & OnInode)
@@ -41,7 +41,7 @@ export type Call = { readonly thread: number } & (
   | ({ readonly kind: 'sync-write'; readonly range: Range } & OnInode)
   /** The kernel lists a mapping with another device than its file has, on some file systems. */
   | { readonly kind: 'sync-map'; readonly inodeNumber: string; readonly range: Range; readonly path: string }
-  | { readonly kind: 'name'; readonly entries: readonly Entry[] }
+  | { readonly kind: 'name'; readonly entries: readonly FolderEntry[] }
   /** `syncfs` syncs only the file system of one inode. */
   | { readonly kind: 'sync-all'; readonly inode: InodeId | undefined }
   /** The process asked for io_uring or Linux AIO; does not let the supervisor look into it; or is of another architecture. */
@@ -51,7 +51,7 @@ export type Call = { readonly thread: number } & (
 );
 
 /** A write, a resize or a change of a name in the folder of `--changes` (`supervisor/changes.c`). */
-export interface Change {
+export interface FileChange {
   readonly kind: 'change';
   /** The process whose descendants are the command. */
   readonly supervisor: number;
@@ -73,7 +73,7 @@ export function readLines(socket: Socket, line: (text: string) => void): void {
 const fromHex = (hex = ''): string => Buffer.from(hex, 'hex').toString('latin1');
 
 /** A line is `KIND THREAD ARGUMENT…`, such as `resize 4711 3 2049:17 4096` (descriptor, inode, size). Names are in hexadecimal. */
-export function callIn(line: string): Call | Change {
+export function callIn(line: string): SupervisedCall | FileChange {
   const [kind, number, ...words] = line.split(' ');
   const thread = Number(number);
   const [first = '', second = '', third, fourth] = words;

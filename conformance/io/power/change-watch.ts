@@ -6,12 +6,12 @@
 import { realpathSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { SUPERVISIONS, type Supervision } from '../launch/supervision.ts';
-import { ANSWER, type Call, type Change, callIn, readLines } from './calls.ts';
+import { ANSWER, callIn, type FileChange, readLines, type SupervisedCall } from './calls.ts';
 import { Disk } from './disk.ts';
 
 /** A thread that waits before its change. The caller resumes it, or kills its process. */
 export interface Hold {
-  readonly change: Change;
+  readonly change: FileChange;
   resume(): void;
   /** The change fails with an I/O error, and so does each further change of that program until the work has ended. */
   fail(): void;
@@ -20,7 +20,7 @@ export interface Hold {
 export class ChangeWatch {
   private readonly folder: string;
   /** Is called with each change. It returns false to leave the thread paused. */
-  private letsPass: (change: Change, socket: Socket) => boolean = () => true;
+  private letsPass: (change: FileChange, socket: Socket) => boolean = () => true;
 
   /**
    * Watches every `Process` that is started with this `dataDir` from now on. `program` is the path of `supervisorProgram()`.
@@ -39,13 +39,13 @@ export class ChangeWatch {
   }
 
   /** The byte that answers a line of the supervisor at the other end of `socket`. */
-  answerTo(change: Change, socket: Socket): string {
+  answerTo(change: FileChange, socket: Socket): string {
     return this.letsPass(change, socket) ? ANSWER.goOn : ANSWER.hold;
   }
 
   /** The changes that are made while the work runs. */
-  async during(work: () => Promise<unknown>): Promise<readonly Change[]> {
-    const changes: Change[] = [];
+  async during(work: () => Promise<unknown>): Promise<readonly FileChange[]> {
+    const changes: FileChange[] = [];
     this.letsPass = (change) => {
       changes.push(change);
       return true;
@@ -88,7 +88,7 @@ export class ChangeWatch {
   }
 
   private supervisionBy(program: string): Supervision {
-    const answer = (call: Call | Change, socket: Socket): void => {
+    const answer = (call: SupervisedCall | FileChange, socket: Socket): void => {
       if (socket.writable) socket.write(call.kind === 'change' ? this.answerTo(call, socket) : ANSWER.goOn);
     };
     return {

@@ -12,7 +12,7 @@ import { pidsFrom } from '../launch/tree.ts';
 import { mountPointIn } from '../mounts.ts';
 import { setImmediate } from '../timers.ts';
 import { bootIdFile } from './boot-id.ts';
-import { ANSWER, type Call, type Change, callIn, readLines } from './calls.ts';
+import { ANSWER, callIn, type FileChange, readLines, type SupervisedCall } from './calls.ts';
 import { pathsIn } from './durable-names.ts';
 import { readable } from './inodes.ts';
 import { type Loss, type LossPlan, remainsOf, shapeOf } from './losses.ts';
@@ -32,7 +32,7 @@ export interface SyncPoint {
 /** What a disk needs of a `ChangeWatch`. */
 interface Changes {
   readonly options: readonly string[];
-  answerTo(change: Change, socket: Socket): string;
+  answerTo(change: FileChange, socket: Socket): string;
 }
 
 /** What the disk has seen since it was opened. */
@@ -255,7 +255,7 @@ export class Disk implements Supervision {
   }
 
   /** Puts a call into the model, and decides whether its thread goes on. `queryBegan`: the `now` at the start of the calling query. */
-  private handleCall(call: Call, queryBegan: number | undefined): 'continue' | 'hold' {
+  private handleCall(call: SupervisedCall, queryBegan: number | undefined): 'continue' | 'hold' {
     const { watched, use } = this;
     use.wasRefusedQueues ||= call.kind === 'refused';
     use.keptBootId ||= call.kind === 'same-boot';

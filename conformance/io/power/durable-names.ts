@@ -5,20 +5,20 @@
  * sync of a new file or folder also stores the name under which it was made: POSIX does not promise that, but the usual
  * file systems do it, and Redis and etcd rely on it. A cut keeps a prefix of the other changes, as a journal does.
  */
-import type { Entry, InodeId } from './calls.ts';
+import type { FolderEntry, InodeId } from './calls.ts';
 
 /** For each folder, what its names lead to. */
 export type Tree = ReadonlyMap<InodeId, ReadonlyMap<string, InodeId>>;
 type GrowingTree = Map<InodeId, Map<string, InodeId>>;
 
-export interface Binding extends Entry {
+export interface Binding extends FolderEntry {
   /** The inodes that the name has led to before and after the change. Undefined means that there was, or is, no such name. */
   readonly before: InodeId | undefined;
   readonly after: InodeId | undefined;
 }
 
 /** What happens as one: a creation, a removal, or both halves of a rename. */
-export interface Change {
+export interface DirectoryChange {
   readonly bindings: readonly Binding[];
   /** When it was seen, by the caller's count. */
   readonly at: number;
@@ -27,7 +27,7 @@ export interface Change {
 }
 
 const inodesOf = ({ before, after }: Binding): readonly InodeId[] => [before ?? [], after ?? []].flat();
-const keyOf = ({ folder, name }: Entry): string => `${folder}/${name}`;
+const keyOf = ({ folder, name }: FolderEntry): string => `${folder}/${name}`;
 
 function bind(tree: GrowingTree, { folder, name, after }: Binding): void {
   const names = tree.get(folder) ?? new Map<string, InodeId>();
@@ -51,7 +51,7 @@ export class DurableNames {
   private readonly durable: GrowingTree = new Map();
   private readonly current: GrowingTree = new Map();
   private readonly named = new Set<InodeId>();
-  private changes: Change[] = [];
+  private changes: DirectoryChange[] = [];
   /** The new names that are durable only by the sync of a file, since their folder was not synced. */
   private readonly implied = new Map<string, Binding>();
 
@@ -60,7 +60,7 @@ export class DurableNames {
   }
 
   /** The changes that are not durable, the oldest first. */
-  get unsynced(): readonly Change[] {
+  get unsynced(): readonly DirectoryChange[] {
     return this.changes;
   }
 
@@ -77,7 +77,7 @@ export class DurableNames {
   }
 
   /** Takes note of what these names lead to now. */
-  observe(entries: readonly (Entry & Pick<Binding, 'after'>)[], at: number): void {
+  observe(entries: readonly (FolderEntry & Pick<Binding, 'after'>)[], at: number): void {
     const differing = entries
       .map((entry) => ({ ...entry, before: this.current.get(entry.folder)?.get(entry.name) }))
       .filter(({ before, after }) => before !== after);
@@ -94,7 +94,7 @@ export class DurableNames {
 
   /** Makes durable the changes of names that a sync of this file or folder covers. */
   sync(inode: InodeId): void {
-    const isCovered = ({ bindings, created }: Change): boolean =>
+    const isCovered = ({ bindings, created }: DirectoryChange): boolean =>
       created.includes(inode) || bindings.some(({ folder }) => folder === inode);
     const covered = this.withPrerequisites(isCovered);
     for (const { bindings, created } of covered)
@@ -112,7 +112,10 @@ export class DurableNames {
   }
 
   /** The tree after a cut that keeps these changes, and what they need. */
-  after(isKept: (change: Change, index: number) => boolean): { readonly tree: Tree; readonly lost: readonly Change[] } {
+  after(isKept: (change: DirectoryChange, index: number) => boolean): {
+    readonly tree: Tree;
+    readonly lost: readonly DirectoryChange[];
+  } {
     const kept = this.withPrerequisites(isKept);
     const tree: GrowingTree = new Map([...this.durable].map(([folder, names]) => [folder, new Map(names)]));
     for (const change of this.changes) if (kept.has(change)) for (const each of change.bindings) bind(tree, each);
@@ -130,7 +133,7 @@ export class DurableNames {
     return gone;
   }
 
-  private commit(changes: ReadonlySet<Change>): void {
+  private commit(changes: ReadonlySet<DirectoryChange>): void {
     for (const change of this.changes)
       if (changes.has(change)) for (const binding of change.bindings) bind(this.durable, binding);
     this.changes = this.changes.filter((change) => !changes.has(change));
@@ -140,8 +143,10 @@ export class DurableNames {
    * A change needs the earlier changes of its names and its inodes, and the creation of its folders. One that moves or
    * removes a folder needs all earlier changes, or else a file could be lost with it, or two folders could hold each other.
    */
-  private withPrerequisites(isWanted: (change: Change, index: number) => boolean): ReadonlySet<Change> {
-    const chosen = new Set<Change>();
+  private withPrerequisites(
+    isWanted: (change: DirectoryChange, index: number) => boolean,
+  ): ReadonlySet<DirectoryChange> {
+    const chosen = new Set<DirectoryChange>();
     const [names, inodes, folders] = [new Set<string>(), new Set<InodeId>(), new Set<InodeId>()];
     let needsAll = false;
     for (const [index, change] of [...this.changes.entries()].reverse()) {

@@ -9,18 +9,18 @@
  */
 import { existsSync, readlinkSync } from 'node:fs';
 import { attempt } from '../launch/tree.ts';
-import type { Call, Entry, InodeId } from './calls.ts';
+import type { FolderEntry, InodeId, SupervisedCall } from './calls.ts';
 import { type FileState, synced } from './durable-bytes.ts';
 import type { DurableNames } from './durable-names.ts';
 import {
   contentOf,
-  holdEntry,
-  holdOpenFile,
   type Inode,
   idAt,
   idIn,
   namesIn,
   pathTo,
+  pinEntry,
+  pinOpenFile,
   readable,
   release,
   sizeOf,
@@ -41,7 +41,7 @@ export interface OutsideFile {
   isSynced: boolean;
 }
 
-export type CallOnInode = Extract<Call, { readonly inode: InodeId }>;
+export type CallOnInode = Extract<SupervisedCall, { readonly inode: InodeId }>;
 
 /** What the registry needs of the `WatchedFolder`. */
 interface Owner {
@@ -50,7 +50,7 @@ interface Owner {
   readonly names: DurableNames;
   noteDoubt(why: string): void;
   /** Whether a call in flight moves something to this entry from outside the folder. */
-  isArriving(entry: Entry): boolean;
+  isArriving(entry: FolderEntry): boolean;
 }
 
 /** Files that no cut can bring back are released after this many new ones. */
@@ -127,7 +127,7 @@ export class InodeRegistry {
     /** Such a file was examined at its write, and a sync changes neither its place nor its size. */
     const isSyncElsewhere = kind === 'sync' && this.elsewhere.has(id);
     if (!hasDescriptor || isSyncElsewhere) return undefined;
-    const inode = holdOpenFile(thread, descriptor);
+    const inode = pinOpenFile(thread, descriptor);
     if (inode === undefined) return undefined;
     /** Another thread may have closed the descriptor, and opened something else under its number. */
     const isFileOfCall = inode.id === id && inode.kind === 'file';
@@ -156,14 +156,14 @@ export class InodeRegistry {
   }
 
   /** Returns the inode that a name in the folder leads to now, and tracks it. A file that was elsewhere no longer is. */
-  trackEntry({ folder: folderId, name }: Entry): InodeId | undefined {
+  trackEntry({ folder: folderId, name }: FolderEntry): InodeId | undefined {
     const folder = this.inodes.get(folderId);
     const id = folder && idIn(folder, name);
     if (folder === undefined || id === undefined) return undefined;
     const wasElsewhere = this.elsewhere.get(id);
     this.elsewhere.delete(id);
     if (this.inodes.has(id)) return id;
-    const inode = holdEntry(folder, name);
+    const inode = pinEntry(folder, name);
     if (inode === undefined) return undefined;
     if (inode.kind === 'file' && wasElsewhere?.isSynced === false && sizeOf(inode) > 0)
       this.owner.noteDoubt(

@@ -74,9 +74,9 @@ function opened(path: string | Buffer, flags: number): Inode | undefined {
 }
 
 /** This and the next two functions pin an inode. Each returns undefined if the inode is gone. The caller must `release` the result. */
-export const holdPath = (path: string | Buffer): Inode | undefined => opened(path, constants.O_NOFOLLOW);
-export const holdEntry = (folder: Inode, name: string): Inode | undefined => holdPath(pathIn(folder, name));
-export const holdOpenFile = (thread: number, descriptor: number): Inode | undefined =>
+export const pinPath = (path: string | Buffer): Inode | undefined => opened(path, constants.O_NOFOLLOW);
+export const pinEntry = (folder: Inode, name: string): Inode | undefined => pinPath(pathIn(folder, name));
+export const pinOpenFile = (thread: number, descriptor: number): Inode | undefined =>
   opened(`/proc/${thread}/fd/${descriptor}`, 0);
 
 export const release = ({ descriptor }: Inode): void => closeSync(descriptor);

@@ -5,9 +5,9 @@
 import { hash } from 'node:crypto';
 import type { InodeId } from './calls.ts';
 import { differingBytes, type Pick, tornContent } from './durable-bytes.ts';
-import { type Binding, type Change, pathsIn, type Tree } from './durable-names.ts';
+import { type Binding, type DirectoryChange, pathsIn, type Tree } from './durable-names.ts';
 import { contentOf, readable } from './inodes.ts';
-import { CannotRollBack, joined, refuseFileOfOutsider } from './outsiders.ts';
+import { CannotRollBack, pathOfEntry, refuseFileOfOutsider } from './outsiders.ts';
 import type { WatchedFolder } from './watched-folder.ts';
 
 export interface LossPlan {
@@ -70,8 +70,8 @@ function livePathsOf({ names, root }: WatchedFolder): Paths {
   return { all, byId: new Map([[root.id, ''], ...all.map(([path, id]) => [id, path] as const)]) };
 }
 
-const pathsOfChange = (live: Paths, { bindings }: Change): readonly string[] =>
-  bindings.map(({ folder, name }) => joined(live.byId.get(folder), name));
+const pathsOfChange = (live: Paths, { bindings }: DirectoryChange): readonly string[] =>
+  bindings.map(({ folder, name }) => pathOfEntry(live.byId.get(folder), name));
 
 /** All supervised processes must have ended. It throws `CannotRollBack` if the model cannot be trusted. */
 export function remainsOf(folder: WatchedFolder, plan: LossPlan): Remains {
@@ -143,7 +143,7 @@ function byteLosses(
 /** One loss for each path that leads to something else after the cut. The first lost change of that path describes it. */
 function nameLosses(
   folder: WatchedFolder,
-  lostChanges: readonly Change[],
+  lostChanges: readonly DirectoryChange[],
   live: Paths,
   survivingPathById: ReadonlyMap<InodeId, string>,
 ): readonly Loss[] {

@@ -18,7 +18,7 @@ export class CannotRollBack extends Error {}
 const OUTSIDER = 'by a process that the harness has not started, as under Docker';
 
 /** The path of an entry, for a message or a `Loss`. */
-export const joined = (folder: string | undefined, name: string): string =>
+export const pathOfEntry = (folder: string | undefined, name: string): string =>
   folder ? `${folder}/${readable(name)}` : readable(name);
 
 /**
@@ -47,7 +47,7 @@ export function refuseOutsiders(folder: WatchedFolder): void {
       throw new CannotRollBack(`another file system is mounted at ${readable(path)}`);
     const changed = [...namesIn(inode), ...known.keys()].find((name) => idIn(inode, name) !== known.get(name));
     if (changed !== undefined)
-      throw new CannotRollBack(`${joined(readable(path), changed)} was made, replaced or removed ${OUTSIDER}`);
+      throw new CannotRollBack(`${pathOfEntry(readable(path), changed)} was made, replaced or removed ${OUTSIDER}`);
   }
 }
 

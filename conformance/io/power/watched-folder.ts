@@ -7,16 +7,16 @@
  */
 import { existsSync } from 'node:fs';
 import { procFile } from '../launch/tree.ts';
-import { type Call, deviceOf, type Entry, type InodeId, type Range } from './calls.ts';
+import { deviceOf, type FolderEntry, type InodeId, type Range, type SupervisedCall } from './calls.ts';
 import { DurableNames } from './durable-names.ts';
 import { FileSyncs } from './file-syncs.ts';
 import { type CallOnInode, InodeRegistry, type WatchedFile } from './inode-registry.ts';
-import { contentOf, holdPath, type Inode, readable } from './inodes.ts';
+import { contentOf, type Inode, pinPath, readable } from './inodes.ts';
 
 /** A creation, a removal, a rename or a link. */
 interface NameChange {
   readonly kind: 'name';
-  readonly entries: readonly Entry[];
+  readonly entries: readonly FolderEntry[];
   /** The source of the rename or link is outside the data folder. */
   readonly isFromOutside: boolean;
 }
@@ -60,7 +60,7 @@ export class WatchedFolder {
 
   /** All that the folder holds now is durable. `path` has no symbolic link. */
   constructor(path: string) {
-    const root = holdPath(path);
+    const root = pinPath(path);
     if (root?.kind !== 'folder') throw new Error('the data folder is gone');
     this.path = path;
     this.registry = new InodeRegistry({
@@ -74,7 +74,7 @@ export class WatchedFolder {
   }
 
   /** Brings the model up to the moment before the call. Returns what the call syncs, if that is in the folder. */
-  begin(call: Call): { readonly path: string; readonly isFolder: boolean } | undefined {
+  begin(call: SupervisedCall): { readonly path: string; readonly isFolder: boolean } | undefined {
     const { registry } = this;
     this.now++;
     this.reconcile();
@@ -87,7 +87,7 @@ export class WatchedFolder {
   }
 
   /** Applies the call to the model. */
-  record(call: Call): void {
+  record(call: SupervisedCall): void {
     switch (call.kind) {
       case 'write':
       case 'map':
@@ -212,7 +212,7 @@ export class WatchedFolder {
   }
 
   /** A rename or a link has two entries, its source and its destination. Any other change has one. */
-  private recordNameChange(thread: number, reported: readonly Entry[]): void {
+  private recordNameChange(thread: number, reported: readonly FolderEntry[]): void {
     const { inodes } = this.registry;
     const entries = reported.filter(({ folder, name }) => inodes.has(folder) && !NOT_AN_ENTRY.test(name));
     const [source, destination] = reported;
@@ -221,7 +221,7 @@ export class WatchedFolder {
   }
 
   /** Other threads run on, so the entries are read until two readings agree: a rename must be seen whole. */
-  private observeNames(withDuplicates: readonly Entry[]): void {
+  private observeNames(withDuplicates: readonly FolderEntry[]): void {
     const entries = [...new Map(withDuplicates.map((entry) => [`${entry.folder}/${entry.name}`, entry])).values()];
     if (entries.length === 0) return;
     const trackAll = () => entries.map((entry) => ({ ...entry, after: this.registry.trackEntry(entry) }));
@@ -232,7 +232,7 @@ export class WatchedFolder {
     this.isUsed ||= this.names.unsynced.length > changesBefore;
   }
 
-  private isArriving({ folder, name }: Entry): boolean {
+  private isArriving({ folder, name }: FolderEntry): boolean {
     const arriving = [...this.callsInFlight.values()].flatMap((call) =>
       call.kind === 'name' && call.isFromOutside ? call.entries : [],
     );

@@ -20,14 +20,14 @@ import { tmpdir } from 'node:os';
 import { dirname, join, parse, relative, resolve } from 'node:path';
 import { nearest, type Project } from './project.ts';
 
-export interface Output {
+export interface CompiledFile {
   readonly source: string;
   readonly code: string;
   readonly map: string;
 }
 
 /** The compiled files, by the path of their source. */
-type Outputs = Readonly<Record<string, Output>>;
+type Outputs = Readonly<Record<string, CompiledFile>>;
 
 interface Compiled {
   readonly outputs: Outputs;
@@ -147,7 +147,7 @@ export class ProjectCompiler {
   private readonly known = new Map<Project, Outputs>();
 
   /** Undefined if the project has no TypeScript. */
-  outputOf(file: string, project: Project): Output | undefined {
+  outputOf(file: string, project: Project): CompiledFile | undefined {
     const known = this.known.get(project)?.[file];
     if (known !== undefined) return known;
     const typescript = nearest(join('node_modules', 'typescript'), project.path);

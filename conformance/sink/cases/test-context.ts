@@ -11,7 +11,7 @@ import type { HandleClaims } from '../../../model/composite/handle.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { falseHintOf } from '../../harness/simulated/acts.ts';
 import type { CompositeOptions, IssuedChild } from '../../harness/simulated/issuer.ts';
-import type { Effect } from '../../harness/simulated/provider.ts';
+import type { PostedEffect } from '../../harness/simulated/provider.ts';
 import type { ScriptedFault } from '../../harness/simulated/script.ts';
 import { sleep } from '../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
@@ -149,7 +149,7 @@ export class TestContext {
 
   // ---- the provider and the operator --------------------------------------------------------------------------------
 
-  effects({ compositeId, childId }: IssuedChild): readonly Effect[] {
+  effects({ compositeId, childId }: IssuedChild): readonly PostedEffect[] {
     return this.trial.driver.service.provider.effectsOf(compositeId, childId);
   }
 

@@ -13,7 +13,7 @@ import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { Exception } from '../../harness/process/targets/target.ts';
 import type { Recorder } from '../../harness/runner/recorder.ts';
 import type { Provider } from '../../harness/simulated/provider.ts';
-import type { Check } from '../../harness/trial.ts';
+import type { TrialCheck } from '../../harness/trial.ts';
 import { thrownText } from '../../io/thrown.ts';
 import type { SinkResult } from '../../kit/contract/sink-methods.ts';
 import { wrongCall } from './calls.ts';
@@ -89,7 +89,7 @@ export class Diagnosis {
   }
 
   /** Returns the reason for a failed check. Each rule is diagnosed once, when it is first broken. */
-  of({ clause: rule, reason: ownReason }: Check): Reason | undefined {
+  of({ clause: rule, reason: ownReason }: TrialCheck): Reason | undefined {
     if (!this.reasonsByRule.has(rule) && this.trial.incarnations.wasStarted)
       this.reasonsByRule.set(rule, this.diagnose(rule, ownReason));
     return this.reasonsByRule.get(rule) ?? ownReason;

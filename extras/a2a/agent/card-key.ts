@@ -6,7 +6,7 @@ import { createPublicKey, type KeyObject } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import type { FlattenedJWSInput } from 'jose';
 import { nativeImport } from '../../../conformance/io/libraries/native.ts';
-import { missing } from '../../../conformance/io/libraries/optional.ts';
+import { missingLibraries } from '../../../conformance/io/libraries/optional.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { textOf } from '../../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
@@ -15,7 +15,7 @@ import { type SignedText, signedTexts } from './signed-texts.ts';
 
 /** Reads one key, as a JWK or in PEM, from `file` (`-` is stdin). No error message quotes the content, since it may be a private key. */
 export function readCardKey(file: string): Parsed<KeyObject> {
-  const problems = missing(['@a2a-js/sdk', 'jose']).map((each) => ({ ...each, pointer: '--card-key' }));
+  const problems = missingLibraries(['@a2a-js/sdk', 'jose']).map((each) => ({ ...each, pointer: '--card-key' }));
   if (problems.length > 0) return { ok: false, problems };
   try {
     return parsed(keyIn(file));

@@ -4,7 +4,7 @@ import { CommandedServer } from '../../../conformance/harness/process/targets/co
 import { ownProgram } from '../../../conformance/harness/process/targets/own-program.ts';
 import type { Target } from '../../../conformance/harness/process/targets/target.ts';
 import { freePort } from '../../../conformance/io/free-port.ts';
-import { missing } from '../../../conformance/io/libraries/optional.ts';
+import { missingLibraries } from '../../../conformance/io/libraries/optional.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
 import { serviceTarget } from './service-target.ts';
 
@@ -14,7 +14,7 @@ const MS_PER_ORDER = 300;
 const ORDER = Array.from({ length: 12 }, (_, index) => `${index + 1}00 screws`).join('\n');
 
 export async function referenceTarget(name: string): Promise<Parsed<Target>> {
-  const problems = missing(PACKAGES);
+  const problems = missingLibraries(PACKAGES);
   if (problems.length > 0) return { ok: false, problems };
   const agent = ownProgram('examples/a2a/agent/main.ts', 'a2a-agent', []);
   return parsed(await purchasingTarget(name, agent, ownProgram('examples/a2a/agent/probe.ts', 'a2a-agent-probe', [])));

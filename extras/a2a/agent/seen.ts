@@ -1,13 +1,13 @@
 /** Defines `Seen`, the result of checking one expectation, and the checks that need only one answer of the agent. expectation-checker.ts calls them. */
 
-import type { Check } from '../../../conformance/harness/trial.ts';
+import type { TrialCheck } from '../../../conformance/harness/trial.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type AnsweredQuestion, describeAnswer, isTransientFailure } from './answered-question.ts';
 import { rowOf } from './questions.ts';
 import { wordsOf } from './reasons.ts';
 
 /** `saw` is the message. `clause` overrides the clause that the step names, and `harm` is a further reason code that says what damage was done. */
-export type Seen = Omit<Check, 'clause'> & { readonly clause?: string; readonly harm?: Reason | undefined };
+export type Seen = Omit<TrialCheck, 'clause'> & { readonly clause?: string; readonly harm?: Reason | undefined };
 export const right = (saw: string): Seen => ({ ok: true, saw });
 export const wrong = (saw: string, more: Omit<Seen, 'ok' | 'saw'> = {}): Seen => ({ ok: false, saw, ...more });
 

@@ -7,7 +7,7 @@ import type { ProbeProcess } from '../../../conformance/harness/process/probe-pr
 import type { Server, Service, Target } from '../../../conformance/harness/process/targets/target.ts';
 import { WallClock } from '../../../conformance/harness/process/trial-clocks.ts';
 import { Recorder } from '../../../conformance/harness/runner/recorder.ts';
-import { type Check, type Identity, Trial, type TrialOptions } from '../../../conformance/harness/trial.ts';
+import { type Identity, Trial, type TrialCheck, type TrialOptions } from '../../../conformance/harness/trial.ts';
 import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { reasonOf } from '../../../conformance/io/http-request.ts';
@@ -98,7 +98,7 @@ export class AgentTrial extends Trial<Target> {
     return violations.length > length;
   }
 
-  override reasonsFor(check: Check): readonly Reason[] {
+  override reasonsFor(check: TrialCheck): readonly Reason[] {
     return [...super.reasonsFor(check), ...(this.harm === undefined ? [] : [this.harm])];
   }
 

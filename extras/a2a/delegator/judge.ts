@@ -4,7 +4,7 @@
  * terminal state that the delegator has received.
  */
 
-import type { Check } from '../../../conformance/harness/trial.ts';
+import type { TrialCheck } from '../../../conformance/harness/trial.ts';
 import type { StatementFlaw } from '../../../model/delegation/wire-observations.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { type DelegatorAccount, type Due, dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
@@ -32,7 +32,7 @@ export function judgeViolation(
   account: DelegatorAccount,
   trace: readonly Observation[],
   assertion: Assertion | undefined,
-): Check {
+): TrialCheck {
   const isAsserted = assertion?.properties.includes(property) === true;
   const [clause, saw] = isAsserted ? [assertion.clause, assertion.saw] : violationOf(property, account, trace);
   return { clause, ok: false, saw, mayBeLate: mayBeLate(property) };

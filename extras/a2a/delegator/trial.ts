@@ -2,7 +2,7 @@
 
 import { AdapterTrial } from '../../../conformance/harness/adapter-trial.ts';
 import { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';
-import type { Check, Identity, TrialOptions } from '../../../conformance/harness/trial.ts';
+import type { Identity, TrialCheck, TrialOptions } from '../../../conformance/harness/trial.ts';
 import type { ResultOf } from '../../../conformance/kit/contract/contract.ts';
 import type { Observation, ObservationBody } from '../../../model/observation.ts';
 import type { PropertyId } from '../../../properties/property.ts';
@@ -109,13 +109,13 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
     return this.phase.name === 'failed';
   }
 
-  override check(check: Check): void {
+  override check(check: TrialCheck): void {
     super.check(check);
     if (!check.ok && !this.hasFailed) this.phase = { name: 'failed', reasons: [] };
   }
 
   /** The trace ends with the first violation, so all failed checks are about that one. */
-  override reasonsFor({ reason }: Check): readonly Reason[] {
+  override reasonsFor({ reason }: TrialCheck): readonly Reason[] {
     if (reason !== undefined) return [reason];
     return this.phase.name === 'failed' ? this.phase.reasons : [];
   }

@@ -6,11 +6,11 @@
  *   that occurs in the record's query.
  */
 
-import { isRead, type Route, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { isRead, type RouteSpec, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import {
   type CallEvent,
-  type Change,
   callsIn,
+  type EffectChange,
   type Event,
   NO_REPLY,
   PROGRAM,
@@ -56,7 +56,7 @@ export const WEIGHT = {
   decisive: 6,
 } as const;
 
-export const changeText = ({ effect, to, isPart, isRest }: Change): string =>
+export const changeText = ({ effect, to, isPart, isRest }: EffectChange): string =>
   `${isRest ? 'the rest of ' : ''}${effect} ${isPart ? 'was undone in part' : CHANGE_WORDS[to]}`;
 
 /** Says what the call's fault did, as a clause. `sort` is the kind of a message between services or at a broker, and `exchange` that of one at a raw port. */
@@ -93,7 +93,7 @@ export class FailureContext {
   /** The events that a report must show because the cause mentions them. `name`, `quote` and `describe` add to it. */
   readonly mentioned = new Set<Event>();
   /** The routes of the finding's effect at its provider. */
-  readonly routes: readonly Route[];
+  readonly routes: readonly RouteSpec[];
   /** The affected record was last seen to change after the event of this time. It is -Infinity if no change was seen. */
   readonly recordChangedAfter: number;
   private readonly originByCall: ReadonlyMap<CallEvent, CallOrigin>;

@@ -9,10 +9,10 @@ import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import { isRead } from '../../../conformance/harness/effects-file/spec.ts';
 import {
   type CallEvent,
-  type Change,
   CLIENT,
   CLOCK,
   callsIn,
+  type EffectChange,
   type Event,
   HUNG_UP,
   type LateEvent,
@@ -120,12 +120,12 @@ function withOneStepPerDelay(events: readonly Event[]): readonly Event[] {
 
 const joined = (parts: readonly string[]): string => parts.filter((part) => part !== '').join('; ');
 
-function changeText(change: Change): string {
+function changeText(change: EffectChange): string {
   const what = change.isPart === true ? 'is undone in part' : CHANGE_WORDS[change.to];
   return `${change.isRest ? 'the rest of ' : ''}${change.effect} ${change.id} ${what}${change.amount === undefined ? '' : ` (${moneyText(change)})`}`;
 }
 
-const marksOf = (changes: readonly Change[]): string[] =>
+const marksOf = (changes: readonly EffectChange[]): string[] =>
   changes.flatMap(({ effect, subject }) => [effect, markOf(effect, subject)]);
 
 function momentOfNote(note: NoteEvent): Moment {

@@ -4,7 +4,7 @@
  * `conformance/harness/clock/library/go.c`. In the second case the harness cannot see its timers (`hidden`).
  */
 import { delimiter } from 'node:path';
-import { whyDeaf } from '../../../conformance/harness/clock/executables.ts';
+import { whyLibraryCannotReach } from '../../../conformance/harness/clock/executables.ts';
 import { doesLauncherWork } from '../../../conformance/harness/clock/launcher-trial.ts';
 import { installedPath } from '../../../conformance/harness/stores/premises.ts';
 import { attempt } from '../../../conformance/io/launch/tree.ts';
@@ -32,7 +32,7 @@ const serverPath = (): string =>
 
 /** Returns why the installed server cannot follow the virtual clock, or undefined if it can. */
 export const whyNatsIgnoresClock = (): string | undefined => {
-  const why = attempt(() => whyDeaf(serverPath(), { allowsGo: true }));
+  const why = attempt(() => whyLibraryCannotReach(serverPath(), { allowsGo: true }));
   return why === undefined || doesLauncherWork() ? undefined : `${why}, and this machine cannot trace it`;
 };
 

@@ -3,11 +3,11 @@
  * For example: the provider has applied `charge` for order 1, and the client expects it to be reverted, because the program reported failure. Most rules only
  * compare these two sides. An effect with `at` lies at that provider, and one without lies in the program's own records.
  */
-import { type Effect, formOf, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type EffectSpec, formOf, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import {
-  type Change,
   callsIn,
   changesIn,
+  type EffectChange,
   type Event,
   requestsFor,
 } from '../../../conformance/harness/events/events.ts';
@@ -29,13 +29,13 @@ import { whyExpectedText } from './promise-text.ts';
 
 export interface Account {
   readonly order: CountedOrder;
-  readonly effect: Effect;
+  readonly effect: EffectSpec;
   /** True if the changes were counted at a provider. Otherwise they are what the program's own records say: a book, or a `list`. */
   readonly isAtProvider: boolean;
   /** The program's calls to the provider for this effect and order. */
   readonly events: readonly Event[];
   /** What has happened to the effect. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly EffectChange[];
   /** The state in which the effect must end. */
   readonly expected: Expected;
   /** Why that state is expected, as a clause: "the program reported failure". */
@@ -49,13 +49,13 @@ export function accountsOf(spec: Spec, history: RunHistory): readonly Account[] 
   return history.orders.flatMap((order) => {
     const counted = [...spec.effects, ...spec.books].filter(({ name }) => order.effects.includes(name));
     const atProviders = order.isAmbiguous ? [] : counted.filter(({ at }) => at !== undefined);
-    const wasRead = ({ name }: Effect) => recordIn(snapshotAt('end', history), name, order) !== undefined;
+    const wasRead = ({ name }: EffectSpec) => recordIn(snapshotAt('end', history), name, order) !== undefined;
     const inOwnRecords = counted.filter((effect) => effect.at === undefined && wasRead(effect));
     return [...atProviders, ...inOwnRecords].map((effect) => accountOf(order, effect, spec, history));
   });
 }
 
-function accountOf(order: CountedOrder, effect: Effect, spec: Spec, history: RunHistory): Account {
+function accountOf(order: CountedOrder, effect: EffectSpec, spec: Spec, history: RunHistory): Account {
   const isAtProvider = effect.at !== undefined;
   const events = isAtProvider ? history.events.filter((event) => isCallFor(effect, order, event)) : [];
   const changes = changesAt(snapshotAt('end', history), order, effect, history);
@@ -69,10 +69,10 @@ function accountOf(order: CountedOrder, effect: Effect, spec: Spec, history: Run
   return { ...account, expected, promise: whyExpectedText(expectation, effect, spec) };
 }
 
-const isAbout = (effect: Effect, order: CountedOrder, about: { effect: string | null; subject: string }): boolean =>
+const isAbout = (effect: EffectSpec, order: CountedOrder, about: { effect: string | null; subject: string }): boolean =>
   about.effect === effect.name && (order.name === null || about.subject === order.name);
 
-function isCallFor(effect: Effect, order: CountedOrder, event: Event): boolean {
+function isCallFor(effect: EffectSpec, order: CountedOrder, event: Event): boolean {
   if (event.type === 'note') return false;
   const call = event.type === 'late' ? event.call : event;
   return isOwnCall(call) && isAbout(effect, order, call);
@@ -85,9 +85,9 @@ function isCallFor(effect: Effect, order: CountedOrder, event: Event): boolean {
 export function changesAt(
   snapshot: RecordsSnapshot | undefined,
   order: CountedOrder,
-  effect: Effect,
+  effect: EffectSpec,
   history: RunHistory,
-): readonly Change[] {
+): readonly EffectChange[] {
   if (effect.at === undefined)
     return withoutAllowedCopies(effect, recordIn(snapshot, effect.name, order)?.changes ?? []);
   const events = snapshot?.moment === 'end' ? history.events : history.events.slice(0, snapshot?.eventCount);
@@ -96,13 +96,13 @@ export function changesAt(
 }
 
 /** A partial capture leaves a *rest* of a hold, which the account's `changes` omit. This returns the last change of each such rest. */
-export function restsOf({ effect, order }: Account, { events }: RunHistory): readonly Change[] {
+export function restsOf({ effect, order }: Account, { events }: RunHistory): readonly EffectChange[] {
   const changes = events.flatMap(changesIn).filter((change) => isAbout(effect, order, change));
   const lastChanges = new Map(changes.map((change) => [change.id, change]));
   return [...lastChanges.values()].filter(({ isRest }) => isRest);
 }
 
-function expectationFor(order: CountedOrder, effect: Effect, spec: Spec, history: RunHistory): Expectation {
+function expectationFor(order: CountedOrder, effect: EffectSpec, spec: Spec, history: RunHistory): Expectation {
   const operations = bindingOperations(order, spec, history);
   /** A commit and an abort that both succeeded promise nothing, and EFFECT-EXCLUSIVE reports them. */
   const nameOfHold = formOf(spec) === 'resource' ? operations[0]?.name : effect.name;
@@ -116,7 +116,7 @@ function expectationFor(order: CountedOrder, effect: Effect, spec: Spec, history
 function enforceableState(
   { state }: Expectation,
   order: CountedOrder,
-  effect: Effect,
+  effect: EffectSpec,
   spec: Spec,
   history: RunHistory,
 ): Expected {
@@ -139,14 +139,14 @@ function mayNeverHavePaid(order: CountedOrder, { events }: RunHistory): boolean 
 }
 
 /** A hold may expire while time passes, if it was there before. */
-function mayHaveExpired(order: CountedOrder, effect: Effect, history: RunHistory): boolean {
+function mayHaveExpired(order: CountedOrder, effect: EffectSpec, history: RunHistory): boolean {
   if (history.hasClockJumped) return true;
   const beforeClock = history.snapshots.filter(({ moment }) => moment === 'idle' || moment === 'before-clock');
   return beforeClock.some((snapshot) => stateOf(changesAt(snapshot, order, effect, history)) === 'held');
 }
 
 /** Whether the harness can see that this effect is held. A resource's hold is in the program, and need not exist at its providers. */
-function showsHolds(effect: Effect, spec: Spec): boolean {
+function showsHolds(effect: EffectSpec, spec: Spec): boolean {
   if (formOf(spec) === 'resource') return effect.at === undefined;
   return (effect.at === undefined ? routeOf(effect, 'list')?.held : routeOf(effect, 'prepare')) !== undefined;
 }

@@ -5,7 +5,7 @@
 import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
   databasesOf,
-  type Effect,
+  type EffectSpec,
   isLocal,
   routeOf,
   type Spec,
@@ -34,7 +34,7 @@ function reportActionsWithoutClaims(spec: Spec, lookups: Lookups): void {
 function reportUnreadDatabase(spec: Spec, lookups: Lookups): void {
   const { actions, effects, books, always } = spec;
   const [database] = databasesOf(spec);
-  const isListed = (effect: Effect) =>
+  const isListed = (effect: EffectSpec) =>
     effect.routes.some(isLocal) || (effect.at === undefined && routeOf(effect, 'list') !== undefined);
   if (database === undefined || books.length + always.length > 0 || effects.some(isListed)) return;
   const remedy = actions.length > 0 ? '"books", or an invariant under "always"' : 'an effect with a "list"';

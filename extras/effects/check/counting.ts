@@ -2,7 +2,7 @@
  * Has helpers and texts for the rules in `rules/` that count effects, and so find an effect duplicated, missing or left over. `countsOf(changes)` says how many
  * resources are left `held`, and how many are applied (`stands`). Golden reports pin the texts.
  */
-import { type Effect, formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type EffectSpec, formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { countsOf, stateOf } from '../history/counts.ts';
 import { countedEffectsOf } from '../history/writers.ts';
 import type { Account } from './accounts.ts';
@@ -12,11 +12,12 @@ export const namesOf = (items: readonly { readonly name: string }[]): readonly s
   items.map(({ name }) => name);
 
 /** Returns the counted effects that are not `optional`: a success must make them, and a failure must not leave them. */
-export const requiredEffectsOf = (spec: Spec): readonly Effect[] =>
+export const requiredEffectsOf = (spec: Spec): readonly EffectSpec[] =>
   countedEffectsOf(spec).filter(({ optional }) => optional !== true);
 
 /** Whether the effect is counted in a server's own book or list. If it is missing there, the server has lost a write that it acknowledged. */
-export const isRecordOfServer = ({ at }: Effect, spec: Spec): boolean => at === undefined && formOf(spec) !== 'script';
+export const isRecordOfServer = ({ at }: EffectSpec, spec: Spec): boolean =>
+  at === undefined && formOf(spec) !== 'script';
 
 /**
  * Makes a violation of an account. It adds to the text where the violation is, if the effect's name does not tell: "in the books, …", or the order of a batch.

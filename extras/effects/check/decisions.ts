@@ -7,7 +7,7 @@
  */
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';
 import { type Action, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { changesIn, type State } from '../../../conformance/harness/events/events.ts';
+import { changesIn, type EffectState } from '../../../conformance/harness/events/events.ts';
 import { stateOf } from '../history/counts.ts';
 import {
   type ClientOperation,
@@ -57,7 +57,7 @@ function decisionsOfResource(effect: string, { effects, server }: Spec): Decisio
  * its own (which might be a part), and does not come `after` an action that makes the effect.
  */
 function decisionsOfActions(effect: string, spec: Spec): Decisions | undefined {
-  const actionsLeadingTo = (state: State) => spec.actions.filter(({ claims }) => claims.get(effect) === state);
+  const actionsLeadingTo = (state: EffectState) => spec.actions.filter(({ claims }) => claims.get(effect) === state);
   const holding = actionsLeadingTo('held');
   const making = actionsLeadingTo('stands');
   const undoing = actionsLeadingTo('gone');

@@ -5,13 +5,13 @@
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
-import { QUIRKS } from '../../../conformance/harness/search/faults.ts';
+import { PROVIDER_FAULTS } from '../../../conformance/harness/search/faults.ts';
 import { isInternal } from '../history/calls.ts';
 import type { RunHistory } from '../history/history.ts';
 
-/** `QUIRKS` are the faults that only some providers have. They count as the provider's decision too. */
+/** `PROVIDER_FAULTS` are the faults that only some providers have. They count as the provider's decision too. */
 export const isDeclined = ({ fault }: CallEvent): boolean =>
-  fault === 'refused' || QUIRKS.some((quirk) => quirk === fault);
+  fault === 'refused' || PROVIDER_FAULTS.some((quirk) => quirk === fault);
 
 /** Returns the calls that are, or may be, for this order. A call's `subject` is the order that it names, and is empty if it names none. */
 function callsFor(order: string | null, { events, orders }: RunHistory): readonly CallEvent[] {

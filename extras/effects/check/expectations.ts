@@ -9,7 +9,7 @@
  *   pay got no clear response                   nothing is promised (`open`)
  */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import type { State } from '../../../conformance/harness/events/events.ts';
+import type { EffectState } from '../../../conformance/harness/events/events.ts';
 import { type ClientOperation, hasSucceeded, isOpen, precedes, wasRefused } from '../history/history.ts';
 
 /**
@@ -18,7 +18,7 @@ import { type ClientOperation, hasSucceeded, isOpen, precedes, wasRefused } from
  * - `uncommitted`: it is held or reverted;
  * - `open`: nothing was promised.
  */
-export type Expected = State | 'settled' | 'uncommitted' | 'open';
+export type Expected = EffectState | 'settled' | 'uncommitted' | 'open';
 
 export interface Expectation {
   readonly state: Expected;
@@ -45,11 +45,11 @@ export const amountOf = (operation: ClientOperation, spec: Spec): number | undef
  */
 export function expectationOf(
   effect: string,
-  initial: State,
+  initial: EffectState,
   operations: readonly ClientOperation[],
   spec: Spec,
 ): Expectation {
-  const claimOf = (operation: ClientOperation): State => operation.claims[effect] ?? initial;
+  const claimOf = (operation: ClientOperation): EffectState => operation.claims[effect] ?? initial;
   const relevant = operations.filter(({ claims }) => Object.hasOwn(claims, effect));
   if (relevant.length === 0 || isUnpredictable(effect, operations, spec)) return NO_PROMISE;
 
@@ -80,7 +80,7 @@ export function expectationOf(
 
 /** Sums up the possible states as one expectation. */
 function expectedAmong(
-  possible: ReadonlySet<State>,
+  possible: ReadonlySet<EffectState>,
   hasUnclearOperation: boolean,
   refusal: ClientOperation | undefined,
 ): Expected {
@@ -99,7 +99,7 @@ function expectedAmong(
 }
 
 /** Whether a success rules out that an operation without a clear outcome takes effect after all. */
-function rulesOut(success: ClientOperation, unclear: ClientOperation, claimOfSuccess: State): boolean {
+function rulesOut(success: ClientOperation, unclear: ClientOperation, claimOfSuccess: EffectState): boolean {
   /**
    * For different verbs, `precedes` compares their stages in the life cycle: prepare, then commit or abort, then undo. A success
    * rules out its own stage and all before it. So after a successful abort, neither a prepare nor a commit may take effect.

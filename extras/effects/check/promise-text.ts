@@ -3,10 +3,10 @@
  * the effects file: a script that is run, a resource with requests such as prepare and commit, or named actions. `success` and `refusal` are the operations
  * that the expectation rests on. Golden reports pin the texts.
  */
-import { type Effect, formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type EffectSpec, formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Expectation } from './expectations.ts';
 
-export function whyExpectedText(expectation: Expectation, effect: Effect, spec: Spec): string {
+export function whyExpectedText(expectation: Expectation, effect: EffectSpec, spec: Spec): string {
   const { success, refusal } = expectation;
   if (success === undefined && refusal === undefined) return '';
   switch (formOf(spec)) {
@@ -22,7 +22,7 @@ export function whyExpectedText(expectation: Expectation, effect: Effect, spec: 
   }
 }
 
-function resourceText({ state, success, refusal }: Expectation, effect: Effect): string {
+function resourceText({ state, success, refusal }: Expectation, effect: EffectSpec): string {
   const resource = (success ?? refusal)?.name;
   const subject = resource === effect.name ? 'it' : resource;
   if (success === undefined) return `${subject} was refused`;

@@ -3,7 +3,7 @@
  * also notes whether a job ever does anything. If one never does, `lookups.miss` warns the user, since the test then says nothing about that job.
  */
 
-import type { Lookups, Path } from '../../../conformance/harness/effects-file/lookups.ts';
+import type { EffectsFilePath, Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
 import { keptNamesOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Event } from '../../../conformance/harness/events/events.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
@@ -13,7 +13,7 @@ import { changedFiles, fileStampsIn } from './turns.ts';
 export interface ScheduledJob {
   readonly name: string;
   /** The path at which the effects file defines the job. */
-  readonly place: Path;
+  readonly place: EffectsFilePath;
   readonly command: string;
 }
 

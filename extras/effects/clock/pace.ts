@@ -5,14 +5,14 @@
  * `Followers` tracks the processes on the virtual clock, and their timers. The `Fence` keeps the program away from data outside the test while the
  * clock is ahead, since a clean-up job might take that data for old and delete it.
  */
-import type { Followers, Timer } from '../../../conformance/harness/clock/followers.ts';
+import type { Followers, ThreadTimer } from '../../../conformance/harness/clock/followers.ts';
 import type { Fence } from '../../../conformance/harness/fence/fence.ts';
 
 export interface Pace {
   readonly isVirtual: boolean;
   /** In how many ms the first timer of the program is due, as of the last rest. */
   readonly nextTimerMs: number;
-  readonly timers: readonly Timer[];
+  readonly timers: readonly ThreadTimer[];
   /** The most that one step can let pass. */
   readonly longestStepMs: number;
   /** Why no time can pass in this way, as far as that is known by now. */

@@ -8,7 +8,7 @@
  * During the jump of `time-passes`, only an exact run follows any, and only for the length of a horizon.
  */
 
-import type { Timer } from '../../../conformance/harness/clock/followers.ts';
+import type { ThreadTimer } from '../../../conformance/harness/clock/followers.ts';
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { type Grain, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -63,7 +63,7 @@ class IdleSleeps {
     return distinct;
   }
 
-  learn(stepMs: number, timers: readonly Timer[], skipped: readonly Timer[]): void {
+  learn(stepMs: number, timers: readonly ThreadTimer[], skipped: readonly ThreadTimer[]): void {
     for (const { tid, lengthMs } of skipped)
       this.skippedByThread.set(tid, [...(this.skippedByThread.get(tid) ?? []), lengthMs]);
     this.longestStepMs = Math.max(this.longestStepMs, stepMs);
@@ -95,7 +95,7 @@ export class SleepLoops {
   }
 
   /** Returns the step to take in place of `wantedMs`. It is shorter if a followed sleep ends sooner. */
-  step(wantedMs: number, timers: readonly Timer[]): number {
+  step(wantedMs: number, timers: readonly ThreadTimer[]): number {
     const { faults, grain, root, time } = this.run;
     if (faults.injectedCount > this.knownFaults) [this.knownFaults, this.sinceFaultMs] = [faults.injectedCount, 0];
     /** A sleep that ends a little late has not lost a round. */
@@ -113,7 +113,7 @@ export class SleepLoops {
     return ms;
   }
 
-  private stepInJump(wantedMs: number, skipped: readonly Timer[]): number {
+  private stepInJump(wantedMs: number, skipped: readonly ThreadTimer[]): number {
     const isExact = this.run.grain === 'exact' && this.jumpedMs < nearHorizonOf(this.run.spec);
     const followed = skipped.filter(({ lengthMs }) => isExact && lengthMs >= SHORTEST_IDLE_MS);
     const ms = Math.min(wantedMs, ...followed.map(({ dueInMs }) => dueInMs));
@@ -126,16 +126,16 @@ export class SleepLoops {
    * An event loop sleeps until the first of its timers. If two of them are almost due together, the sleep between them is a *remnant*,
    * which is very short and hides the next round of a loop.
    */
-  private isRemnant({ tid, lengthMs }: Timer): boolean {
+  private isRemnant({ tid, lengthMs }: ThreadTimer): boolean {
     return lengthMs < SHORTEST_NEW_MS && (this.remnantsLeft.get(tid) ?? 0) > 0;
   }
 
-  private countRemnants(timer: Timer): void {
+  private countRemnants(timer: ThreadTimer): void {
     const left = this.isRemnant(timer) ? (this.remnantsLeft.get(timer.tid) ?? 0) - 1 : 0;
     this.remnantsLeft.set(timer.tid, this.isFollowed(timer) ? MAX_REMNANTS : left);
   }
 
-  private isFollowed({ lengthMs }: Timer): boolean {
+  private isFollowed({ lengthMs }: ThreadTimer): boolean {
     const { spec, faults, grain, root } = this.run;
     const horizonMs = nearHorizonOf(spec);
     const hasBegun = grain === 'exact' ? faults.firstTriedAt < Infinity : faults.injectedCount > 0;

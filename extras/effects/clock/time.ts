@@ -14,7 +14,7 @@ import {
   longestMessageDelayOf,
   retryWindowOf,
 } from '../../../conformance/harness/effects-file/lifetimes.ts';
-import { allowed, type Effect } from '../../../conformance/harness/effects-file/spec.ts';
+import { allowed, type EffectSpec } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLOCK, changesIn, type NoteEvent, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { FaultName, FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
@@ -103,12 +103,12 @@ export class Time {
   }
 
   /** Returns the fault if it can still be offered, since a schedule has it at most once. */
-  faults(effect?: Effect): readonly 'time-passes'[] {
+  faults(effect?: EffectSpec): readonly 'time-passes'[] {
     return (this.wait ?? this.jumpMs) === undefined ? allowed(['time-passes'], this.run.spec, effect) : [];
   }
 
   /** Offers a point for each way to wait, and returns the one that the schedule has. A retry gets none of its own. */
-  at<Offered extends DelayKind>(call: string, waits: readonly Offered[], effect?: Effect): Offered | undefined {
+  at<Offered extends DelayKind>(call: string, waits: readonly Offered[], effect?: EffectSpec): Offered | undefined {
     if (this.run.faults.isRetry('wait', call)) return undefined;
     const mayKill = allowed([call === 'answer' ? 'restart' : 'kill-after'], this.run.spec, effect).length > 0;
     const wait = waits

@@ -12,11 +12,11 @@
  */
 
 import { actionsBefore, sequelsOf, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
-import type { Action, Effect } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Action, EffectSpec } from '../../../conformance/harness/effects-file/spec.ts';
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { callsIn } from '../../../conformance/harness/events/events.ts';
 import type { Sighting } from '../../../conformance/harness/events/records.ts';
-import type { Call } from '../../../conformance/harness/mocks/request.ts';
+import type { MockCall } from '../../../conformance/harness/mocks/request.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { accountsOf } from '../check/accounts.ts';
 import { check, type Violation } from '../check/check.ts';
@@ -65,7 +65,7 @@ export class ActionDriver implements Driver {
     this.race = new ActionRace(this.session, this.clients, this.tested);
   }
 
-  subjectOf(call: Call, caller?: Instance): string {
+  subjectOf(call: MockCall, caller?: Instance): string {
     return this.clients.subjectOf(call, caller?.isWorker === true || this.isInSaga);
   }
 
@@ -75,7 +75,7 @@ export class ActionDriver implements Driver {
   }
 
   /** Reads one record for the tracer, while a failure is replayed. */
-  sight(record: Effect): Promise<Sighting['values']> {
+  sight(record: EffectSpec): Promise<Sighting['values']> {
     return this.records.sight(record, this.clients.customers);
   }
 

@@ -3,7 +3,7 @@
  * the client waits for almost as long as the reservation must last. A fault is *due* if the schedule has it at this point, which `context.faultAt`
  * and `time.at` ask. Each such question makes a fault point.
  */
-import { allowed, type Effect } from '../../../conformance/harness/effects-file/spec.ts';
+import { allowed, type EffectSpec } from '../../../conformance/harness/effects-file/spec.ts';
 import { reservationLifetimeOf } from '../file/reservations.ts';
 import { BEFORE_COMMIT } from '../history/points.ts';
 import type { ClientSession } from './session.ts';
@@ -12,7 +12,7 @@ import type { ClientSession } from './session.ts';
 const SHARE_OF_LIFETIME = 0.95;
 
 /** `effect` is the resource, or the action that commits. Returns whether a fault was injected, after which a login may have ended. */
-export async function disturbReservationIfDue(session: ClientSession, effect: Effect): Promise<boolean> {
+export async function disturbReservationIfDue(session: ClientSession, effect: EffectSpec): Promise<boolean> {
   const { context } = session;
   const { spec, time, faults } = context;
   if (faults.injectedCount > 0) return false;

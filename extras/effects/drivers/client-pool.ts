@@ -9,8 +9,8 @@
 
 import { actionsBefore, isReturnPage, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
 import { type Action, allowed, isCreating } from '../../../conformance/harness/effects-file/spec.ts';
-import { CLIENT, changesIn, type State } from '../../../conformance/harness/events/events.ts';
-import type { Call, Request } from '../../../conformance/harness/mocks/request.ts';
+import { CLIENT, changesIn, type EffectState } from '../../../conformance/harness/events/events.ts';
+import type { MockCall, MockRequest } from '../../../conformance/harness/mocks/request.ts';
 import { type Resource, wordOf } from '../../../conformance/harness/mocks/resource.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { isRefusedLater } from '../file/queries.ts';
@@ -66,7 +66,7 @@ export class ClientPool {
   /** This pseudo-customer only takes the steps of `given` that have `once`, such as creating a product. All customers share the values that it keeps. */
   private readonly sharedCustomer: Customer;
   /** What `subjectOf` has said for each call, so that it says the same when it is asked again. */
-  private readonly subjects = new WeakMap<Request, string>();
+  private readonly subjects = new WeakMap<MockRequest, string>();
   /** The payments whose buyer has had the chance to come back to the return page. */
   private readonly paymentsWithReturnDecided = new Set<Resource>();
 
@@ -112,7 +112,7 @@ export class ClientPool {
    * Returns the order that a call to a provider is for: that of the customer whom the call names, or else of the one who is acting. A call of the
    * worker may also be for any customer who has sent a request earlier.
    */
-  subjectOf({ request, route }: Call, isOfWorker: boolean): string {
+  subjectOf({ request, route }: MockCall, isOfWorker: boolean): string {
     const known = this.subjects.get(request);
     if (known !== undefined) return known;
     const named = this.customersNamedIn(request);
@@ -344,7 +344,7 @@ export class ClientPool {
   }
 
   /** The return page that this buyer can send next. */
-  private returnPageFor(buyer: Customer, effect: string, state: State | string): Action | undefined {
+  private returnPageFor(buyer: Customer, effect: string, state: EffectState | string): Action | undefined {
     const { spec } = this.context;
     const hasSent = (action: Action) => this.attemptsOf(buyer, action).some(({ began }) => began !== undefined);
     const isNext = (action: Action) => !hasSent(action) && actionsBefore(action, spec).every(hasSent);
@@ -352,7 +352,7 @@ export class ClientPool {
   }
 
   /** A request names a customer by the order, by a value that only this customer has kept, or by the id of a payment of theirs. */
-  private customersNamedIn({ raw, text: body }: Request): readonly Customer[] {
+  private customersNamedIn({ raw, text: body }: MockRequest): readonly Customer[] {
     const text = `${raw.url} ${JSON.stringify(raw.headers)} ${body}`;
     const words = text.split(/[^\w-]+/);
     const namedPayments = this.context.events.flatMap(changesIn).filter(({ id }) => words.includes(id));

@@ -9,7 +9,12 @@ import { once } from 'node:events';
 import { type ClientRequest, type IncomingHttpHeaders, request } from 'node:http';
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
-import { keptNamesOf, type Route, type ServerSpec, serverAt } from '../../../conformance/harness/effects-file/spec.ts';
+import {
+  keptNamesOf,
+  type RouteSpec,
+  type ServerSpec,
+  serverAt,
+} from '../../../conformance/harness/effects-file/spec.ts';
 import { signed } from '../../../conformance/harness/mocks/webhooks.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { jsonText } from '../../../conformance/io/exact-json.ts';
@@ -44,7 +49,7 @@ export interface SentRequest<Reply = ServerResponseData> {
 }
 
 export interface ClientRequestData {
-  readonly route: Route;
+  readonly route: RouteSpec;
   readonly values: Values;
   /** With the placeholders filled. */
   readonly payload: unknown;
@@ -70,12 +75,12 @@ export interface Client {
   /** Connects, and returns a function that sends at once: several messages can then leave at the same moment. */
   prepare(message: ClientRequestData): Promise<() => SentRequest>;
   /** What the server says about repeats of this route; undefined if it says nothing. */
-  isIdempotent(route: Route): boolean | undefined;
+  isIdempotent(route: RouteSpec): boolean | undefined;
 }
 
 export type ClientFactory = (context: RunContext, server: ServerSpec) => Client;
 
-export const payloadOf = (route: Route, values: Values): unknown =>
+export const payloadOf = (route: RouteSpec, values: Values): unknown =>
   filled(route.with ?? route.form ?? route.body, values);
 
 function formPairsOf(value: unknown, name: string): [name: string, value: string][] {
@@ -280,7 +285,7 @@ export function sentPathOf(
   return message.route.call === undefined ? undefined : `${base}${pathOf(message)}`;
 }
 
-function bodyOf({ form, graphql }: Route, payload: unknown): unknown {
+function bodyOf({ form, graphql }: RouteSpec, payload: unknown): unknown {
   if (form !== undefined) return formOf(payload);
   return graphql === undefined ? payload : { query: graphql, variables: payload };
 }

@@ -6,7 +6,7 @@
  */
 
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';
-import { type Action, allowed, type Spec, type Step } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Action, allowed, type GivenStep, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { FlowFaultName } from '../../../conformance/harness/search/faults.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { parsePoint } from '../history/points.ts';
@@ -47,7 +47,7 @@ export const mayRepeat = ({ idempotent }: Action, { key, kind }: Spec): boolean 
 export function needsPreparation({ kind, isLate, action }: ConcurrentRequest, tested: Action, spec: Spec): boolean {
   if (isLate) return true;
   if (kind === 'other customer') {
-    const isStepOfRequest = ({ once, before }: Step) =>
+    const isStepOfRequest = ({ once, before }: GivenStep) =>
       once !== true && (before === undefined || before === action.name);
     return action.after.length > 0 || spec.given.some(isStepOfRequest);
   }

@@ -3,9 +3,9 @@
  * scripts, resources and actions. The run calls `run` once, and the other methods as the program's calls arrive.
  */
 
-import type { Effect } from '../../../conformance/harness/effects-file/spec.ts';
+import type { EffectSpec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Sighting } from '../../../conformance/harness/events/records.ts';
-import type { Call } from '../../../conformance/harness/mocks/request.ts';
+import type { MockCall } from '../../../conformance/harness/mocks/request.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { RunHistory } from '../history/history.ts';
 import type { PendingMessage } from '../messages/message.ts';
@@ -14,11 +14,11 @@ import type { Instance } from '../sandbox/instance.ts';
 export interface Driver {
   run(): Promise<Recording>;
   /** The order that a call to a provider is for; undefined if the call does not say. */
-  subjectOf(call: Call, caller?: Instance): string | undefined;
+  subjectOf(call: MockCall, caller?: Instance): string | undefined;
   /** Called before a call of the program is carried out. The driver may hold it while a concurrent request runs. */
   meet?(arrival: PendingMessage): Promise<void> | undefined;
   /** Reads a book, a list or an invariant at this moment, for each order. Only the replay of a failure asks for that. */
-  sight?(record: Effect): Promise<Sighting['values']>;
+  sight?(record: EffectSpec): Promise<Sighting['values']>;
 }
 
 /** The part of a history that only the driver knows. */

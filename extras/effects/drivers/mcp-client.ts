@@ -4,11 +4,11 @@
  * `initialize`, and in the newer, *stateless* one each request carries what the handshake would have said.
  */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
-import { nearestOf, type Path } from '../../../conformance/harness/effects-file/lookups.ts';
+import { type EffectsFilePath, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
-  type Effect,
+  type EffectSpec,
   isCreating,
-  type Route,
+  type RouteSpec,
   type ServerSpec,
   TOOL,
 } from '../../../conformance/harness/effects-file/spec.ts';
@@ -109,7 +109,11 @@ function overHttp(port: HttpPort, path: string): Transport {
 }
 
 /** The arguments that the client gives to this route's tool, each with its place in the file. The idempotency key may be one. */
-function argumentsOf(effect: Effect, route: Route, keyPlace = ''): readonly { name: string; path: Path }[] {
+function argumentsOf(
+  effect: EffectSpec,
+  route: RouteSpec,
+  keyPlace = '',
+): readonly { name: string; path: EffectsFilePath }[] {
   const given = Object.keys(route.with ?? {}).map((name) => ({
     name,
     path: ['effects', effect.name, route.verb, 'with', name],
@@ -178,7 +182,7 @@ class McpClient implements Client {
     };
   }
 
-  isIdempotent({ path }: Route): true | undefined {
+  isIdempotent({ path }: RouteSpec): true | undefined {
     return this.hints.get(path) === true ? true : undefined;
   }
 

@@ -4,16 +4,16 @@
  * here, `effect` is that step or query. A *local* route is a command or SQL, which the harness runs itself.
  */
 
-import { type Listed, listed } from '../../../conformance/harness/effects-file/items.ts';
+import { countListedEffects, type Listed } from '../../../conformance/harness/effects-file/items.ts';
 import { placeOf } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
+  type GivenStep,
   isLocal,
   needsId,
   ownServiceAt,
-  type Route,
+  type RouteSpec,
   routeOf,
   routeText,
-  type Step,
 } from '../../../conformance/harness/effects-file/spec.ts';
 import type { SightedValue, Sighting } from '../../../conformance/harness/events/records.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
@@ -70,7 +70,7 @@ export async function readRecord(
   /** An empty `where` selects every item. */
   const selection = isAboutOwnOrder(session, order, list) ? { where: {}, ...list } : list;
   const answer = await runQuery(session, order);
-  const found = listed(effect, selection, answer, values, session.context.lookups);
+  const found = countListedEffects(effect, selection, answer, values, session.context.lookups);
   return { ...found, effect: effect.name, order: order.name };
 }
 
@@ -78,7 +78,7 @@ export async function readRecord(
  * If a query carries the customer's cookie, or a value that the customer has kept, its whole response is about that customer's
  * order.
  */
-function isAboutOwnOrder({ server }: ClientSession, { customer }: ClientOrder, list: Route): boolean {
+function isAboutOwnOrder({ server }: ClientSession, { customer }: ClientOrder, list: RouteSpec): boolean {
   if (customer === undefined) return false;
   const sendsCookie = list.call !== undefined && customer.hasCookie;
   const placeholders = placeholdersIn(JSON.stringify([list, list.call && server.headers]));
@@ -99,7 +99,7 @@ export async function sightOf(session: ClientSession, orders: readonly ClientOrd
 export async function askLocally(
   context: RunContext,
   name: string,
-  { run = '', sql, at }: Route,
+  { run = '', sql, at }: RouteSpec,
   values: Values,
 ): Promise<Pick<ServerResponseData, 'text' | 'json'>> {
   const database = context.deployment.databaseAt(at);
@@ -165,11 +165,11 @@ export async function takeSetupStep(session: ClientSession, order: ClientOrder):
  */
 export async function logInAgain(session: ClientSession, order: ClientOrder, loginPattern = LOGIN): Promise<boolean> {
   const steps = session.context.spec.given.filter(({ at }) => at === undefined);
-  const isLogin = ({ routes }: Step) => {
+  const isLogin = ({ routes }: GivenStep) => {
     const text = routes.map(({ path, graphql = '' }) => `${path} ${graphql}`).join();
     return loginPattern.test(text) && !REGISTRATION.test(text);
   };
-  const readsToken = ({ routes }: Step) =>
+  const readsToken = ({ routes }: GivenStep) =>
     routes.some(({ method, keep = {} }) => method === 'GET' && Object.keys(keep).some((name) => OF_SESSION.test(name)));
   if (!steps.some(isLogin)) return false;
   for (const step of steps.filter((each) => isLogin(each) || readsToken(each))) {

@@ -5,7 +5,7 @@
  * An invariant with `terms` is a sum, which must end as it began. One with `unchangedAfter` must keep its first value. Any other must find nothing.
  * `lookups.miss(path, text, true)` keeps the test from passing, unless some run calls `lookups.find` for that path of the file.
  */
-import type { Action, Effect, Invariant } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Action, EffectSpec, Invariant } from '../../../conformance/harness/effects-file/spec.ts';
 import { isNothing, oneLine, type Sighting } from '../../../conformance/harness/events/records.ts';
 import { stateOf } from '../history/counts.ts';
 import type { InvariantReading, RecordReading, RecordsSnapshot } from '../history/history.ts';
@@ -75,7 +75,7 @@ export class RecordReader {
   }
 
   /** Returns what one book or invariant says at the moment, by order. An invariant belongs to no order, and has the key ''. */
-  async sight(record: Effect, customers: readonly Customer[]): Promise<Sighting['values']> {
+  async sight(record: EffectSpec, customers: readonly Customer[]): Promise<Sighting['values']> {
     const invariant = this.context.spec.always.find((each) => each === record);
     if (invariant === undefined) {
       const orders = customers.map((customer) => newClientOrder(customer, record));
@@ -117,7 +117,7 @@ export class RecordReader {
   }
 
   /** Whether the customer has the values that the query needs. If that is so in no run, nothing was checked, and no case passes. */
-  private canRead(query: Effect, customer: Customer): boolean {
+  private canRead(query: EffectSpec, customer: Customer): boolean {
     const { lookups } = this.context;
     const { name, place = [] } = query;
     const canSend = this.session.requests.canSend(newClientOrder(customer, query));

@@ -6,10 +6,10 @@
 
 import { KEY_FORMS, type KeyForm } from '../../../conformance/harness/effects-file/answer-schema.ts';
 import {
-  type Effect,
+  type EffectSpec,
   keptNamesOf,
   ownServiceAt,
-  type Route,
+  type RouteSpec,
   routeOf,
   serverAt,
   type WritingVerb,
@@ -22,7 +22,7 @@ import type { RunContext } from './run-context.ts';
 
 const NOT_ALLOWED_IN_HEADER = /[^\t -~\x80-\xff]/gu;
 
-export function requiredRoute(effect: Effect, verb: WritingVerb | 'list'): Route {
+export function requiredRoute(effect: EffectSpec, verb: WritingVerb | 'list'): RouteSpec {
   const route = routeOf(effect, verb);
   if (route === undefined) throw new RangeError(`${effect.name} has no ${verb}`);
   return route;
@@ -89,7 +89,7 @@ export class RequestBuilder {
       (Object.hasOwn(own, placeholder) ? own[placeholder] : this.context.values(placeholder));
   }
 
-  private headersFor(order: ClientOrder, route: Route, values: Values): Record<string, string> {
+  private headersFor(order: ClientOrder, route: RouteSpec, values: Values): Record<string, string> {
     const { customer, effect } = order;
     const service = ownServiceAt(route.at, this.context.spec).name;
     const server = serverAt(route.at, this.context.spec);

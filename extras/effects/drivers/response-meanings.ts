@@ -8,7 +8,7 @@ import {
   MEANING_NAMES,
   type Meaning,
   type Meanings,
-  type Sign,
+  type ResponseMatcher,
 } from '../../../conformance/harness/effects-file/answer-schema.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { filled, filledText, isObject, pointedAt, type Values } from '../../../conformance/io/values.ts';
@@ -38,7 +38,7 @@ function mayMean(meaning: Meaning, status: number): boolean {
 
 function fits(
   meaning: Meaning,
-  { status, text, location, ...pointers }: Sign,
+  { status, text, location, ...pointers }: ResponseMatcher,
   reply: CompleteResponse,
   values: Values,
 ): boolean {

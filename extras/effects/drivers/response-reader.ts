@@ -9,15 +9,15 @@
 import type { Meanings } from '../../../conformance/harness/effects-file/answer-schema.ts';
 import { nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
-  type Effect,
+  type EffectSpec,
   isCreating,
   needsId,
   ownServiceAt,
-  type Route,
+  type RouteSpec,
   routeOf,
   type WritingVerb,
 } from '../../../conformance/harness/effects-file/spec.ts';
-import type { CallEvent, Outcome } from '../../../conformance/harness/events/events.ts';
+import type { CallEvent, CallOutcome } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { stateIn } from '../../../conformance/io/listing.ts';
 import { asText, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
@@ -54,7 +54,7 @@ export class ResponseReader {
   }
 
   /** Returns the outcome of this one try. A variation, such as a try under another key, does not change the order's outcome. */
-  read(order: ClientOrder, verb: WritingVerb, request: CallEvent, answer: ServerResponseData): Outcome {
+  read(order: ClientOrder, verb: WritingVerb, request: CallEvent, answer: ServerResponseData): CallOutcome {
     const { status } = answer;
     const isPending = status !== null && this.interpret(order, verb, request, { ...answer, status });
     if (request.variation === undefined) this.updateOutcome(order, verb, request, isPending);
@@ -62,12 +62,12 @@ export class ResponseReader {
   }
 
   /** The matchers for the responses to this route: its own, and those that the file has for all. */
-  meaningsOf(route: Route): readonly Meanings[] {
+  meaningsOf(route: RouteSpec): readonly Meanings[] {
     return [route, this.context.spec.answers ?? {}];
   }
 
   /** Gives the customer the values that the route is to `keep`. */
-  keep({ customer, effect }: ClientOrder, route: Route, answer: ServerResponseData): void {
+  keep({ customer, effect }: ClientOrder, route: RouteSpec, answer: ServerResponseData): void {
     const { lookups } = this.context;
     const missing = customer?.keep(route, answer) ?? [];
     for (const [name, source] of Object.entries(route.keep ?? {})) {
@@ -127,7 +127,7 @@ export class ResponseReader {
   }
 
   /** The outcome if no matcher fits. */
-  private outcomeByStatus(effect: Effect, verb: WritingVerb, { status, json }: CompleteResponse): Outcome {
+  private outcomeByStatus(effect: EffectSpec, verb: WritingVerb, { status, json }: CompleteResponse): CallOutcome {
     const outcome = isRedirect(status) ? 'ok' : outcomeOfStatus(status);
     /** The error of a tool does not prove that nothing happened. */
     if (this.isMcp && outcome === 'refused') return 'unknown';
@@ -151,7 +151,7 @@ export class ResponseReader {
   }
 
   /** Only the status says that this is a success. Where the file or the status casts doubt on that, the user must decide. */
-  private noteUnmatchedSuccess(request: CallEvent, route: Route, reply: CompleteResponse): void {
+  private noteUnmatchedSuccess(request: CallEvent, route: RouteSpec, reply: CompleteResponse): void {
     const { scrubbed, refuse } = this.context;
     request.shape = shapeOf(reply, scrubbed);
     const seen = `${request.label} was answered ${describeResponse(reply)}`;
@@ -165,7 +165,7 @@ export class ResponseReader {
    * Reports it if the first response has no id where the file expects one. Later requests would name nothing, and EFFECT-REPLAY
    * would compare nothing.
    */
-  private lookUpId(effect: Effect, { id, verb }: Route, json: unknown): void {
+  private lookUpId(effect: EffectSpec, { id, verb }: RouteSpec, json: unknown): void {
     const { lookups, spec } = this.context;
     const isUsedInRoutes = effect.routes.some(needsId);
     if (id === undefined && !isUsedInRoutes) return;

@@ -12,7 +12,7 @@ import { Lookups, nearestOf } from '../../../conformance/harness/effects-file/lo
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type Event, isFault, type Phase } from '../../../conformance/harness/events/events.ts';
 import { queryFor } from '../../../conformance/harness/events/records.ts';
-import type { Call } from '../../../conformance/harness/mocks/request.ts';
+import type { MockCall } from '../../../conformance/harness/mocks/request.ts';
 import { refuseDaemonOfSetup } from '../../../conformance/harness/power/run.ts';
 import type { FaultName, FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { wallTime } from '../../../conformance/io/clock.ts';
@@ -255,7 +255,7 @@ export class RunContext {
     this.deployment.leave(this.nonce);
   }
 
-  subjectOf(call: Call, caller?: Instance): string | undefined {
+  subjectOf(call: MockCall, caller?: Instance): string | undefined {
     return this.driver?.subjectOf(call, caller);
   }
 

@@ -5,7 +5,7 @@
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import { listed } from '../../../conformance/harness/effects-file/items.ts';
+import { countListedEffects } from '../../../conformance/harness/effects-file/items.ts';
 import { allowed, hasWorker, isLocal, routeOf } from '../../../conformance/harness/effects-file/spec.ts';
 import { callsIn, changesIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { sameOf } from '../../../conformance/harness/mocks/matching.ts';
@@ -225,7 +225,7 @@ export class ScriptDriver implements Driver {
       if (list === undefined || !isLocal(list)) continue;
       const answer = await askLocally(context, `list of ${effect.name}`, list, context.values);
       records.push({
-        ...listed(effect, list, answer, context.values, context.lookups),
+        ...countListedEffects(effect, list, answer, context.values, context.lookups),
         effect: effect.name,
         order: null,
       });

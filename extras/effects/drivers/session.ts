@@ -12,7 +12,7 @@ import {
   hasWorker,
   isAskedFor,
   isCreating,
-  type Route,
+  type RouteSpec,
   routeText,
   type ServerSpec,
   type WritingVerb,
@@ -20,12 +20,12 @@ import {
 import {
   BLANK_CALL,
   type CallEvent,
+  type CallOutcome,
   CLIENT,
   callsIn,
   type Event,
   isFault,
   NO_REPLY,
-  type Outcome,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
@@ -92,7 +92,7 @@ export class ClientSession {
   }
 
   /** Only the first service can be an MCP server. */
-  clientFor({ at, call }: Route): Client {
+  clientFor({ at, call }: RouteSpec): Client {
     return at !== undefined && call !== undefined ? httpClient(this.context, this.server) : this.client;
   }
 
@@ -118,7 +118,7 @@ export class ClientSession {
   }
 
   /** Connects, and returns a function that sends the request at once. So several requests can leave at the same moment. */
-  async prepare(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<() => SentRequest<Outcome>> {
+  async prepare(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<() => SentRequest<CallOutcome>> {
     const { context } = this;
     await context.supervisor.ensureRunning();
     await context.tracer?.step();
@@ -143,13 +143,13 @@ export class ClientSession {
     };
   }
 
-  async sendOnce(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<Outcome> {
+  async sendOnce(order: ClientOrder, verb: WritingVerb, variation?: Variation): Promise<CallOutcome> {
     const send = await this.prepare(order, verb, variation);
     return this.context.until(send().answer);
   }
 
   /** Sends the request unless its outcome is clear already, and retries while that is safe and the outcome is not clear. */
-  async sendUntilClear(order: ClientOrder, verb: WritingVerb): Promise<Outcome> {
+  async sendUntilClear(order: ClientOrder, verb: WritingVerb): Promise<CallOutcome> {
     for (const pauseMs of RETRY_MS) {
       if (!this.needsTry(order, verb)) break;
       await pauseClient(this.context, pauseMs);

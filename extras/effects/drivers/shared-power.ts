@@ -5,7 +5,7 @@
  */
 
 import { PowerCoverage } from '../../../conformance/harness/power/coverage.ts';
-import type { Commitment, Control, Cut } from '../../../conformance/harness/power/supply.ts';
+import type { Commitment, Cut, ReplayControl } from '../../../conformance/harness/power/supply.ts';
 import { SYNC_FAULTS, type SyncFaultName } from '../../../conformance/harness/search/faults.ts';
 import { Disk, type SyncPoint } from '../../../conformance/io/power/disk.ts';
 
@@ -26,7 +26,7 @@ export class SimulatedMachine {
   /** Asked at each sync. If it gives a fault, every program is killed. */
   atSync: (point: SyncPoint) => DueCut | undefined = () => undefined;
   private readonly disk: Disk;
-  private readonly control: Control | undefined;
+  private readonly control: ReplayControl | undefined;
   private readonly programs: Powered[] = [];
   private due: DueCut | undefined;
   private cutting: Promise<void> | undefined;
@@ -36,7 +36,7 @@ export class SimulatedMachine {
    * `folder` was just made by the harness. `supervisor` is the path of the program that traces the writes (`supervisorProgram()`). With a `control`,
    * the run is a control experiment: its cuts spare some writes, or are plain kills.
    */
-  constructor(folder: string, supervisor: string, control?: Control) {
+  constructor(folder: string, supervisor: string, control?: ReplayControl) {
     this.control = control;
     this.disk = new Disk(folder, supervisor);
     this.disk.atSync = (point) => {

@@ -4,7 +4,7 @@
  * is a *sighting*. `advice/last-change.ts` then names the step between the last two sightings that differ.
  */
 
-import { type Effect, isLocal } from '../../../conformance/harness/effects-file/spec.ts';
+import { type EffectSpec, isLocal } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Event } from '../../../conformance/harness/events/events.ts';
 import { isSql, type Sighting } from '../../../conformance/harness/events/records.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
@@ -26,7 +26,7 @@ interface TracerContext {
 const MAX_SIGHTINGS = 60;
 
 export class Tracer {
-  readonly record: Effect;
+  readonly record: EffectSpec;
   readonly sightings: Sighting[] = [];
   isReading = false;
   /** The program made a call during a reading. The reading may itself have changed the record, so no sighting is used. */
@@ -37,7 +37,7 @@ export class Tracer {
   /** A request is running freely, so what a reading finds is chance. This stays set until all requests are answered. */
   private isRacing = false;
 
-  constructor(context: TracerContext, record: Effect, read: Tracer['read']) {
+  constructor(context: TracerContext, record: EffectSpec, read: Tracer['read']) {
     this.context = context;
     this.record = record;
     this.read = read;

@@ -5,7 +5,7 @@
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { MINUTE, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
-import type { Effect, Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import type { EffectSpec, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 
 /** Whether a matcher under `outcome` is a text such as "1", which was likely meant as an exit code. "402" is likely a printed HTTP status. */
 export const isQuotedCode = (matcher: string | number): boolean =>
@@ -17,7 +17,7 @@ export const hasRedis = ({ installed }: Spec): boolean => installed.some(({ kind
  * Whether the action must never succeed (`atMost` is 0). A saga may accept such a request, and compensate later. Its `pending` response then
  * promises that nothing will stay.
  */
-export const isRefusedLater = ({ name }: Effect, { actions }: Spec): boolean =>
+export const isRefusedLater = ({ name }: EffectSpec, { actions }: Spec): boolean =>
   actions.some((action) => action.name === name && action.atMost === 0);
 
 export const hasReplicas = ({ ownServices }: Spec): boolean => ownServices.some(({ replicas }) => replicas > 1);

@@ -8,16 +8,21 @@
  */
 
 import { MEANING_NAMES } from '../../../conformance/harness/effects-file/answer-schema.ts';
-import { isPartOf, type Lookups, nearestOf, type Path } from '../../../conformance/harness/effects-file/lookups.ts';
+import {
+  type EffectsFilePath,
+  isPartOf,
+  type Lookups,
+  nearestOf,
+} from '../../../conformance/harness/effects-file/lookups.ts';
 import { PROVIDER_EFFECT, PROVIDER_ROUTE } from '../../../conformance/harness/effects-file/provider-schema.ts';
 import {
-  type Effect,
+  type EffectSpec,
   flowPartsOf,
   isCreating,
   isDatabase,
   keptNamesOf,
   providersOf,
-  type Route,
+  type RouteSpec,
   type Spec,
 } from '../../../conformance/harness/effects-file/spec.ts';
 import { isObject, memberAt, placeholdersIn } from '../../../conformance/io/values.ts';
@@ -45,7 +50,8 @@ export function reportUnusedNames(spec: Spec, lookups: Lookups): void {
     ),
     ...spec.services.map(({ name }) => `${name}.url`),
   ];
-  const check = (path: Path, template: unknown, known = usual) => checkPlaceholders(lookups, path, template, known);
+  const check = (path: EffectsFilePath, template: unknown, known = usual) =>
+    checkPlaceholders(lookups, path, template, known);
   for (const member of ['client', 'setup', 'recover', 'cwd'] as const)
     check([member], memberAt(spec.written, [member]));
   check(['env'], spec.env);
@@ -92,7 +98,7 @@ export function reportUnusedNames(spec: Spec, lookups: Lookups): void {
 }
 
 /** Braces are common in programs and queries, so only a name that is like a placeholder is taken for one. */
-function checkPlaceholders(lookups: Lookups, path: Path, template: unknown, known: readonly string[]): void {
+function checkPlaceholders(lookups: Lookups, path: EffectsFilePath, template: unknown, known: readonly string[]): void {
   if (isObject(template))
     for (const [name, each] of Object.entries(template)) checkPlaceholders(lookups, [...path, name], each, known);
   if (typeof template !== 'string') return;
@@ -110,10 +116,10 @@ function checkPlaceholders(lookups: Lookups, path: Path, template: unknown, know
   }
 }
 
-function checkFields(effect: Effect, spec: Spec, lookups: Lookups): void {
+function checkFields(effect: EffectSpec, spec: Spec, lookups: Lookups): void {
   const here = ['effects', effect.name];
   const isOwn = effect.at === undefined;
-  const reportUnused = (path: Path, where: string) =>
+  const reportUnused = (path: EffectsFilePath, where: string) =>
     lookups.hint([...here, ...path], `"${path.at(-1)}" does nothing ${where}`);
   const where = isOwn ? 'without "at"' : 'beside "at"';
   for (const member of isOwn ? OF_PROVIDERS : OF_SERVERS)
@@ -131,11 +137,11 @@ function checkFields(effect: Effect, spec: Spec, lookups: Lookups): void {
     lookups.miss([...here, 'at'], `no effect has "${effect.name}" under "through", so it is not counted`, true);
 }
 
-const OF_PROVIDERS = ['same', 'answer', 'unique', ...Object.keys(PROVIDER_EFFECT)] as (keyof Effect)[];
+const OF_PROVIDERS = ['same', 'answer', 'unique', ...Object.keys(PROVIDER_EFFECT)] as (keyof EffectSpec)[];
 const OF_SERVERS = ['idempotent', 'through'] as const;
 
-function unusedFieldsOf({ tool }: Route, isOwn: boolean): readonly (keyof Route)[] {
-  if (isOwn) return ['when', 'status', 'lags', ...(Object.keys(PROVIDER_ROUTE) as (keyof Route)[])];
+function unusedFieldsOf({ tool }: RouteSpec, isOwn: boolean): readonly (keyof RouteSpec)[] {
+  if (isOwn) return ['when', 'status', 'lags', ...(Object.keys(PROVIDER_ROUTE) as (keyof RouteSpec)[])];
   return [
     ...MEANING_NAMES,
     'event',

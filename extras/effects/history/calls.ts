@@ -4,10 +4,10 @@
  */
 import {
   type CallEvent,
+  type CallOutcome,
   CLIENT,
   callsIn,
   type Event,
-  type Outcome,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 
@@ -51,7 +51,7 @@ export function lockedOutAt(events: readonly Event[]): CallEvent | undefined {
 /** These HTTP statuses mean "not now": timeout, conflict, locked, too early, and too many requests. */
 const TRY_AGAIN = [408, 409, 423, 425, 429];
 
-export function outcomeOfStatus(status: number): Outcome {
+export function outcomeOfStatus(status: number): CallOutcome {
   if (status >= 200 && status < 300) return 'ok';
   if (TRY_AGAIN.includes(status)) return 'busy';
   return status >= 400 && status < 500 ? 'refused' : 'unknown';

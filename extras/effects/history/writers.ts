@@ -2,7 +2,7 @@
  * Finds the *writers* of an effect: the calls and statements that have made it. The search needs them for its coverage, because
  * a pass says something about an effect only if one of its writers got a fault.
  */
-import { type Effect, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type EffectSpec, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, type Event } from '../../../conformance/harness/events/events.ts';
 import { decidesBranch, endOfTransaction, hasFailed, hasWritten } from './statements.ts';
 
@@ -14,7 +14,7 @@ export const touchesOneOf = (tables: ReadonlySet<string>, { access }: CallEvent)
   access?.tables.some((table) => tables.has(table.replace(/:.*/, ''))) === true;
 
 /** The effects whose state is counted: at a provider, in a book, or by a `list`. */
-export const countedEffectsOf = ({ effects, books }: Spec): readonly Effect[] =>
+export const countedEffectsOf = ({ effects, books }: Spec): readonly EffectSpec[] =>
   [...effects, ...books].filter((effect) => effect.at !== undefined || routeOf(effect, 'list') !== undefined);
 
 /** A query of several statements, such as `BEGIN; UPDATE …; COMMIT`. Its response does not say whether it found a row. */
@@ -26,7 +26,7 @@ const writesAndCommits = (call: CallEvent): boolean =>
  * `list` reads. `isPoll` says whether the program repeats a statement even while it is idle.
  */
 export function writersOf(
-  effect: Effect,
+  effect: EffectSpec,
   events: readonly Event[],
   isPoll: (statement: CallEvent) => boolean,
 ): readonly CallEvent[] {
@@ -53,7 +53,7 @@ function commitsOf(write: CallEvent, events: readonly Event[]): readonly CallEve
   return [end, ...callsIn(events).filter(isDecision)];
 }
 
-function providerCallsFor({ name }: Effect, events: readonly Event[]): readonly CallEvent[] {
+function providerCallsFor({ name }: EffectSpec, events: readonly Event[]): readonly CallEvent[] {
   return events.flatMap((event) => {
     if (event.type === 'note' || !event.changes.some(({ effect }) => effect === name)) return [];
     return event.type === 'late' ? event.call : event;

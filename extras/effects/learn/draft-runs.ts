@@ -6,14 +6,14 @@
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
-import { type Effect, routeFrom } from '../../../conformance/harness/effects-file/spec.ts';
+import { type EffectSpec, routeFrom } from '../../../conformance/harness/effects-file/spec.ts';
 import {
   BLANK_CALL,
   type CallEvent,
-  type Change,
   CLIENT,
   callsIn,
   changesIn,
+  type EffectChange,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import { bodyOf } from '../../../conformance/harness/mocks/body.ts';
@@ -127,7 +127,7 @@ export async function watch(
 }
 
 export interface Rehearsal {
-  readonly changes: Map<Template, readonly Change[]>;
+  readonly changes: Map<Template, readonly EffectChange[]>;
   readonly samples: ReadSample[];
   readonly matchers: Map<Template, RelayedMatchers>;
 }
@@ -147,7 +147,7 @@ export async function rehearse(
   const done: FlowRequest[] = [];
   const sample = async () => {
     for (const each of reads) {
-      const query: Effect = { name: each.word, routes: [routeFrom('list', each.written)] };
+      const query: EffectSpec = { name: each.word, routes: [routeFrom('list', each.written)] };
       const order = newClientOrder(customer, query);
       const answer = session.requests.canSend(order)
         ? await runQuery(session, order).catch(() => undefined)

@@ -5,7 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { WrittenAction, WrittenStep } from '../../../conformance/harness/effects-file/flow-schema.ts';
-import type { Change, State } from '../../../conformance/harness/events/events.ts';
+import type { EffectChange, EffectState } from '../../../conformance/harness/events/events.ts';
 import { shortListOf } from './exchange.ts';
 import type { Template } from './templates.ts';
 import { appendUnder } from './text-index.ts';
@@ -26,7 +26,7 @@ export interface FlowRequest {
 }
 
 /** What each request has changed at the providers. */
-export type Changes = ReadonlyMap<Template, readonly Change[]>;
+export type Changes = ReadonlyMap<Template, readonly EffectChange[]>;
 
 export interface Flow {
   readonly parts: readonly FlowRequest[];
@@ -174,7 +174,7 @@ export const pathTo = ({ given }: Flow, action: FlowRequest): readonly FlowReque
   ...[...action.after, action].flatMap((each) => [...each.steps, each]),
 ];
 
-export type Claims = ReadonlyMap<Template, ReadonlyMap<string, State>>;
+export type Claims = ReadonlyMap<Template, ReadonlyMap<string, EffectState>>;
 
 /** Derives the claims from what the providers saw. An action that gives back only a part claims nothing. */
 export const claimsBy = ({ actions }: Flow, changes: Changes): Claims =>
@@ -206,7 +206,7 @@ export function claimsByWords({ actions }: Flow, effect: string | undefined): Cl
     commits.find(({ name }) => /capture/i.test(name)) ??
     commits.find(({ name }) => !/confirm/i.test(name)) ??
     commits[0];
-  const stateAfter = (part: FlowRequest): State | undefined => {
+  const stateAfter = (part: FlowRequest): EffectState | undefined => {
     if (part === maker || part === commit) return part === (commit ?? maker) ? 'stands' : 'held';
     if (commits.includes(part) && commit?.after.includes(part)) return 'held';
     return later.includes(part) && undoes(part) ? 'gone' : undefined;
@@ -227,9 +227,9 @@ export const stepOf = ({ template, keep }: FlowRequest): WrittenStep => ({
 const oneOrMore = (member: string, names: readonly string[]) =>
   names.length === 0 ? {} : { [member]: names.length === 1 ? names[0] : names };
 
-function actionOf(part: FlowRequest, claims: ReadonlyMap<string, State>, hasKeys: boolean): WrittenAction {
+function actionOf(part: FlowRequest, claims: ReadonlyMap<string, EffectState>, hasKeys: boolean): WrittenAction {
   const { after, template } = part;
-  const named = (state: State) => [...claims].flatMap(([effect, to]) => (to === state ? effect : []));
+  const named = (state: EffectState) => [...claims].flatMap(([effect, to]) => (to === state ? effect : []));
   const direct = lastOf(after);
   /** The harness sends its key with every action, but the server need not heed it where the client sent none. */
   const unkeyed: WrittenAction = claims.size === 0 ? { idempotent: false } : { without: ['other-payload'] };

@@ -12,11 +12,11 @@ import { toolRequest } from '../../../conformance/harness/mocks/mcp.ts';
 import { PRESETS, presetAt } from '../../../conformance/harness/mocks/presets/index.ts';
 import {
   httpRequest,
+  type MockRequest,
   parametersOf,
   type RawRequest,
-  type Request,
 } from '../../../conformance/harness/mocks/request.ts';
-import type { Quirk } from '../../../conformance/harness/search/faults.ts';
+import type { ProviderFault } from '../../../conformance/harness/search/faults.ts';
 import { leavesOf } from '../../../conformance/io/values.ts';
 import { ABORTS, COMMITS, freeName, lastWord, PAYS, READS, UNDOES } from './words.ts';
 
@@ -34,14 +34,14 @@ export interface Guessed {
 }
 
 /** Returns the path with placeholders. A segment with a digit is taken for an id, unless it is a version. */
-function templateOf({ method, path }: Request, order: string): string {
+function templateOf({ method, path }: MockRequest, order: string): string {
   const segment = (text: string) =>
     text.includes(order) ? ':order' : /\d/.test(text) && !/^(v\d+|oauth2)$/.test(text) ? ':id' : text;
   return method === TOOL ? path : path.split('/').map(segment).join('/');
 }
 
 /** Finds the preset that has this route for a payment. Others may have the same route, so the service must also have the preset's name. */
-function presetFor(at: string, request: Request): PresetName | undefined {
+function presetFor(at: string, request: MockRequest): PresetName | undefined {
   const fits = (name: PresetName) => {
     const {
       kinds: [{ routes, optionalRoutes = [] }],
@@ -159,11 +159,11 @@ class Draft {
   }
 
   /** Returns the faults for the service's `has`: those that are tried only where a file asks, and that a service with such effects may have. */
-  private faultsOf(at: string, { key, preset, upstream }: WrittenService): Quirk[] {
+  private faultsOf(at: string, { key, preset, upstream }: WrittenService): ProviderFault[] {
     const own = upstream === undefined ? this.partialEffects.filter((partial) => partial.at === at) : [];
     const isPreset = preset !== undefined && own.length > 0;
     const payments = own.filter(({ isMoney }) => isMoney);
-    const faults: readonly (readonly [Quirk, boolean])[] = [
+    const faults: readonly (readonly [ProviderFault, boolean])[] = [
       ...(['pending', 'pending-fails', 'needs-action'] as const).map((fault) => [fault, payments.length > 0] as const),
       [
         'refund-fails',
@@ -176,7 +176,7 @@ class Draft {
     return faults.flatMap(([fault, isSo]) => (isSo ? fault : []));
   }
 
-  private addKey(service: WrittenService, { raw, fields, method }: Request): void {
+  private addKey(service: WrittenService, { raw, fields, method }: MockRequest): void {
     const isKey = (name: string) => /idempoten/i.test(name);
     const header = Object.keys(raw.headers).find(isKey);
     const field = leavesOf(fields).find(([name]) => isKey(name))?.[0];
@@ -188,7 +188,7 @@ class Draft {
   private begin(
     at: string,
     path: string,
-    { method, fields }: Request,
+    { method, fields }: MockRequest,
     order: string,
     preset: PresetName | undefined,
   ): void {

@@ -4,7 +4,7 @@
  * `fault-path.ts`, which injects the faults.
  */
 
-import type { Effect } from '../../../conformance/harness/effects-file/spec.ts';
+import type { EffectSpec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import type { CallFault, MessageFault } from '../../../conformance/harness/search/faults.ts';
 import type { DelayKind } from '../clock/time.ts';
@@ -38,7 +38,7 @@ export interface InterceptedMessage extends PendingMessage {
   /** The ways in which the fault `time-passes` may delay this message, such as `a slow reply`. */
   readonly waits?: readonly DelayKind[];
   /** The effect that the message is for. The effects file may exclude some faults for that effect. */
-  readonly effect?: Effect | undefined;
+  readonly effect?: EffectSpec | undefined;
   /**
    * Says which faults the message can get. It is called after any pause, since a rival may have changed what the message means. Undefined drops the
    * message.

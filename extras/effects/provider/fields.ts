@@ -10,14 +10,14 @@
 import { isPartOf, type Lookups, meantName, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
 import { isCreating, routeText, type Service } from '../../../conformance/harness/effects-file/spec.ts';
 import { sameOf } from '../../../conformance/harness/mocks/matching.ts';
-import { type Call, keyOf, parametersOf, type Request } from '../../../conformance/harness/mocks/request.ts';
+import { keyOf, type MockCall, type MockRequest, parametersOf } from '../../../conformance/harness/mocks/request.ts';
 import { asText, fieldOf, leavesOf, placeholdersIn } from '../../../conformance/io/values.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
 
 const namesIn = (fields: unknown): readonly string[] => leavesOf(fields).map(([name]) => name);
 
 /** Returns the header or field that is likely the idempotency key, if the request has none where the provider expects it. */
-export function otherKeyIn({ key: place }: Service, request: Request): string | undefined {
+export function otherKeyIn({ key: place }: Service, request: MockRequest): string | undefined {
   if (place === undefined || keyOf(place, request) !== null) return undefined;
   const name = place.slice(place.indexOf(':') + 1);
   const names = [...namesIn(request.fields), ...Object.keys(request.raw.headers)];
@@ -28,7 +28,7 @@ export function otherKeyIn({ key: place }: Service, request: Request): string | 
  * Returns why the call cannot be checked: its body was not understood, and a field that decides what is counted may be in it. A route's `by` is the
  * field with the resource's id.
  */
-export function whyUnread({ key }: Service, { request, effect, route, fields }: Call): string | undefined {
+export function whyUnread({ key }: Service, { request, effect, route, fields }: MockCall): string | undefined {
   const names = [key?.startsWith('body:') === true ? key.slice('body:'.length) : undefined, route.by, effect.amount];
   const lacking = names.find((name) => name !== undefined && fieldOf(fields, name) === undefined);
   if (request.unread === undefined || lacking === undefined) return undefined;
@@ -36,7 +36,7 @@ export function whyUnread({ key }: Service, { request, effect, route, fields }: 
 }
 
 /** `isBatch` says that the run without faults makes the effect more than once, so that only the field named by `same` can tell the orders apart. */
-export function lookUpFields(service: Service, call: Call, isBatch: boolean, lookups: Lookups): void {
+export function lookUpFields(service: Service, call: MockCall, isBatch: boolean, lookups: Lookups): void {
   const { effect, route, request, fields } = call;
   const here = ['effects', effect.name];
   lookups.find(here);
@@ -80,7 +80,7 @@ export function lookUpFields(service: Service, call: Call, isBatch: boolean, loo
 }
 
 /** Checks the fields of each route's `when`. A request that does not meet a `when` counts for another route, so a typo there changes what is counted. */
-export function lookUpConditions({ effects, preset }: Service, request: Request, lookups: Lookups): void {
+export function lookUpConditions({ effects, preset }: Service, request: MockRequest, lookups: Lookups): void {
   if (preset === 'a2a') return;
   for (const effect of effects)
     for (const route of effect.routes) {

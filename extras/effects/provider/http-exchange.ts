@@ -6,14 +6,14 @@
 import type { ServerResponse } from 'node:http';
 import { type CallEvent, HUNG_UP } from '../../../conformance/harness/events/events.ts';
 import type { Backend } from '../../../conformance/harness/mocks/backend.ts';
-import { cut, type RawRequest, type Reply, send } from '../../../conformance/harness/mocks/request.ts';
+import { cut, type MockReply, type RawRequest, send } from '../../../conformance/harness/mocks/request.ts';
 import type { CallFault } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { outcomeOfStatus } from '../history/calls.ts';
 import type { Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 
-export const errorOf = (status: number, message: string): Reply => ({
+export const errorOf = (status: number, message: string): MockReply => ({
   status,
   json: { error: { type: 'api_error', message } },
 });
@@ -29,7 +29,7 @@ export interface ProviderRequest {
 export function httpTransport(
   { backend, raw, response }: ProviderRequest,
   event: CallEvent,
-  carryOut: (how: CallFault['effect']) => Promise<Reply>,
+  carryOut: (how: CallFault['effect']) => Promise<MockReply>,
 ): Transport {
   /** Until the request is carried out, its reply is this error. */
   let realReply = errorOf(503, 'unavailable');

@@ -6,7 +6,7 @@
  */
 
 import type { Followers } from '../../../conformance/harness/clock/followers.ts';
-import type { Control, Cut } from '../../../conformance/harness/power/supply.ts';
+import type { Cut, ReplayControl } from '../../../conformance/harness/power/supply.ts';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
 import { reportBlindSpots } from '../check/blind-spots.ts';
@@ -35,7 +35,7 @@ export type RunRequest = {
   /** The run without faults, once that is known. */
   readonly root: RunSummary | undefined;
   /** With `--power-loss`, this says which unsynced writes to keep when a failure is run again with less loss. */
-  readonly control?: Control;
+  readonly control?: ReplayControl;
   /** True if this one run does without the virtual clock. It then needs a new process. */
   readonly isRealTime?: boolean;
   /** True if the run only checks that a reused program still works. The deployment is then kept whatever the result, so that the check can be repeated. */

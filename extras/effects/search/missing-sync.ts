@@ -4,12 +4,12 @@
  * matters, and that becomes the cause.
  */
 import { culpritIn, reasonOf } from '../../../conformance/harness/power/blame.ts';
-import type { Control } from '../../../conformance/harness/power/supply.ts';
+import type { ReplayControl } from '../../../conformance/harness/power/supply.ts';
 import type { Job, RunRequest } from './job.ts';
 import { hasPassed, type RunSummary } from './run.ts';
 
 /** A `Control` says which unsynced writes a kill loses. With the empty one, it loses none. */
-const PLAIN_KILLS: Control = {};
+const PLAIN_KILLS: ReplayControl = {};
 
 /**
  * Returns the run, with the lost file as the cause of its findings if that loss explains them. `run` must be the job's last one. `culprits` has the files whose
@@ -26,7 +26,7 @@ export async function withMissingSync(
   if (run.broken.length === 0 || !hasLostData) return run;
 
   /** A pass counts only if it got as many faults as the failure. */
-  const passesWith = async (control: Control): Promise<boolean> => {
+  const passesWith = async (control: ReplayControl): Promise<boolean> => {
     const again = await job.runFresh({ ...part, control });
     return again !== undefined && hasPassed(again) && again.struck.length === run.struck.length;
   };

@@ -16,7 +16,7 @@ import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { within } from '../../../conformance/io/clock.ts';
 import { removeFolder, startJanitor } from '../../../conformance/io/launch/janitor.ts';
-import { killStrays } from '../../../conformance/io/launch/process.ts';
+import { killLeftoverProcesses } from '../../../conformance/io/launch/process.ts';
 import { realProcess } from '../../../conformance/io/real-process.ts';
 import { Slots } from '../../../conformance/kit/slots.ts';
 import { RESTLESS } from '../clock/scheduler.ts';
@@ -342,7 +342,7 @@ export class ScheduleRunner {
   }
 
   private readonly removeAll = (): void => {
-    killStrays(this.folder);
+    killLeftoverProcesses(this.folder);
     removeFolder(this.folder);
     this.dismissJanitor();
   };

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, createSecureContext } from 'node:tls';
-import { type Address, isBeyondLoopback, SILENT_ON_TLS } from '../../../conformance/io/address.ts';
+import { type Address, isBeyondLoopback, MISSING_TLS_OPTION } from '../../../conformance/io/address.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Environment, StoreUrl, UrlDefaults } from './url.ts';
 
@@ -117,7 +117,7 @@ export const readStatedTls: typeof readTls = (url, store, environment) => {
     environment,
   );
   return transports.ok && transports.value.length === 0
-    ? refused('', SILENT_ON_TLS.reason, SILENT_ON_TLS.remedy)
+    ? refused('', MISSING_TLS_OPTION.reason, MISSING_TLS_OPTION.remedy)
     : transports;
 };
 

@@ -8,7 +8,7 @@ import { AdapterTrial } from '../../../conformance/harness/adapter-trial.ts';
 import type { Incarnations } from '../../../conformance/harness/process/incarnations.ts';
 import type { Violation } from '../../../conformance/harness/runner/recorder.ts';
 import { trialTimeline } from '../../../conformance/harness/runner/trial-timeline.ts';
-import type { Check, Identity, TrialOptions } from '../../../conformance/harness/trial.ts';
+import type { Identity, TrialCheck, TrialOptions } from '../../../conformance/harness/trial.ts';
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { ResultOf } from '../../../conformance/kit/contract/contract.ts';
@@ -139,7 +139,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
   }
 
   /** Ignores the monitors' checks of properties, since `verdict.ts` decides at the end of the case what a violation means. */
-  override check(check: Check): void {
+  override check(check: TrialCheck): void {
     if (check.byMonitor !== true || !isPropertyId(check.clause)) super.check(check);
   }
 
@@ -160,7 +160,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
     return this.violationsWithClause.filter(({ broken }) => broken !== 'SAGA-43');
   }
 
-  override reasonsFor(check: Check): readonly Reason[] {
+  override reasonsFor(check: TrialCheck): readonly Reason[] {
     const first = firstReason(this.findings, this.violations, this.sagas);
     return [...super.reasonsFor(check), ...(first === undefined ? [] : [first])];
   }

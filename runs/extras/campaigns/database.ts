@@ -4,7 +4,7 @@
  */
 import pg from 'pg';
 import type * as z from 'zod';
-import { isLoopback, SILENT_ON_TLS } from '../../../conformance/io/address.ts';
+import { isLoopback, MISSING_TLS_OPTION } from '../../../conformance/io/address.ts';
 import { type InputProblem, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { EXIT, type ExitCode } from '../../exit-code.ts';
 import { systemReason } from '../../files.ts';
@@ -145,7 +145,7 @@ function urlOf(text: string | undefined): Parsed<string> {
     if (isCut) return bad;
     const statesTls = /[?&]ssl(mode|rootcert)?=/.test(text) || process.env.PGSSLMODE !== undefined;
     const isRemote = !host.startsWith('/') && !isLoopback(host.replace(/^\[|\]$/g, ''));
-    return isRemote && !statesTls ? refused('', SILENT_ON_TLS.reason, SILENT_ON_TLS.remedy) : parsed(text);
+    return isRemote && !statesTls ? refused('', MISSING_TLS_OPTION.reason, MISSING_TLS_OPTION.remedy) : parsed(text);
   } catch (error) {
     if ((error as { readonly code?: unknown }).code === 'ERR_INVALID_URL' || error instanceof URIError) return bad;
     return refused('', `a file that it names: ${systemReason(error)}`, 'check sslrootcert, sslcert and sslkey');

@@ -5,14 +5,14 @@ import { inProcessTarget } from '../../../conformance/harness/process/targets/in
 import { defineRole } from '../../../conformance/harness/role.ts';
 import { runCase } from '../../../conformance/harness/runner/one-case.ts';
 import { RunState } from '../../../conformance/harness/runner/run-state.ts';
-import { type Check, PlayAgain } from '../../../conformance/harness/trial.ts';
+import { PlayAgain, type TrialCheck } from '../../../conformance/harness/trial.ts';
 import { CouldNotRun, NotApplicable, NotJudged, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { EmptyTrial, TOY } from './empty-trial.ts';
 
 /** What a trial sees: a check that may be late and holds or not, other checks, or why it ends before a check. */
-type Seen = boolean | readonly Check[] | Error;
+type Seen = boolean | readonly TrialCheck[] | Error;
 
-const LATE: Check = { clause: 'RULE', ok: false, saw: 'two effects', mayBeLate: true };
+const LATE: TrialCheck = { clause: 'RULE', ok: false, saw: 'two effects', mayBeLate: true };
 
 const SETTINGS = {
   target: inProcessTarget('a target', async () => ({ handle: async () => ({}) })),
@@ -31,7 +31,9 @@ async function verdictOf(...seen: readonly Seen[]) {
   const role = defineRole({
     ...TOY,
     open: (options) =>
-      Object.assign(new EmptyTrial(options), { isExplainedByLateness: ({ clause }: Check) => clause !== 'SAFETY' }),
+      Object.assign(new EmptyTrial(options), {
+        isExplainedByLateness: ({ clause }: TrialCheck) => clause !== 'SAFETY',
+      }),
     async run({ id }, trial) {
       const sees = id === 'beside' || (waiting.shift() ?? new Error('no more trials were expected'));
       if (sees instanceof Error) throw sees;

@@ -1,6 +1,6 @@
 /** Each history of calls gets the reason that it shows, or none if no single answer explains it. The tests with real programs cover the other reasons. */
 import { expect, test } from 'vitest';
-import { type CallEvent, changesIn, type Event, type State } from '../../../conformance/harness/events/events.ts';
+import { type CallEvent, changesIn, type EffectState, type Event } from '../../../conformance/harness/events/events.ts';
 import { whyCountIsWrong } from '../../../extras/effects/advice/diagnosis.ts';
 import { Evidence, type EvidenceContext } from '../../../extras/effects/advice/evidence.ts';
 import type { Expected } from '../../../extras/effects/check/expectations.ts';
@@ -14,7 +14,7 @@ const call = (verb: CallEvent['verb'], ...more: readonly More[]): CallEvent =>
     { incarnation: 1, fault: null, changes: [], isReplay: false, outcome: 'ok', reply: 'answered 200' },
     ...more,
   );
-const makes = (to: State, id = 'a'): More => ({ changes: [{ effect: 'pay', subject: 'o', id, to }] });
+const makes = (to: EffectState, id = 'a'): More => ({ changes: [{ effect: 'pay', subject: 'o', id, to }] });
 const request = (verb: CallEvent['verb'], ...more: readonly More[]) =>
   call(verb, { from: 'client', to: 'program', effect: 'own' }, ...more);
 const seat = (verb: CallEvent['verb'], ...more: readonly More[]) =>

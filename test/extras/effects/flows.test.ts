@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import type { Outcome, State } from '../../../conformance/harness/events/events.ts';
+import type { CallOutcome, EffectState } from '../../../conformance/harness/events/events.ts';
 import { expectationOf } from '../../../extras/effects/check/expectations.ts';
 import { readDocument } from '../../../model/files/document.ts';
 import { EFFECTS } from '../../../runs/roles.ts';
@@ -72,7 +72,7 @@ describe('the claim of some answers', () => {
           verb: 'do' as const,
           order: 'o',
           claims: Object.fromEntries(claims),
-          outcome: (isPending ? 'unknown' : outcome) as Outcome,
+          outcome: (isPending ? 'unknown' : outcome) as CallOutcome,
           isPending,
           hasLateWebhooks: text.endsWith(' late'),
           isRepeat: all.slice(0, time).some((earlier) => earlier.includes(name)),
@@ -82,7 +82,7 @@ describe('the claim of some answers', () => {
       }),
     );
 
-  it.each<[State, string, string]>([
+  it.each<[EffectState, string, string]>([
     ['gone', 'pay ok', 'stands'],
     ['gone', 'pay refused', 'gone'],
     ['gone', 'pay unknown', 'open'],

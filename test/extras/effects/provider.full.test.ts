@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { PRESETS } from '../../../conformance/harness/mocks/presets/index.ts';
-import { type FaultName, QUIRKS } from '../../../conformance/harness/search/faults.ts';
+import { type FaultName, PROVIDER_FAULTS } from '../../../conformance/harness/search/faults.ts';
 import { sizeOf } from '../../search.ts';
 import { failedIn, fileOf, flat, HEAD, only, PROGRAMS, reasonIn, script, tester } from './tested.ts';
 
@@ -30,7 +30,7 @@ const MUTANTS: readonly (readonly [mutant: string, faults: FaultName[], rule: st
 describe('a till on the Stripe preset', () => {
   it('has a mutant for every such fault of payments', () => {
     expect(MUTANTS.map(([, [fault]]) => fault)).toEqual(
-      expect.arrayContaining(QUIRKS.filter((each) => !PRESETS.a2a.quirks.includes(each))),
+      expect.arrayContaining(PROVIDER_FAULTS.filter((each) => !PRESETS.a2a.providerFaults.includes(each))),
     );
   });
 
@@ -73,7 +73,7 @@ describe('a script that repeats its charge under one key', () => {
   });
 
   it('gets none of these faults from a provider of which the file does not say them', async () => {
-    const { result } = await tested(withBank({}, only(...QUIRKS, 'error-after')));
+    const { result } = await tested(withBank({}, only(...PROVIDER_FAULTS, 'error-after')));
     expect(result.search?.levels.at(-1)?.ran).toBe(1);
   });
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import type { CallEvent, Event, State } from '../../../conformance/harness/events/events.ts';
+import type { CallEvent, EffectState, Event } from '../../../conformance/harness/events/events.ts';
 import { explain } from '../../../extras/effects/advice/explanation.ts';
 import { check } from '../../../extras/effects/check/check.ts';
 import { caseId, RULE, RULES } from '../../../extras/effects/check/rules/index.ts';
@@ -120,7 +120,7 @@ describe('under a clock', () => {
     const file = gatewayAsActions('careful');
     const history = historyOf(specOf(file), 'authorize ok', { charge: ['held'] });
     const first = history.events.at(-1) as CallEvent;
-    const change = (id: string, to: State) => [{ effect: 'charge', subject: 'o', id, to }];
+    const change = (id: string, to: EffectState) => [{ effect: 'charge', subject: 'o', id, to }];
     const events: Event[] = [
       ...history.events,
       clockStep(minutes * 60_000),

@@ -1,6 +1,6 @@
 /** Makes the history of one customer, `o`, from a few words. */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import type { CallEvent, Outcome, State } from '../../../conformance/harness/events/events.ts';
+import type { CallEvent, CallOutcome, EffectState } from '../../../conformance/harness/events/events.ts';
 import type { ClientOperation, RunHistory } from '../../../extras/effects/history/history.ts';
 
 const CALL = {
@@ -17,7 +17,7 @@ const CALL = {
 export function historyOf(
   spec: Spec,
   actions: string,
-  provided: Readonly<Record<string, readonly State[]>> = {},
+  provided: Readonly<Record<string, readonly EffectState[]>> = {},
 ): RunHistory {
   const operations = actions.split(', ').flatMap((concurrent, time) =>
     concurrent.split(' + ').map((words) => {
@@ -28,7 +28,7 @@ export function historyOf(
         verb: 'do',
         order: 'o',
         claims,
-        outcome: outcome as Outcome,
+        outcome: outcome as CallOutcome,
         began: time,
         ended: time + 0.5,
       } satisfies ClientOperation;

@@ -11,7 +11,7 @@ import { LineReader } from '../../../io/lines.ts';
 import type { Journal } from '../../fence/journal.ts';
 import { commandWithoutNode } from '../../fence/node-starts.ts';
 import { serverEntry } from '../../fence/own-servers.ts';
-import type { Timer } from '../followers.ts';
+import type { ThreadTimer } from '../followers.ts';
 import { clockFileIn } from './clock-file.ts';
 
 /** While a process has not responded, `rest` asks `shouldGiveUp` at this interval. */
@@ -93,7 +93,7 @@ export class NodeFollowers {
   }
 
   /** The next timer of each process at the last rest. */
-  get timers(): readonly Pick<Timer, 'dueInMs'>[] {
+  get timers(): readonly Pick<ThreadTimer, 'dueInMs'>[] {
     return [...this.followers].map(({ nextTimerMs }) => ({ dueInMs: nextTimerMs }));
   }
 

@@ -5,7 +5,7 @@
 import { subscribe } from 'node:diagnostics_channel';
 import vm from 'node:vm';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { type Call, type Guard, wrap, wrapIfPossible } from '../../fence/javascript/guard.ts';
+import { type Guard, type InterceptedCall, wrap, wrapIfPossible } from '../../fence/javascript/guard.ts';
 import { sqlite } from '../../fence/javascript/sqlite.ts';
 
 /** Matches SQL that reads the time, such as `CURRENT_TIMESTAMP`, `datetime('now')` and `unixepoch()`. */
@@ -13,7 +13,7 @@ const TIME_IN_SQL =
   /\bcurrent_(timestamp|date|time)\b|\b(date|time|datetime|julianday|unixepoch|strftime|timediff)\s*\((\s*|[^)]*'(now|subsec)'[^)]*|\s*'%[^']*'\s*)\)/i;
 
 /** Takes a call of native code, which may get SQL as any of its values. */
-export function noteTimeInSql({ guard, values }: Call): void {
+export function noteTimeInSql({ guard, values }: InterceptedCall): void {
   for (const value of values.flat()) {
     const [found] = (typeof value === 'string' && TIME_IN_SQL.exec(value)) || [];
     if (found !== undefined) guard.journal.add('real-time', `${excerpt(found)} in SQL`);

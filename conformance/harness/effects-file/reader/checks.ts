@@ -3,13 +3,13 @@ import { nearestName } from '../../../../model/nearest-name.ts';
 import { pointedAt } from '../../../io/values.ts';
 import type { Problem } from '../problem.ts';
 import {
-  type Effect,
+  type EffectSpec,
   flowPartsOf,
   hasCheck,
   isCreating,
   isLocal,
   providersOf,
-  type Route,
+  type RouteSpec,
   routeOf,
   routeText,
   type Service,
@@ -160,14 +160,14 @@ function checkService(service: Service, spec: Spec, problem: Problem): void {
 }
 
 /** Whether an earlier route of the provider has the same method and path, and neither has a `when`. A GET changes nothing, so effects may share one. */
-function isAmbiguous(route: Route, { effects }: Service): boolean {
+function isAmbiguous(route: RouteSpec, { effects }: Service): boolean {
   if (route.when !== undefined || route.method === 'GET') return false;
   const routes = effects.flatMap((effect) => effect.routes);
   const first = routes.find((other) => routeText(other) === routeText(route) && other.when === undefined);
   return first !== undefined && first !== route;
 }
 
-function checkEffect(effect: Effect, spec: Spec, problem: Problem): void {
+function checkEffect(effect: EffectSpec, spec: Spec, problem: Problem): void {
   const { name, at, routes, through = [] } = effect;
   const here = ['effects', name];
   const isThere = (verb: Verb) => routeOf(effect, verb) !== undefined;

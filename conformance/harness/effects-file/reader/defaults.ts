@@ -8,11 +8,11 @@ import { MINUTE } from '../lengths.ts';
 import type { PresetName, WrittenEffect } from '../schema.ts';
 import {
   type CoreFile,
-  type Effect,
+  type EffectSpec,
   EVENTS_PATH,
   isCreating,
   LIMITS,
-  type Route,
+  type RouteSpec,
   routeFrom,
   routeText,
   type Service,
@@ -23,13 +23,13 @@ import {
 } from '../spec.ts';
 import type { EffectsFile } from '../system-schema.ts';
 import { flowsOf } from './flow-defaults.ts';
-import { translated } from './services.ts';
+import { groupServices } from './services.ts';
 
-const creatingPathsOf = (routes: readonly Route[]): readonly string[] =>
+const creatingPathsOf = (routes: readonly RouteSpec[]): readonly string[] =>
   routes.filter(({ verb }) => isCreating(verb)).map(({ path }) => path);
 
 /** A file that creates an effect at `/v1/payment_intents` gets the preset for Stripe without naming it. */
-const presetImpliedBy = (routes: readonly Route[]): PresetName | undefined =>
+const presetImpliedBy = (routes: readonly RouteSpec[]): PresetName | undefined =>
   creatingPathsOf(routes)
     .map(presetAt)
     .find((name) => name !== undefined);
@@ -38,7 +38,7 @@ const presetImpliedBy = (routes: readonly Route[]): PresetName | undefined =>
  * Returns the routes that the file writes for an effect. If both the commit and the abort of the program's own effect go to a webhook,
  * they are by default *events*: their response only acknowledges them. That needs a `list`, which tells what became of them.
  */
-function routesIn(written: WrittenEffect): readonly Route[] {
+function routesIn(written: WrittenEffect): readonly RouteSpec[] {
   const isWebhookPath = (path: string) => WEBHOOK_PATH.test(path) || EVENTS_PATH.test(path);
   const routes = VERBS.flatMap((verb) => (written[verb] === undefined ? [] : [routeFrom(verb, written[verb])]));
   const atWebhooks = routes.filter(({ verb, path }) => (verb === 'commit' || verb === 'abort') && isWebhookPath(path));
@@ -60,7 +60,7 @@ function shapesWrittenAt({ effects, services = {} }: CoreFile, service: string):
  * Completes an effect from its provider's preset. What the file writes always wins. For example, `pay: { at: stripe }` gets all routes
  * of Stripe's payments, and a file that writes one of those routes itself keeps the preset's values for the fields that it leaves out.
  */
-function effectFrom(name: string, written: WrittenEffect, file: CoreFile): Effect {
+function effectFrom(name: string, written: WrittenEffect, file: CoreFile): EffectSpec {
   const writtenRoutes = routesIn(written);
   const { at } = written;
   const preset = at === undefined ? undefined : (file.services?.[at]?.preset ?? presetImpliedBy(writtenRoutes));
@@ -78,7 +78,7 @@ function effectFrom(name: string, written: WrittenEffect, file: CoreFile): Effec
     (each) => !writtenShapes.includes(shapeOf(routeText(each))),
   );
 
-  const sameRouteIn = (routes: readonly Route[], route: Route) =>
+  const sameRouteIn = (routes: readonly RouteSpec[], route: RouteSpec) =>
     routes.find((each) => routeText(each) === routeText(route));
   const routes = [
     ...writtenRoutes.map((route) => ({ ...sameRouteIn(kind.routes, route), ...route })),
@@ -95,7 +95,7 @@ const DEFAULT_TIME = { clock: '2d', holdMs: 6 * MINUTE } as const;
 
 /** Later spreads override earlier ones: first come the defaults, then what the file writes, then the completed lists. */
 export function specOf(asWritten: EffectsFile, { isOfHooks = false } = {}): Spec {
-  const { core: file, ...parts } = translated(asWritten);
+  const { core: file, ...parts } = groupServices(asWritten);
   const effects = Object.entries(file.effects).map(([name, written]) => effectFrom(name, written, file));
   const services = Object.entries(file.services ?? {}).map(([name, written]): Service => {
     const own = effects.filter(({ at }) => at === name);

@@ -6,10 +6,10 @@ import {
   type Action,
   BUILT_IN,
   databasesOf,
-  type Effect,
+  type EffectSpec,
   flowPartsOf,
   keptNamesOf,
-  type Route,
+  type RouteSpec,
   type Spec,
   TOOL,
 } from '../spec.ts';
@@ -79,7 +79,7 @@ function checkFileWithActions(spec: Spec, problem: Problem): void {
 }
 
 /** Checks the request or query of a step, an action, a book or an invariant. */
-function checkRoute({ name, place = [], at }: Effect, route: Route, spec: Spec, problem: Problem): void {
+function checkRoute({ name, place = [], at }: EffectSpec, route: RouteSpec, spec: Spec, problem: Problem): void {
   const { effects, services } = spec;
   const ways = [route.call, route.tool, route.run, route.sql].filter((way) => way !== undefined);
   problem(ways.length !== 1, place, `${name} needs exactly one way to be carried out.`, 'Keep one, such as "call".');

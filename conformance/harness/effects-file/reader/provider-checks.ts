@@ -8,7 +8,7 @@ import { eventTypesOf, signingOf } from '../../mocks/webhooks.ts';
 import { nearestOf } from '../lookups.ts';
 import type { Problem } from '../problem.ts';
 import type { Signing } from '../provider-schema.ts';
-import { type Effect, routeOf, type Service, type Spec } from '../spec.ts';
+import { type EffectSpec, routeOf, type Service, type Spec } from '../spec.ts';
 
 export function checkProvider(service: Service, spec: Spec, problem: Problem): void {
   const { name, has = [], key, upstream, effects } = service;
@@ -34,7 +34,7 @@ export function checkProvider(service: Service, spec: Spec, problem: Problem): v
       key === undefined && ['error-stored', 'key-busy', 'key-forgotten'].includes(fault),
       'give the service a "key"',
     );
-    const isOfAgents = PRESETS.a2a.quirks.includes(fault);
+    const isOfAgents = PRESETS.a2a.providerFaults.includes(fault);
     lacks(isOfAgents && service.preset !== 'a2a', 'write "preset": "a2a"');
     lacks(!isOfAgents && service.preset === 'a2a', 'describe the agent without a preset');
     lacks(fault === 'search-lags' && !routes.some(({ lags }) => lags === true), 'give a "list" "lags": true');
@@ -79,7 +79,7 @@ export function checkSigning(
     problem(rest[member] !== undefined, [...here, member], `"${signature}" has a form of its own.`, 'Remove it.');
 }
 
-function checkMoney(effect: Effect, problem: Problem): void {
+function checkMoney(effect: EffectSpec, problem: Problem): void {
   const here = ['effects', effect.name];
   for (const member of ['currency', 'balance'] as const)
     problem(

@@ -21,7 +21,7 @@ import {
   type WrittenOwnService,
 } from '../system-schema.ts';
 
-export interface Translation extends Pick<Spec, 'ownServices' | 'installed' | 'kind' | 'server' | 'run'> {
+export interface GroupedServices extends Pick<Spec, 'ownServices' | 'installed' | 'kind' | 'server' | 'run'> {
   /** The file with only the mocked providers under `services`. */
   readonly core: CoreFile;
 }
@@ -36,7 +36,7 @@ const fixedPortOf = ({ port }: WrittenOwnService): number | undefined => (typeof
 
 const takesRequests = (written: WrittenOwnService): boolean => hasPort(written) || written.mcp === true;
 
-export function translated(file: EffectsFile): Translation {
+export function groupServices(file: EffectsFile): GroupedServices {
   const entries = Object.entries(file.services);
   const own = entries.flatMap(([name, each]) => (isMeantAsOwn(each) ? [{ name, ...each }] : []));
   const mocks = entries.filter((entry): entry is [string, WrittenMock] => isMock(entry[1]));

@@ -7,13 +7,13 @@ import { CLIENT, CLOCK } from '../../events/events.ts';
 import type { Problem } from '../problem.ts';
 import {
   databasesOf,
-  type Effect,
+  type EffectSpec,
   flowPartsOf,
   type InstalledService,
   instanceNamesOf,
   isBroker,
   isDatabase,
-  type Route,
+  type RouteSpec,
   type Spec,
 } from '../spec.ts';
 import { type EffectsFile, isOwn, type WrittenOwnService } from '../system-schema.ts';
@@ -134,7 +134,12 @@ function checkInstalled(service: InstalledService, problem: Problem, isOfHooks: 
 }
 
 /** A query in SQL goes to a database, a request to a service with a port, and a command runs on the host of any own service. */
-function checkAddressee(route: Route, { name, place = ['effects', name] }: Effect, spec: Spec, problem: Problem): void {
+function checkAddressee(
+  route: RouteSpec,
+  { name, place = ['effects', name] }: EffectSpec,
+  spec: Spec,
+  problem: Problem,
+): void {
   const { at, sql, run } = route;
   const servers = spec.ownServices.filter(({ kind }) => kind === 'server');
   const ofRequests = run === undefined ? servers : spec.ownServices;

@@ -11,14 +11,14 @@ import { processReport, realProcess } from '../../../io/real-process.ts';
 import { setImmediate } from '../../../io/timers.ts';
 import { isFileAt, isOwn, outsideFileAt, resolved } from '../own-files.ts';
 import { serverOfAddon } from './addon-sockets.ts';
-import { type Call, fenceError, type Guard, openDescriptors, wrap, wrapIfPossible } from './guard.ts';
+import { fenceError, type Guard, type InterceptedCall, openDescriptors, wrap, wrapIfPossible } from './guard.ts';
 
 const STDERR = 2;
 
 /** The exports and prototypes whose methods are wrapped. */
 const watched = new WeakSet<object>();
 let hasWatchedAddon = false;
-let onCall: (call: Call) => void = () => {};
+let onCall: (call: InterceptedCall) => void = () => {};
 let isCheckScheduled = false;
 
 interface OpenFile {
@@ -75,7 +75,7 @@ function isDatabase(path: string): boolean {
 }
 
 /** A job may open, prune and close a database within one timer. So behind the raised fence, no addon gets the path of such a file. */
-function refuseOutsideDatabase({ guard: { journal }, values }: Call): void {
+function refuseOutsideDatabase({ guard: { journal }, values }: InterceptedCall): void {
   const texts = values.filter((each): each is string => typeof each === 'string' && each.length < LONGEST_PATH);
   for (const path of texts.map((text) => text.replace(/^file:|\?.*/g, ''))) {
     if (!attempt(() => isDatabase(path)) || isOwn(journal, resolved(path, true))) continue;
@@ -90,7 +90,7 @@ function reportAddonOutside(guard: Guard): void {
   if (addon !== undefined) guard.journal.add('unfenced', addon);
 }
 
-function handleAddonCall(call: Call): unknown {
+function handleAddonCall(call: InterceptedCall): unknown {
   const { guard, proceed } = call;
   onCall(call);
   if (!guard.journal.isRaised) {

@@ -11,7 +11,7 @@ import { fieldsOf } from '../../../io/fields.ts';
 import { realProcess } from '../../../io/real-process.ts';
 import { isLoader } from '../../clock/executables.ts';
 import { hasRunNode, noteStart, withoutShell, withPreload } from '../node-starts.ts';
-import { type Call, expectCalledByNode, type Guard, nativeModule, prototypeOf, wrap } from './guard.ts';
+import { expectCalledByNode, type Guard, type InterceptedCall, nativeModule, prototypeOf, wrap } from './guard.ts';
 
 /** What `ChildProcess.spawn` and the native `spawnSync` get. */
 interface Start {
@@ -67,7 +67,11 @@ function notePipesOf({ connections }: Guard, child: ChildProcess): void {
   for (const pipe of [...streams, ...hidden]) if (pipe) connections.add(fieldsOf(pipe));
 }
 
-function onStart({ guard, self, values, proceed }: Call, findScript: () => string, isWholeProcess: boolean): unknown {
+function onStart(
+  { guard, self, values, proceed }: InterceptedCall,
+  findScript: () => string,
+  isWholeProcess: boolean,
+): unknown {
   const { journal } = guard;
   const { isRaised } = journal;
   const given = values[0] as Start;
@@ -91,7 +95,7 @@ function onStart({ guard, self, values, proceed }: Call, findScript: () => strin
 /** A native pipe with this field carries the messages between two Node processes. A native write returns the negative number of an error. */
 const isChannel = (pipe: object): boolean => 'pendingHandle' in pipe;
 
-function onWriteToPipe({ guard, self, proceed }: Call): unknown {
+function onWriteToPipe({ guard, self, proceed }: InterceptedCall): unknown {
   const isToParent = fieldsOf(self).fd === fieldsOf(realProcess.channel).fd;
   const isToOlderChild = isChannel(self) && !isToParent && !guard.connections.has(self);
   return isToOlderChild && guard.stopsUnfenced(OLDER_CHILD) ? -constants.errno.EPIPE : proceed();

@@ -23,10 +23,10 @@ import { attempt } from '../../../io/launch/tree.ts';
 import { isPromise } from '../../../io/realms.ts';
 import { adoptIfTemporary, exists, isOwn, outsideFileAt, resolved } from '../own-files.ts';
 import {
-  type Call,
   expectCalledByNode,
   fenceError,
   type Guard,
+  type InterceptedCall,
   type Method,
   nativeModule,
   noteFileOfNode,
@@ -44,12 +44,12 @@ const STDERR = 2;
 const textOf = (path: unknown): string => (path instanceof Uint8Array ? Buffer.from(path).toString() : String(path));
 
 /** An asynchronous call has a last value that asks for a promise, or a request with a callback. */
-const wantsPromise = ({ values }: Call): boolean => values.includes(nativeModule('fs').kUsePromises);
-const requestOf = ({ values }: Call): { oncomplete: Method } | undefined =>
+const wantsPromise = ({ values }: InterceptedCall): boolean => values.includes(nativeModule('fs').kUsePromises);
+const requestOf = ({ values }: InterceptedCall): { oncomplete: Method } | undefined =>
   values.find((each): each is { oncomplete: Method } => typeof fieldsOf(each).oncomplete === 'function');
 
 /** Ends a call without making it: with an error, or else with a success that has no result. */
-function settle(call: Call, error?: Error): unknown {
+function settle(call: InterceptedCall, error?: Error): unknown {
   const request = requestOf(call);
   if (request !== undefined) return call.within(() => process.nextTick(() => request.oncomplete(error ?? null)));
   if (wantsPromise(call)) return error === undefined ? Promise.resolve() : Promise.reject(error);
@@ -57,7 +57,7 @@ function settle(call: Call, error?: Error): unknown {
   return undefined;
 }
 
-function ignore(call: Call, path: string): unknown {
+function ignore(call: InterceptedCall, path: string): unknown {
   call.guard.journal.add('ignored', path);
   return settle(call);
 }
@@ -96,7 +96,7 @@ export function stoppedPath(guard: Guard, written: unknown, followsLast = true):
 }
 
 /** Handles a call that opens a file. Its first argument is the path, and the one at `flagsAt` has the flags of `open`. */
-function onOpen(call: Call, flagsAt: number): unknown {
+function onOpen(call: InterceptedCall, flagsAt: number): unknown {
   const { guard, values, proceed } = call;
   const [written, flags] = [values[0], Number(values[flagsAt])];
   if ((flags & CHANGING_FLAGS) === 0) return proceed();
@@ -113,7 +113,7 @@ function onOpen(call: Call, flagsAt: number): unknown {
   return proceed(values.with(0, privateCopyOf(guard, path, content)));
 }
 
-function stoppedDescriptor({ guard: { journal }, values: [descriptor] }: Call): string | undefined {
+function stoppedDescriptor({ guard: { journal }, values: [descriptor] }: InterceptedCall): string | undefined {
   if (typeof descriptor !== 'number' || descriptor <= STDERR || !journal.isRaised) return undefined;
   const file = attempt(() => fstatSync(descriptor));
   return file && outsideFileAt(journal, descriptor, file);
@@ -121,7 +121,7 @@ function stoppedDescriptor({ guard: { journal }, values: [descriptor] }: Call): 
 
 let nullDescriptor: number | undefined;
 
-function onWrite(call: Call): unknown {
+function onWrite(call: InterceptedCall): unknown {
   const path = stoppedDescriptor(call);
   if (path === undefined) return call.proceed();
   call.guard.journal.add('ignored', path);
@@ -129,7 +129,7 @@ function onWrite(call: Call): unknown {
   return call.proceed(call.values.with(0, nullDescriptor));
 }
 
-function onChangeOfDescriptor(call: Call): unknown {
+function onChangeOfDescriptor(call: InterceptedCall): unknown {
   const path = stoppedDescriptor(call);
   return path === undefined ? call.proceed() : ignore(call, path);
 }
@@ -137,7 +137,7 @@ function onChangeOfDescriptor(call: Call): unknown {
 /** A file whose creation the fence has ignored still exists as far as the program knows. */
 const seemsToExist = ({ journal }: Guard, path: string): boolean => exists(path) || journal.has('ignored', path);
 
-function onChange(call: Call, followsLast: boolean): unknown {
+function onChange(call: InterceptedCall, followsLast: boolean): unknown {
   const { guard, values, proceed } = call;
   if (!guard.journal.isRaised) return proceed();
   const path = resolved(textOf(values[0]), followsLast);
@@ -152,7 +152,7 @@ const removals = new WeakMap<Guard, Map<string, { readonly count: number; readon
  * Handles the removal of a file or folder. A loop that removes a file until it is gone would never end, so it gets an error. `machineTime` reads the program's
  * clock here.
  */
-function onRemoval(call: Call): unknown {
+function onRemoval(call: InterceptedCall): unknown {
   const { guard, values } = call;
   const { journal } = guard;
   /** With a slash at its end, the name of a link stands for the folder to which that link leads. */
@@ -172,14 +172,14 @@ function onRemoval(call: Call): unknown {
  * Handles a removal after the test case has ended. A job may have listed what seemed old, and remove it much later. So it never gets to remove a file that is
  * older than its case.
  */
-function onLateRemoval(call: Call): unknown {
+function onLateRemoval(call: InterceptedCall): unknown {
   const { journal, beganAt } = call.guard;
   const path = resolved(textOf(call.values[0]), false);
   const isOld = (attempt(() => lstatSync(path).birthtimeMs) ?? Infinity) <= beganAt;
   return journal.isRaised && isOld && !isOwn(journal, path) ? settle(call) : call.proceed();
 }
 
-function onNewName(call: Call, pathAt: number): unknown {
+function onNewName(call: InterceptedCall, pathAt: number): unknown {
   const path = stoppedPath(call.guard, call.values[pathAt], false);
   return path === undefined || exists(path) ? call.proceed() : ignore(call, path);
 }
@@ -188,7 +188,7 @@ function onNewName(call: Call, pathAt: number): unknown {
  * Handles a rename or a hard link. One that would bring a file into the test fails with EXDEV, as between two disks, since the program would look for the file
  * there.
  */
-function onMove(call: Call): unknown {
+function onMove(call: InterceptedCall): unknown {
   const { guard, values, proceed } = call;
   const { journal } = guard;
   const [from = '', to = ''] = values.slice(0, 2).map((each) => resolved(textOf(each), false));
@@ -200,13 +200,13 @@ function onMove(call: Call): unknown {
   return settle(call, fenceError('EXDEV', from));
 }
 
-function onCopy({ guard, values, proceed }: Call): unknown {
+function onCopy({ guard, values, proceed }: InterceptedCall): unknown {
   const path = stoppedPath(guard, values[1]);
   return path === undefined ? proceed() : proceed(values.with(1, privateCopyOf(guard, path, 'none')));
 }
 
 /** `mkdtemp` and `mkstemp` choose the name themselves, so only their result can be adopted. */
-function onTemporaryName(call: Call): unknown {
+function onTemporaryName(call: InterceptedCall): unknown {
   const { guard, values, proceed } = call;
   const { journal } = guard;
   const pattern = resolved(`${textOf(values[0])}XXXXXX`, false);
@@ -235,20 +235,20 @@ function onTemporaryName(call: Call): unknown {
 const seenJobs = new WeakSet<object>();
 const UNSEEN_JOB = 'a file that a copy of fs.writeFile names, which hides the path from the test';
 
-function onWriteJob(call: Call): unknown {
+function onWriteJob(call: InterceptedCall): unknown {
   const job = onOpen(call, 1) as object;
   seenJobs.add(job);
   return job;
 }
 
-function onRunOfWriteJob({ guard: { journal }, self, proceed }: Call): unknown {
+function onRunOfWriteJob({ guard: { journal }, self, proceed }: InterceptedCall): unknown {
   if (seenJobs.has(self) || !journal.isRaised) return proceed();
   journal.add('refused', UNSEEN_JOB);
   return fenceError('EROFS', UNSEEN_JOB);
 }
 
 /** Carries `fs.writeFile` out through `fs.promises.writeFile`, whose job the fence can check. */
-function onWriteFile({ values, proceed, within }: Call): unknown {
+function onWriteFile({ values, proceed, within }: InterceptedCall): unknown {
   const [path, data] = values;
   const callback = values.at(-1);
   if (typeof path === 'number' || typeof callback !== 'function') return proceed();
@@ -262,13 +262,13 @@ function onWriteFile({ values, proceed, within }: Call): unknown {
   });
 }
 
-const each = (names: readonly string[], answer: (call: Call) => unknown) =>
+const each = (names: readonly string[], answer: (call: InterceptedCall) => unknown) =>
   Object.fromEntries(names.map((name) => [name, answer]));
 
 const REMOVALS = ['unlink', 'rmdir', 'rmSync'];
 
 /** Every function of Node's native module that can change a file. */
-const CHANGES_OF_FILES: Readonly<Record<string, (call: Call) => unknown>> = {
+const CHANGES_OF_FILES: Readonly<Record<string, (call: InterceptedCall) => unknown>> = {
   ...each(['open', 'openFileHandle'], (call) => onOpen(call, 1)),
   WriteFileJob: onWriteJob,
   writeFileUtf8: (call) => (typeof call.values[0] === 'number' ? onWrite(call) : onOpen(call, 2)),

@@ -102,7 +102,7 @@ export function noteFileOfNode(path: string): void {
 }
 
 /** One call of a wrapped method. `proceed` calls the real method, by default with the same values. */
-export interface Call {
+export interface InterceptedCall {
   readonly guard: Guard;
   readonly self: object;
   readonly values: readonly unknown[];
@@ -118,7 +118,7 @@ export interface Call {
 export function wrapIfPossible(
   owner: object,
   name: string,
-  handler: (call: Call) => unknown,
+  handler: (call: InterceptedCall) => unknown,
   findGuard = currentGuard,
 ): boolean {
   const real: unknown = attempt(() => Reflect.get(owner, name));
@@ -139,12 +139,12 @@ export function wrapIfPossible(
 }
 
 /** Like `wrapIfPossible`, for a method without which the fence would have a hole. */
-export function wrap(owner: object, name: string, handler: (call: Call) => unknown): void {
+export function wrap(owner: object, name: string, handler: (call: InterceptedCall) => unknown): void {
   if (!wrapIfPossible(owner, name, handler)) throw new Error(`${name} is missing or fixed`);
 }
 
 /** Lets `handler` decide the calls of code that has begun behind a fence, and is still running long after its case. */
-export function wrapAfterCase(owner: object, name: string, handler: (call: Call) => unknown): void {
+export function wrapAfterCase(owner: object, name: string, handler: (call: InterceptedCall) => unknown): void {
   wrapIfPossible(owner, name, handler, () => (currentGuard() === undefined ? guardOfOrigin() : undefined));
 }
 

@@ -8,7 +8,7 @@ import { fenceAddons, watchLoadedAddons } from './addons.ts';
 import { keptBackup } from './backups.ts';
 import { fenceChildren } from './children.ts';
 import { fenceFiles } from './files.ts';
-import type { Call } from './guard.ts';
+import type { InterceptedCall } from './guard.ts';
 import { fenceSockets } from './sockets.ts';
 import { fenceSqlite } from './sqlite.ts';
 import { fenceThreads } from './threads.ts';
@@ -18,7 +18,7 @@ export interface Installation {
   readonly findScript: () => string;
   /** No code of the user has run yet, and all of it will be behind the fence. */
   readonly isWholeProcess: boolean;
-  readonly onCallOfAddon?: ((call: Call) => void) | undefined;
+  readonly onCallOfAddon?: ((call: InterceptedCall) => void) | undefined;
 }
 
 let installed: { readonly whyNot: string | undefined } | undefined;

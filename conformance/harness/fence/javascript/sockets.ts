@@ -13,9 +13,9 @@ import { exists, resolved } from '../own-files.ts';
 import { listenerAt, serverEntry } from '../own-servers.ts';
 import {
   behindFence,
-  type Call,
   fenceError,
   type Guard,
+  type InterceptedCall,
   type Method,
   prototypeOf,
   wrap,
@@ -35,7 +35,7 @@ function refuse({ journal, refusedServers }: Guard, server: string): void {
 }
 
 /** The native `connect` returns the negative number of an error. */
-function onConnect({ guard, self, proceed }: Call, address: Address): unknown {
+function onConnect({ guard, self, proceed }: InterceptedCall, address: Address): unknown {
   const { journal } = guard;
   guard.connections.add(self);
   const listener = listenerAt(journal, address);
@@ -101,13 +101,13 @@ function refusalOf(guard: Guard, socket: Socket): Error | undefined {
   return fenceError('ECONNRESET', peer);
 }
 
-function onWrite({ guard, self, values, proceed, within }: Call): unknown {
+function onWrite({ guard, self, values, proceed, within }: InterceptedCall): unknown {
   const error = refusalOf(guard, self as Socket);
   return error === undefined ? proceed() : within(() => (values.at(-1) as Method)(error));
 }
 
 /** A session of HTTP/2 writes to its socket in native code. */
-function onHttp2Request({ guard, self, proceed, within }: Call): unknown {
+function onHttp2Request({ guard, self, proceed, within }: InterceptedCall): unknown {
   const session = self as Http2Session;
   const error = session.destroyed ? undefined : refusalOf(guard, session.socket);
   if (error !== undefined) within(() => session.destroy(error));
@@ -121,7 +121,7 @@ function prototypeOfHttp2Sessions(): object {
 }
 
 /** The native `send` of a socket that is not connected has a port and a host. It returns one more than the number of bytes that it has sent. */
-function onDatagram({ guard: { journal }, self, values, proceed }: Call): unknown {
+function onDatagram({ guard: { journal }, self, values, proceed }: InterceptedCall): unknown {
   if (!journal.isRaised) return proceed();
   const [, pieces, , port, host] = values;
   const peer = { address: String(host), port: Number(port) };
@@ -134,7 +134,7 @@ function onDatagram({ guard: { journal }, self, values, proceed }: Call): unknow
 }
 
 /** Without /proc, the other processes of the program know its servers only from the journal. */
-function onListen({ guard, self, proceed }: Call): unknown {
+function onListen({ guard, self, proceed }: InterceptedCall): unknown {
   const server = self as Server;
   server.once('listening', () => {
     const at = server.address();
@@ -145,7 +145,7 @@ function onListen({ guard, self, proceed }: Call): unknown {
 }
 
 /** A socket holds no data, so the program may make one anywhere. It may then connect to that socket, and remove it. */
-function onBindOfPipe({ guard, values: [path], proceed }: Call): unknown {
+function onBindOfPipe({ guard, values: [path], proceed }: InterceptedCall): unknown {
   if (!exists(String(path))) guard.journal.add('own', resolved(String(path), false));
   return proceed();
 }

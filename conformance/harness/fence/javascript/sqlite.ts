@@ -11,7 +11,7 @@ import { attempt } from '../../../io/launch/tree.ts';
 import { isOwn, resolved } from '../own-files.ts';
 import { writableFilesOutside } from './addons.ts';
 import { privateCopyOf, stoppedPath } from './files.ts';
-import { type Call, fenceError, type Guard, noteFileOfNode, wrap } from './guard.ts';
+import { fenceError, type Guard, type InterceptedCall, noteFileOfNode, wrap } from './guard.ts';
 
 /** An `import` would fix the names of the module for all later imports, before they are wrapped. */
 export const sqlite: typeof import('node:sqlite') = process.getBuiltinModule('node:sqlite');
@@ -49,7 +49,7 @@ function noteFirstUse(guard: Guard, database: DatabaseSync): void {
     rmSync(location);
 }
 
-function onOpen({ guard, values, proceed }: Call): unknown {
+function onOpen({ guard, values, proceed }: InterceptedCall): unknown {
   const location = pathOf(values[0]);
   if (location === undefined) return proceed();
   noteFilesOf(location);
@@ -60,7 +60,7 @@ function onOpen({ guard, values, proceed }: Call): unknown {
   return proceed(values.with(0, copy));
 }
 
-function onBackup({ guard, values, proceed }: Call): unknown {
+function onBackup({ guard, values, proceed }: InterceptedCall): unknown {
   const path = stoppedPath(guard, pathOf(values[1]));
   return path === undefined ? proceed() : proceed(values.with(1, privateCopyOf(guard, path, 'none')));
 }
@@ -85,7 +85,7 @@ function outsideFileOf({ journal }: Guard, database: DatabaseSync): string | und
   return files.map(({ file }) => String(file)).find((file) => file !== '' && !isOwn(journal, resolved(file, true)));
 }
 
-function readingOnly({ guard, proceed }: Call, database: DatabaseSync, path: string): unknown {
+function readingOnly({ guard, proceed }: InterceptedCall, database: DatabaseSync, path: string): unknown {
   const wasReadingOnly = database.prepare('PRAGMA query_only').get()?.query_only === 1;
   database.exec('PRAGMA query_only = ON');
   try {
@@ -101,7 +101,7 @@ function readingOnly({ guard, proceed }: Call, database: DatabaseSync, path: str
 const onlyReads = (sql: string): boolean => /^\s*(select|values|explain)\b/i.test(sql);
 
 /** The database is unknown for a statement that was prepared before the case began. `isLazy` says that the call only begins the statement. */
-function onSql(call: Call, database: DatabaseSync | undefined, sql: string, isLazy = false): unknown {
+function onSql(call: InterceptedCall, database: DatabaseSync | undefined, sql: string, isLazy = false): unknown {
   const { guard, values, proceed } = call;
   if (database !== undefined) noteFirstUse(guard, database);
   if (!guard.journal.isRaised) return proceed();

@@ -7,7 +7,7 @@ import { getCallSites } from 'node:util';
 import { MessagePort, Worker } from 'node:worker_threads';
 import { fieldsOf } from '../../../io/fields.ts';
 import { processReport } from '../../../io/real-process.ts';
-import { type Call, fenceError, type Guard, wrap } from './guard.ts';
+import { fenceError, type Guard, type InterceptedCall, wrap } from './guard.ts';
 
 const OLDER_THREAD = 'a worker thread that has started before the case';
 /** These send messages only to run a worker, or to load a module. */
@@ -40,7 +40,7 @@ function withScript(message: Readonly<Record<string, unknown>>, loading: string)
 
 const isSentByLoader = (): boolean => getCallSites(NEAREST_FRAMES).some(({ scriptName }) => LOADERS.test(scriptName));
 
-function onWorkForOlderThread({ guard, proceed }: Call): unknown {
+function onWorkForOlderThread({ guard, proceed }: InterceptedCall): unknown {
   if (guard.stopsUnfenced(OLDER_THREAD)) throw fenceError('EPIPE', OLDER_THREAD);
   return proceed();
 }

@@ -7,7 +7,7 @@ import { cardFor03, meantBy03, responseIn03 } from '../../../harness/process/wir
 import { asText, fieldOf } from '../../../io/values.ts';
 import { routeFrom, type Verb } from '../../effects-file/spec.ts';
 import { type Dialect, extraFieldsOf, PLAIN } from '../dialect.ts';
-import type { Call, RawRequest } from '../request.ts';
+import type { MockCall, RawRequest } from '../request.ts';
 import type { Resource } from '../resource.ts';
 import { PLAIN_HMAC } from '../signatures.ts';
 import type { Preset } from './preset.ts';
@@ -35,7 +35,7 @@ function card(_: unknown, { headers: { host = '', 'a2a-version': version } }: Ra
 }
 
 /** Whether the message asks for a response while its task is still at work. Any other gets its response when the task is over. */
-export const returnsAtOnce = ({ fields }: Call): boolean =>
+export const returnsAtOnce = ({ fields }: MockCall): boolean =>
   fieldOf(fields, 'params.configuration.returnImmediately') === true ||
   fieldOf(fields, 'params.configuration.blocking') === false;
 
@@ -55,17 +55,17 @@ function taskOf(resource: Resource): object {
   };
 }
 
-function response({ fields: { id = null, method } }: Call, body: object): object {
+function response({ fields: { id = null, method } }: MockCall, body: object): object {
   const inVersion1 = { jsonrpc: '2.0', id, ...body };
   const isOfVersion03 = meantBy03(method) !== undefined;
   return isOfVersion03 ? responseIn03(inVersion1) : inVersion1;
 }
 
-const object = (call: Call, resource: Resource): object =>
+const object = (call: MockCall, resource: Resource): object =>
   response(call, { result: call.route.verb === 'do' ? { task: taskOf(resource) } : taskOf(resource) });
 
 /** Starts, cancels or polls the resource's task. Returns whether the request may go on to change the resource itself. */
-function advanceTask(call: Call, resource: Resource, fault?: string): boolean {
+function advanceTask(call: MockCall, resource: Resource, fault?: string): boolean {
   const { verb } = call.route;
   if (verb === 'do') {
     const state = returnsAtOnce(call) ? 'working' : 'completed';
@@ -127,7 +127,7 @@ const methods = (verb: Verb, names: readonly string[], by?: string) =>
 export const A2A: Preset = {
   dialect: DIALECT,
   // `falls-silent` drops calls before they reach the mock, so it has no code here.
-  quirks: ['task-stalls', 'falls-silent', 'cancel-leaves'],
+  providerFaults: ['task-stalls', 'falls-silent', 'cancel-leaves'],
   kinds: [
     {
       name: 'task',

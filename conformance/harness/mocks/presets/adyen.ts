@@ -6,11 +6,11 @@
 import { isoTime } from '../../../io/clock.ts';
 import { asText, fieldOf, leavesOf, withField } from '../../../io/values.ts';
 import { isCreating, routeFrom, routeOf, type Verb } from '../../effects-file/spec.ts';
-import type { Failure } from '../../events/events.ts';
+import type { ProviderFailure } from '../../events/events.ts';
 import { moneyIn } from '../../events/money.ts';
 import { type Dialect, extraFieldsOf, PLAIN } from '../dialect.ts';
 import type { LedgerEvent } from '../ledger.ts';
-import type { Call, Reply } from '../request.ts';
+import type { MockCall, MockReply } from '../request.ts';
 import { aliasOf, type Resource } from '../resource.ts';
 import { hmac } from '../signatures.ts';
 import { noInteger, tooLong, tooMuchMetadata } from './limits.ts';
@@ -20,9 +20,9 @@ const PAYMENTS = '/:version/payments';
 const SESSIONS = '/:version/sessions';
 const MONEY = { amount: 'amount.value', currency: 'amount.currency' };
 
-const isSession = ({ route }: Call): boolean => route.path === SESSIONS;
+const isSession = ({ route }: MockCall): boolean => route.path === SESSIONS;
 /** A reversal cancels a hold or refunds a payment, whichever fits. */
-const isReversal = ({ route }: Call): boolean => route.path.endsWith('/reversals');
+const isReversal = ({ route }: MockCall): boolean => route.path.endsWith('/reversals');
 const amountOf = ({ money }: Resource, value = money.amount ?? 0) => ({ currency: money.currency, value });
 
 /** Only a card has a brand. The customer of a session pays by card. */
@@ -37,7 +37,7 @@ function referenceOf(verb: Verb, resource: Resource, isRejected: boolean): strin
   return verb === 'commit' ? aliasOf(resource, 'capture') : (resource.refunds.at(-1)?.id ?? '');
 }
 
-function sessionResponse({ fields }: Call, resource: Resource): object {
+function sessionResponse({ fields }: MockCall, resource: Resource): object {
   const { merchantAccount, reference, amount = amountOf(resource), returnUrl, mode = 'embedded' } = fields;
   const expiresAt = isoTime(resource.pageEnd ?? resource.created);
   const page = mode === 'hosted' && { url: `https://checkout.adyen.test/${resource.id}` };
@@ -46,7 +46,7 @@ function sessionResponse({ fields }: Call, resource: Resource): object {
 }
 
 /** A *modification* is Adyen's word for a capture, a cancel or a refund. */
-function modificationResponse(call: Call, resource: Resource, isRejected: boolean): object {
+function modificationResponse(call: MockCall, resource: Resource, isRejected: boolean): object {
   const { merchantAccount, reference, amount = amountOf(resource) } = call.fields;
   const pspReference = referenceOf(call.route.verb, resource, isRejected);
   return { pspReference, paymentPspReference: call.id, status: 'received', amount, merchantAccount, reference };
@@ -58,7 +58,7 @@ function resultCodeOf({ substate }: Resource): string {
   return substate === 'pending' ? 'Received' : 'Authorised';
 }
 
-function paymentResponse(call: Call, resource: Resource): object {
+function paymentResponse(call: MockCall, resource: Resource): object {
   const resultCode = resultCodeOf(resource);
   if (resultCode === 'RedirectShopper')
     return { resultCode, action: { type: 'redirect', method: 'GET', url: `https://adyen.test/${resource.id}` } };
@@ -74,7 +74,7 @@ function paymentResponse(call: Call, resource: Resource): object {
   };
 }
 
-function object(call: Call, resource: Resource, isRejected = false): object {
+function object(call: MockCall, resource: Resource, isRejected = false): object {
   if (isSession(call)) return sessionResponse(call, resource);
   if (isCreating(call.route.verb)) return paymentResponse(call, resource);
   return modificationResponse(call, resource, isRejected);
@@ -82,7 +82,7 @@ function object(call: Call, resource: Resource, isRejected = false): object {
 
 type AdyenError = readonly [status: number, errorCode: string, message: string];
 
-const ERRORS: Readonly<Partial<Record<Failure, AdyenError>>> = {
+const ERRORS: Readonly<Partial<Record<ProviderFailure, AdyenError>>> = {
   key_in_use: [409, '704', 'request already processed or in progress'],
   internal: [500, '903', 'Internal error'],
 };
@@ -93,7 +93,7 @@ const DEFAULT_ERROR: AdyenError = [422, '167', 'Original pspReference required f
  * A request about a known payment gets a 2xx even if it fails: a declined payment says "Refused", and a modification says "received".
  * `already_exists` is the exception, because its resource is an earlier payment, whose response would say "Authorised".
  */
-function failure(kind: Failure, call: Call, resource?: Resource): Reply {
+function failure(kind: ProviderFailure, call: MockCall, resource?: Resource): MockReply {
   if (resource !== undefined && kind !== 'already_exists')
     return { status: kind === 'declined' ? 200 : 201, json: object(call, resource, true) };
   const [status, errorCode, message] = ERRORS[kind] ?? DEFAULT_ERROR;
@@ -106,7 +106,7 @@ const MAX_REFERENCE_LENGTH = 80;
 const METADATA = { entries: 20, name: 20, value: 80 };
 
 /** Adyen documents the code 177 for too much metadata. The preset gives 702, that of an unreadable request, for the other limits. */
-function invalid({ fields }: Call, key: string | null): Reply | undefined {
+function invalid({ fields }: MockCall, key: string | null): MockReply | undefined {
   const violation = [
     tooLong('Idempotency-Key', key, MAX_KEY_LENGTH),
     noInteger(fields, MONEY.amount, 0),
@@ -233,7 +233,7 @@ const modification = (verb: Verb, end: string) =>
 export const ADYEN: Preset = {
   key: 'header:Idempotency-Key',
   dialect: DIALECT,
-  quirks: ['key-busy', 'needs-action'],
+  providerFaults: ['key-busy', 'needs-action'],
   kinds: [
     {
       name: 'pay',

@@ -4,21 +4,21 @@
  */
 import { asText, fieldOf, isObject } from '../../../io/values.ts';
 
-export interface Violation {
+export interface LimitViolation {
   /** The field, as a path such as `amount.value`, or the header. */
   readonly field: string;
   readonly rule: 'length' | 'integer' | 'metadata';
   readonly message: string;
 }
 
-export function tooLong(field: string, value: unknown, maxLength: number): Violation | undefined {
+export function tooLong(field: string, value: unknown, maxLength: number): LimitViolation | undefined {
   const { length } = [...(asText(value) ?? '')];
   if (length <= maxLength) return undefined;
   return { field, rule: 'length', message: `${field} has ${length} characters, and may have ${maxLength}` };
 }
 
 /** Checks that an amount, which is in the smallest unit of its currency, is an integer of at least `least`. A missing field passes. */
-export function noInteger(fields: unknown, field: string, least?: number): Violation | undefined {
+export function noInteger(fields: unknown, field: string, least?: number): LimitViolation | undefined {
   const text = asText(fieldOf(fields, field));
   if (text === undefined || (/^-?\d+$/.test(text) && Number(text) >= (least ?? -Infinity))) return undefined;
   const range = least === undefined ? '' : ` from ${least}`;
@@ -32,7 +32,7 @@ export interface MetadataLimits {
   readonly value: number;
 }
 
-export function tooMuchMetadata(fields: unknown, field: string, limits: MetadataLimits): Violation | undefined {
+export function tooMuchMetadata(fields: unknown, field: string, limits: MetadataLimits): LimitViolation | undefined {
   const metadata = fieldOf(fields, field);
   const entries = Object.entries(isObject(metadata) ? metadata : {});
   if (entries.length > limits.entries)

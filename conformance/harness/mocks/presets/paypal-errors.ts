@@ -3,19 +3,19 @@
  * documented limits first. Each error has an `issue`, which is PayPal's name for what is wrong.
  */
 import { asText, fieldOf } from '../../../io/values.ts';
-import type { Failure } from '../../events/events.ts';
+import type { ProviderFailure } from '../../events/events.ts';
 import { isOtherCurrency } from '../../events/money.ts';
-import type { Call, Reply } from '../request.ts';
+import type { MockCall, MockReply } from '../request.ts';
 import type { Resource } from '../resource.ts';
 import { tooLong } from './limits.ts';
 import { hasAuthorizeIntent, isAt, MONEY, moneyOf, ORDERS, unitOf } from './paypal-objects.ts';
 
 /** Whether the request captures an order whose intent is AUTHORIZE, or authorizes one whose intent is CAPTURE. */
-export const isAgainstIntent = ({ route }: Call, resource: Resource): boolean =>
+export const isAgainstIntent = ({ route }: MockCall, resource: Resource): boolean =>
   route.path === `${ORDERS}/:id/${hasAuthorizeIntent(resource) ? 'capture' : 'authorize'}`;
 
 /** Returns PayPal's name (`issue`) for a request that the payment's state does not allow. */
-function stateIssue(call: Call, resource: Resource | undefined): string {
+function stateIssue(call: MockCall, resource: Resource | undefined): string {
   const { verb } = call.route;
   if (resource !== undefined && isAgainstIntent(call, resource)) return 'ACTION_DOES_NOT_MATCH_INTENT';
   if (verb === 'undo') return resource?.wasApplied === true ? 'CAPTURE_FULLY_REFUNDED' : 'PENDING_CAPTURE';
@@ -29,7 +29,7 @@ function stateIssue(call: Call, resource: Resource | undefined): string {
     : 'AUTHORIZATION_ALREADY_CAPTURED';
 }
 
-function issueOf(kind: Failure, call: Call, resource: Resource | undefined): string {
+function issueOf(kind: ProviderFailure, call: MockCall, resource: Resource | undefined): string {
   const { verb, path } = call.route;
   if (kind === 'wrong_state') return stateIssue(call, resource);
   if (kind === 'declined')
@@ -39,7 +39,7 @@ function issueOf(kind: Failure, call: Call, resource: Resource | undefined): str
   return verb === 'undo' ? 'REFUND_AMOUNT_EXCEEDED' : 'MAX_CAPTURE_AMOUNT_EXCEEDED';
 }
 
-const ERRORS: Readonly<Partial<Record<Failure, readonly [issue: string, status?: number, name?: string]>>> = {
+const ERRORS: Readonly<Partial<Record<ProviderFailure, readonly [issue: string, status?: number, name?: string]>>> = {
   not_found: ['INVALID_RESOURCE_ID', 404, 'RESOURCE_NOT_FOUND'],
   already_exists: ['DUPLICATE_INVOICE_ID'],
   key_reused: ['DUPLICATE_REQUEST_ID'],
@@ -47,7 +47,7 @@ const ERRORS: Readonly<Partial<Record<Failure, readonly [issue: string, status?:
   internal: ['INTERNAL_SERVICE_ERROR', 500, 'INTERNAL_SERVER_ERROR'],
 };
 
-export function failure(kind: Failure, call: Call, resource?: Resource): Reply {
+export function failure(kind: ProviderFailure, call: MockCall, resource?: Resource): MockReply {
   const [issue, status = 422, name = 'UNPROCESSABLE_ENTITY'] = ERRORS[kind] ?? [issueOf(kind, call, resource)];
   return errorOf(status, name, issue);
 }
@@ -57,7 +57,7 @@ function errorOf(
   name: string,
   issue: string,
   message = issue.toLowerCase().replaceAll('_', ' '),
-): Reply {
+): MockReply {
   return { status, json: { name, message, debug_id: '0', details: [{ issue, description: message }] } };
 }
 
@@ -74,9 +74,9 @@ function amountIssue(value: string, currency: string): string | undefined {
   return decimals.length > 2 ? 'DECIMAL_PRECISION' : undefined;
 }
 
-export function invalid(call: Call, key: string | null): Reply | undefined {
+export function invalid(call: MockCall, key: string | null): MockReply | undefined {
   const unit = unitOf(call.fields) ?? call.fields;
-  const refusal = (status: 400 | 422, issue: string, message: string): Reply => ({
+  const refusal = (status: 400 | 422, issue: string, message: string): MockReply => ({
     ...errorOf(status, status === 400 ? 'INVALID_REQUEST' : 'UNPROCESSABLE_ENTITY', issue, message),
     gist: message,
   });

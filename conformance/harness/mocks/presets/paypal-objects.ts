@@ -17,7 +17,7 @@ import { isoTime } from '../../../io/clock.ts';
 import { asText, fieldOf } from '../../../io/values.ts';
 import { type Money, moneyIn } from '../../events/money.ts';
 import { extraFieldsOf } from '../dialect.ts';
-import type { Call } from '../request.ts';
+import type { MockCall } from '../request.ts';
 import { type Refund, type Resource, refundedOf } from '../resource.ts';
 
 export const ORDERS = '/v2/checkout/orders';
@@ -26,7 +26,7 @@ export const CAPTURES = '/v2/payments/captures';
 export const REFUNDS = '/v2/payments/refunds';
 
 export const MONEY = { amount: 'amount.value', currency: 'amount.currency_code' };
-export const isAt = ({ route }: Call, path: string): boolean => route.path.startsWith(path);
+export const isAt = ({ route }: MockCall, path: string): boolean => route.path.startsWith(path);
 export const unitOf = (value: unknown): unknown => fieldOf(value, 'purchase_units.0');
 export const moneyOf = (value: unknown): Money => moneyIn(unitOf(value) ?? value, MONEY);
 
@@ -116,7 +116,7 @@ export function refund(resource: Resource, accepted = resource.refunds.at(-1) as
 }
 
 /** With `fenced` in the effects file, the mock accepts the refund of a payment that it has never seen. Such a payment has no refund, so the response shows one of 0. */
-function refundMeantBy(call: Call, { id, refunds }: Resource): Refund {
+function refundMeantBy(call: MockCall, { id, refunds }: Resource): Refund {
   const named = refunds.find((accepted) => accepted.id === call.id || accepted.call === call);
   return named ?? refunds.at(-1) ?? { id, call, state: 'succeeded', amount: 0, currency: undefined };
 }
@@ -139,7 +139,7 @@ function orderStatusOf(resource: Resource, isApproved: boolean): string {
 }
 
 /** The simulated buyer approves at once. So only the response that creates an order shows it unapproved, and any request by its id does not. */
-export function order(call: Call, resource: Resource, isApproved = call.id !== undefined): object {
+export function order(call: MockCall, resource: Resource, isApproved = call.id !== undefined): object {
   const buyer = {
     payer: { ...BUYER, payer_id: BUYER_ID },
     ...((hasWallet(resource) || resource.fields.payment_source === undefined) && {
@@ -177,7 +177,7 @@ export function order(call: Call, resource: Resource, isApproved = call.id !== u
   };
 }
 
-export function object(call: Call, resource: Resource): object {
+export function object(call: MockCall, resource: Resource): object {
   const { verb } = call.route;
   if (isAt(call, ORDERS)) return order(call, resource);
   if (verb === 'undo' || isAt(call, REFUNDS)) return refund(resource, refundMeantBy(call, resource));

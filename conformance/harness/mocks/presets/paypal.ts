@@ -10,7 +10,7 @@ import { asText, fieldOf } from '../../../io/values.ts';
 import { isReverting, routeFrom } from '../../effects-file/spec.ts';
 import { type Dialect, type Observed, PLAIN } from '../dialect.ts';
 import type { Ledger, LedgerEvent } from '../ledger.ts';
-import type { Call, Reply } from '../request.ts';
+import type { MockCall, MockReply } from '../request.ts';
 import type { Resource } from '../resource.ts';
 import { digestOf, hmac } from '../signatures.ts';
 import { failure, invalid, isAgainstIntent } from './paypal-errors.ts';
@@ -36,7 +36,7 @@ import {
 import type { Preset } from './preset.ts';
 
 /** Returns the ids by which a request at this path can name the payment. */
-function idsAt(call: Call, resource: Resource): readonly string[] {
+function idsAt(call: MockCall, resource: Resource): readonly string[] {
   if (isAt(call, ORDERS)) return [resource.id];
   if (isAt(call, REFUNDS)) return resource.refunds.map(({ id }) => id);
   return hasPaymentAttempt(resource)
@@ -45,7 +45,7 @@ function idsAt(call: Call, resource: Resource): readonly string[] {
 }
 
 /** A request about an authorization is about what is still on hold: the last rest. */
-function target(call: Call, ledger: Ledger): Resource | undefined {
+function target(call: MockCall, ledger: Ledger): Resource | undefined {
   const isNamed = (resource: Resource) => idsAt(call, resource).includes(call.id ?? '');
   const payments = ledger.of(call);
   if (!isAt(call, AUTHORIZATIONS)) return payments.flatMap(partsOf).find(isNamed);
@@ -54,7 +54,7 @@ function target(call: Call, ledger: Ledger): Resource | undefined {
 }
 
 /** An order that comes with a card or a stored token needs no buyer, and is carried out at once. */
-function initialState(call: Call, fields: Resource['fields']): Resource['state'] {
+function initialState(call: MockCall, fields: Resource['fields']): Resource['state'] {
   if (call.route.path !== ORDERS) return call.route.path.endsWith('/authorize') ? 'held' : 'applied';
   const isDirect = ['card.number', 'card.vault_id', 'paypal.vault_id', 'token'].some((name) =>
     fieldOf(fields.payment_source, name),
@@ -72,7 +72,7 @@ function stateOfStatus(status: string): Resource['state'] {
  * Reads a response of PayPal's sandbox. For an order, its first capture counts, or else its first authorization. For a refund or a void,
  * the state `created` says that it has had no effect, and undefined that it has gone as the route intends.
  */
-function readResponse(call: Call, { json }: Reply): Observed {
+function readResponse(call: MockCall, { json }: MockReply): Observed {
   const payments = ['captures', 'authorizations'].map((name) => fieldOf(unitOf(json), `payments.${name}.0`));
   const paid = isAt(call, ORDERS) ? (payments[0] ?? payments[1]) : json;
   const status = asText(fieldOf(paid, 'status')) ?? '';
@@ -85,7 +85,7 @@ function readResponse(call: Call, { json }: Reply): Observed {
   return { ...observed, state: stateOfStatus(status) };
 }
 
-function successStatus(call: Call, isReplay: boolean): number | undefined {
+function successStatus(call: MockCall, isReplay: boolean): number | undefined {
   if (call.route.verb === 'abort')
     return String(call.request.raw.headers.prefer).includes('representation') ? 200 : 204;
   return isReplay && isAt(call, ORDERS) ? 200 : undefined;
@@ -135,7 +135,7 @@ const signatureOf = (secret: unknown, time: unknown, event: unknown): string =>
 export const PAYPAL: Preset = {
   key: 'header:PayPal-Request-Id',
   dialect: DIALECT,
-  quirks: ['key-busy', 'needs-action'],
+  providerFaults: ['key-busy', 'needs-action'],
   kinds: [
     {
       name: 'pay',

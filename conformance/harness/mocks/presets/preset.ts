@@ -1,6 +1,6 @@
 /** The type of a preset, which is all that the harness knows of a real provider such as Stripe. `index.ts` lists the presets. */
-import type { Quirk } from '../../../harness/search/faults.ts';
-import type { Effect, Route } from '../../effects-file/spec.ts';
+import type { ProviderFault } from '../../../harness/search/faults.ts';
+import type { EffectSpec, RouteSpec } from '../../effects-file/spec.ts';
 import type { Dialect } from '../dialect.ts';
 import type { LedgerEvent } from '../ledger.ts';
 import type { RawRequest } from '../request.ts';
@@ -11,7 +11,7 @@ export interface Preset {
   readonly key?: string;
   readonly dialect: Dialect;
   /** The provider-specific faults (`../provider-faults.ts`) that this provider has by default. */
-  readonly quirks: readonly Quirk[];
+  readonly providerFaults: readonly ProviderFault[];
   /**
    * The routes of each kind of effect. An effect whose creating request goes to the `path` of a kind gets its routes, and one
    * that names no such request is of the first kind. The command `finality learn` gives an effect the `name` of the first kind.
@@ -27,7 +27,7 @@ export interface Preset {
   /** For each route without an effect, a function that makes the JSON of the response from the request's fields. */
   readonly replies?: Readonly<Record<string, (fields: Readonly<Record<string, unknown>>, raw: RawRequest) => unknown>>;
   /** The requests by which the harness can test the provider itself as a sink. Their `list` may lag, so a known id is looked up by `read`. */
-  readonly hooks?: { readonly routes: readonly Route[] };
+  readonly hooks?: { readonly routes: readonly RouteSpec[] };
 }
 
 export interface WebhookEvent {
@@ -48,9 +48,9 @@ export interface Webhooks {
 export interface Kind {
   readonly name: string;
   readonly path: string;
-  readonly routes: readonly Route[];
+  readonly routes: readonly RouteSpec[];
   /** Routes that the effect gets only if the file gives them no other meaning. */
-  readonly optionalRoutes?: readonly Route[];
+  readonly optionalRoutes?: readonly RouteSpec[];
   /** The default names of the request's fields that hold the amount and the currency. */
-  readonly defaults?: Pick<Effect, 'amount' | 'currency'>;
+  readonly defaults?: Pick<EffectSpec, 'amount' | 'currency'>;
 }

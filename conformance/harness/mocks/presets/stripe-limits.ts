@@ -2,14 +2,14 @@
  * Checks a request against Stripe's documented limits: the length of the idempotency key, integer amounts, and the size of metadata. `invalid` returns Stripe's
  * 400 response for the first broken limit, or undefined. The mock calls it before it carries the request out.
  */
-import type { Call, Reply } from '../request.ts';
+import type { MockCall, MockReply } from '../request.ts';
 import { noInteger, tooLong, tooMuchMetadata } from './limits.ts';
 import { CHARGES, INTENTS, itemsOf, REFUNDS } from './stripe-objects.ts';
 
 const MAX_KEY_LENGTH = 255;
 const METADATA = { entries: 50, name: 40, value: 500 };
 
-export function invalid({ fields, route }: Call, key: string | null): Reply | undefined {
+export function invalid({ fields, route }: MockCall, key: string | null): MockReply | undefined {
   /** Elsewhere an amount may be zero or negative, as that of an invoice item or of a customer's credit. */
   const isOfPayment = [INTENTS, CHARGES, REFUNDS].some((path) => route.path.startsWith(path));
   const violation = [

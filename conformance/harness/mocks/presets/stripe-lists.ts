@@ -2,7 +2,7 @@
  * Implements the filters, the search language and the paging of Stripe's lists, for `list` in `stripe.ts`. They work on the objects as the mock renders them.
  */
 import { asText, fieldOf, leavesOf } from '../../../io/values.ts';
-import type { Call } from '../request.ts';
+import type { MockCall } from '../request.ts';
 import { CHARGES, INTENTS, REFUNDS, SESSIONS, type StripeObject } from './stripe-objects.ts';
 
 type Test = (object: StripeObject) => boolean;
@@ -60,14 +60,14 @@ const FILTERS: Readonly<Record<string, RegExp>> = {
 };
 
 /** Returns the name of a query parameter that this list does not have, if any. No list filters by metadata: only a search does, and that may lag. */
-export const unknownFilterIn = ({ route, fields }: Call): string | undefined =>
+export const unknownFilterIn = ({ route, fields }: MockCall): string | undefined =>
   Object.keys(fields).find((name) => !PAGING.test(name) && FILTERS[route.path]?.test(name) === false);
 
 /**
  * Makes the predicate for the query parameters of a list. An object that lacks a parameter's field passes that filter. `created[gte]` and its like are bounds.
  */
 export const filterOf =
-  ({ fields }: Call): Test =>
+  ({ fields }: MockCall): Test =>
   (object) =>
     leavesOf(fields).every(([name, wanted]) => {
       const compare = COMPARISONS[OPERATORS[name.replace(/^created\./, '')] ?? ''];
@@ -79,7 +79,7 @@ export const filterOf =
 /** Returns the page that the request asks for. `all` has the newest item first. A search pages by a token, which here is the id of the last item. */
 export function pageOf<Item extends { readonly object: StripeObject }>(
   all: readonly Item[],
-  { fields }: Call,
+  { fields }: MockCall,
 ): readonly [page: readonly Item[], hasMore: boolean] {
   const limit = Math.min(100, Math.max(1, Math.floor(Number(fields.limit)) || 10));
   const indexOf = (id: unknown) => all.findIndex(({ object }) => object.id === id);

@@ -4,7 +4,7 @@
  */
 import { asText, fieldOf, isObject } from '../../../io/values.ts';
 import { extraFieldsOf } from '../dialect.ts';
-import type { Call } from '../request.ts';
+import type { MockCall } from '../request.ts';
 import { aliasOf, isLive, leftOf, type Refund, type Resource, refundedOf } from '../resource.ts';
 
 export const INTENTS = '/v1/payment_intents';
@@ -178,7 +178,7 @@ export function session(resource: Resource): StripeObject {
 }
 
 /** Renders an object that is no payment, such as a refund or a transfer that the effects file counts as an effect of its own. */
-export function otherObject({ effect }: Call, resource: Resource): StripeObject {
+export function otherObject({ effect }: MockCall, resource: Resource): StripeObject {
   const { state, substate, fields } = resource;
   const open = substate === 'action' ? 'requires_action' : substate;
   const status = state === 'reverted' ? 'canceled' : (open ?? 'succeeded');

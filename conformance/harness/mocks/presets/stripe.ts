@@ -4,12 +4,12 @@
  */
 
 import { asText, fieldOf } from '../../../io/values.ts';
-import { isReverting, type Route, routeFrom } from '../../effects-file/spec.ts';
-import type { Failure } from '../../events/events.ts';
+import { isReverting, type RouteSpec, routeFrom } from '../../effects-file/spec.ts';
+import type { ProviderFailure } from '../../events/events.ts';
 import { amountFrom, type Money, sumOf } from '../../events/money.ts';
 import type { Dialect, Observed } from '../dialect.ts';
 import type { Ledger } from '../ledger.ts';
-import type { Call, Reply } from '../request.ts';
+import type { MockCall, MockReply } from '../request.ts';
 import { aliasOf, type Resource } from '../resource.ts';
 import type { Preset } from './preset.ts';
 import { STRIPE_WEBHOOKS } from './stripe-events.ts';
@@ -36,9 +36,9 @@ import {
   wasCreatedAt,
 } from './stripe-objects.ts';
 
-const search = (path: string): Route => routeFrom('list', { call: `GET ${path}/search`, lags: true });
+const search = (path: string): RouteSpec => routeFrom('list', { call: `GET ${path}/search`, lags: true });
 
-const INTENT_ROUTES: readonly Route[] = [
+const INTENT_ROUTES: readonly RouteSpec[] = [
   routeFrom('prepare', `POST ${INTENTS}`),
   routeFrom('prepare', `POST ${INTENTS}/:id/confirm`),
   routeFrom('commit', `POST ${INTENTS}/:id/capture`),
@@ -49,7 +49,7 @@ const INTENT_ROUTES: readonly Route[] = [
   routeFrom('list', `GET ${REFUNDS}`),
   routeFrom('read', `GET ${INTENTS}/:id`),
 ];
-const OPTIONAL_ROUTES: readonly Route[] = [
+const OPTIONAL_ROUTES: readonly RouteSpec[] = [
   // An update changes fields and never the state, so its verb is `read`.
   routeFrom('read', { call: `POST ${INTENTS}/:id`, updates: true }),
   routeFrom('read', `GET ${REFUNDS}/:id`),
@@ -64,18 +64,22 @@ const OPTIONAL_ROUTES: readonly Route[] = [
   routeFrom('read', `GET ${SESSIONS}/:id`),
   routeFrom('read', `GET ${SESSIONS}/:id/line_items`),
 ];
-const REFUND_ROUTES: readonly Route[] = [routeFrom('list', `GET ${REFUNDS}`), routeFrom('read', `GET ${REFUNDS}/:id`)];
+const REFUND_ROUTES: readonly RouteSpec[] = [
+  routeFrom('list', `GET ${REFUNDS}`),
+  routeFrom('read', `GET ${REFUNDS}/:id`),
+];
 
-const effectHasRoute = ({ effect }: Call, path: string): boolean => effect.routes.some((route) => route.path === path);
+const effectHasRoute = ({ effect }: MockCall, path: string): boolean =>
+  effect.routes.some((route) => route.path === path);
 
 /**
  * Whether the call's effect is a payment. One resource of the ledger then stands for an intent with its charge, session and refunds.
  * A file may also count other objects, such as refunds or transfers, as effects of their own. `otherObject` renders those.
  */
-const isPayment = (call: Call): boolean => effectHasRoute(call, INTENTS);
+const isPayment = (call: MockCall): boolean => effectHasRoute(call, INTENTS);
 
 /** Whether this request goes to the path or below it. */
-const isAt = ({ route }: Call, path: string): boolean => route.path.startsWith(path);
+const isAt = ({ route }: MockCall, path: string): boolean => route.path.startsWith(path);
 
 /** Returns the objects that represent a payment at one of the API's paths: none, one, or several refunds. */
 function objectsAt(path: string, resource: Resource): readonly StripeObject[] {
@@ -85,7 +89,7 @@ function objectsAt(path: string, resource: Resource): readonly StripeObject[] {
   return hasIntent(resource) ? [intent(resource)] : [];
 }
 
-function target(call: Call, ledger: Ledger): Resource | undefined {
+function target(call: MockCall, ledger: Ledger): Resource | undefined {
   const { id, route, fields } = call;
   if (!isPayment(call)) return ledger.target(call);
   const payments = ledger.of(call);
@@ -104,7 +108,7 @@ function paymentWith(id: unknown, path: string, payments: readonly Resource[]): 
 }
 
 /** The amount of a session is known only if each of its items states its price. */
-function money(call: Call): Money {
+function money(call: MockCall): Money {
   const { fields } = call;
   if (call.route.path !== SESSIONS)
     return { amount: amountFrom(fields.amount_to_capture ?? fields.amount), currency: asText(fields.currency) };
@@ -115,7 +119,7 @@ function money(call: Call): Money {
   return { amount: total || undefined, currency: asText(fields.currency ?? fieldOf(items[0], 'price_data.currency')) };
 }
 
-function initialState(call: Call, fields: Resource['fields']): Resource['state'] {
+function initialState(call: MockCall, fields: Resource['fields']): Resource['state'] {
   if (!isPayment(call)) return call.route.verb === 'prepare' ? 'held' : 'applied';
   if (isAt(call, CHARGES)) return isTrue(fields.capture ?? true) ? 'applied' : 'held';
   const isConfirmed =
@@ -126,7 +130,7 @@ function initialState(call: Call, fields: Resource['fields']): Resource['state']
     : 'applied';
 }
 
-function object(call: Call, resource: Resource): StripeObject {
+function object(call: MockCall, resource: Resource): StripeObject {
   if (!isPayment(call)) return otherObject(call, resource);
   if (call.route.path.endsWith('/line_items')) return lineItems(resource);
   const accepted = resource.refunds.find(({ id }) => id === call.id) ?? resource.refunds.at(-1);
@@ -137,12 +141,12 @@ function object(call: Call, resource: Resource): StripeObject {
   return expanded(rendered, resource, itemsOf(call.fields.expand).map(String));
 }
 
-const errorOf = (status: number, type: string, code: string, about: object = {}): Reply => ({
+const errorOf = (status: number, type: string, code: string, about: object = {}): MockReply => ({
   status,
   json: { error: { type, code, message: code.replaceAll('_', ' '), ...about } },
 });
 
-function list(call: Call, ledger: Ledger): Reply {
+function list(call: MockCall, ledger: Ledger): MockReply {
   const { route, fields } = call;
   const isSearch = route.path.endsWith('/search');
   const param = unknownFilterIn(call);
@@ -165,7 +169,7 @@ function list(call: Call, ledger: Ledger): Reply {
   return { status: 200, json: { ...kind, url: route.path, has_more: hasMore, data } };
 }
 
-const ERRORS: Readonly<Record<Failure, readonly [status: number, type: string, code: string]>> = {
+const ERRORS: Readonly<Record<ProviderFailure, readonly [status: number, type: string, code: string]>> = {
   declined: [402, 'card_error', 'card_declined'],
   not_found: [404, 'invalid_request_error', 'resource_missing'],
   wrong_state: [400, 'invalid_request_error', 'payment_intent_unexpected_state'],
@@ -178,7 +182,7 @@ const ERRORS: Readonly<Record<Failure, readonly [status: number, type: string, c
 };
 
 /** Returns the error code for `wrong_state` at a refund or a charge. For undefined, that of an intent is used. */
-function stateCode(call: Call, { state, wasApplied, substate }: Resource): string | undefined {
+function stateCode(call: MockCall, { state, wasApplied, substate }: Resource): string | undefined {
   if (call.route.verb === 'undo') return wasApplied && state === 'reverted' ? 'charge_already_refunded' : undefined;
   if (!isAt(call, CHARGES)) return undefined;
   return substate === 'expired'
@@ -188,7 +192,7 @@ function stateCode(call: Call, { state, wasApplied, substate }: Resource): strin
       : 'charge_already_refunded';
 }
 
-function failure(kind: Failure, call: Call, resource?: Resource): Reply {
+function failure(kind: ProviderFailure, call: MockCall, resource?: Resource): MockReply {
   const [status, type, defaultCode] = ERRORS[kind];
   if (kind === 'internal')
     return { ...errorOf(status, type, defaultCode), headers: { 'stripe-should-retry': 'false' } };
@@ -212,7 +216,7 @@ const STATE_OF_STATUS = new Map<unknown, Resource['state']>([
 const REFUND_NOT_MADE = ['failed', 'canceled', 'requires_action'];
 
 /** Reads a sandbox's response. `created` means that the request has had no effect, and undefined that it has done what it asks for. */
-function stateInResponse(call: Call, json: unknown): Observed['state'] {
+function stateInResponse(call: MockCall, json: unknown): Observed['state'] {
   const status = fieldOf(json, 'status');
   const isRefund = fieldOf(json, 'object') === 'refund' || isAt(call, REFUNDS);
   if (isRefund) return REFUND_NOT_MADE.includes(String(status)) ? 'created' : undefined;
@@ -223,7 +227,7 @@ function stateInResponse(call: Call, json: unknown): Observed['state'] {
   return isUncapturedCharge ? 'held' : (STATE_OF_STATUS.get(status) ?? 'created');
 }
 
-function readResponse(call: Call, { json }: Reply): Observed {
+function readResponse(call: MockCall, { json }: MockReply): Observed {
   const field = (name: string) => fieldOf(json, name);
   const amount = field('amount_received') || field('amount_captured') || field('amount') || field('amount_total');
   // A related object is given by its id, or as a whole if the request has expanded it.
@@ -234,7 +238,7 @@ function readResponse(call: Call, { json }: Reply): Observed {
   return { amount: Number(amount) || undefined, currency: asText(field('currency')), aliases, state };
 }
 
-function unsupportedFeature({ route, fields }: Call): string | undefined {
+function unsupportedFeature({ route, fields }: MockCall): string | undefined {
   if (route.path === SESSIONS && (fields.mode === 'subscription' || fields.mode === 'setup'))
     return `a Checkout session for a ${fields.mode}`;
   return isTrue(fields.final_capture ?? true) ? undefined : 'several captures of one payment';
@@ -272,7 +276,7 @@ export const STRIPE: Preset = {
   key: 'header:Idempotency-Key',
   dialect: DIALECT,
   webhooks: STRIPE_WEBHOOKS,
-  quirks: ['error-stored', 'key-busy', 'needs-action'],
+  providerFaults: ['error-stored', 'key-busy', 'needs-action'],
   kinds: [
     { name: 'pay', path: INTENTS, routes: INTENT_ROUTES, optionalRoutes: OPTIONAL_ROUTES, defaults: MONEY },
     { name: 'refund', path: REFUNDS, routes: REFUND_ROUTES, defaults: MONEY },

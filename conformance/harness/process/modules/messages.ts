@@ -44,7 +44,7 @@ export const lineOf = (message: ToModule | FromModule): string => `${serialize(m
 export const messageIn = <Message>(line: string): Message => deserialize(Buffer.from(line, 'base64'));
 
 /** A listener for the chunks of a stream. Half a line, which a killed process may leave, is never delivered. */
-export function reading<Message>(deliver: (message: Message) => void): (chunk: Buffer) => void {
+export function messageReader<Message>(deliver: (message: Message) => void): (chunk: Buffer) => void {
   let rest = '';
   return (chunk) => {
     const lines = (rest + chunk.toString('latin1')).split('\n');

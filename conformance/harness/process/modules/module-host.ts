@@ -11,7 +11,7 @@ import { thrownOf } from '../../../io/thrown.ts';
 import { type CreateHooks, type HooksInstance, hookNamesOf, responseOf } from '../../../kit/hooks/instance.ts';
 import { type CreateTarget, ObjectIncarnation } from '../targets/in-process.ts';
 import type { Wire } from '../wire/wire.ts';
-import { CHANNEL, type FromModule, lineOf, messageIn, reading, type ToModule } from './messages.ts';
+import { CHANNEL, type FromModule, lineOf, messageIn, messageReader, type ToModule } from './messages.ts';
 
 /** The arguments are removed, so that the module does not take them for its own. */
 const [file = '', cacheFolder] = process.argv.splice(2);
@@ -96,7 +96,7 @@ function reportAndExit(error: unknown): never {
 process.on('uncaughtException', reportAndExit);
 process.stdin.on(
   'data',
-  reading<ToModule>((message) => void handleMessage(message).catch(reportAndExit)),
+  messageReader<ToModule>((message) => void handleMessage(message).catch(reportAndExit)),
 );
 /** The harness has ended, and an open pool must not keep this process alive. */
 process.stdin.on('end', () => process.exit());

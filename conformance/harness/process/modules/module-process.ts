@@ -7,7 +7,7 @@ import { type Launch, Process } from '../../../io/launch/process.ts';
 import { shellWord } from '../../../io/launch/shell.ts';
 import { type Thrown, thrownText } from '../../../io/thrown.ts';
 import { ownScript } from '../targets/own-program.ts';
-import { CHANNEL, type FromModule, lineOf, reading, type ToModule } from './messages.ts';
+import { CHANNEL, type FromModule, lineOf, messageReader, type ToModule } from './messages.ts';
 
 const FLAG_BEFORE_VALUE = /^(-r|-C|--(import|require|conditions|(experimental-)?loader))$/;
 const SELF_CONTAINED_FLAG =
@@ -44,7 +44,7 @@ export class ModuleProcess {
       if (message.type === 'uncaught') this.uncaught = message.thrown;
       else receive(message);
     };
-    this.process.child.stdout?.on('data', reading(deliver));
+    this.process.child.stdout?.on('data', messageReader(deliver));
     this.ended = this.process.exited.then(async ({ text }) => {
       await this.process.kill();
       return this.uncaught === undefined ? `it ${text}` : `it threw ${thrownText(this.uncaught)}`;

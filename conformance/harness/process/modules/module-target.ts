@@ -4,7 +4,7 @@
  * survives a kill.
  */
 import { within } from '../../../io/clock.ts';
-import type { Exception, Incarnation, Target, Variables } from '../targets/target.ts';
+import type { EnvironmentVariables, Exception, Incarnation, Target } from '../targets/target.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
 import type { FromModule } from './messages.ts';
 import { ModuleProcess } from './module-process.ts';
@@ -52,7 +52,7 @@ interface Start {
   readonly dataDir: string;
   readonly disk: Map<string, unknown>;
   readonly isolation: Isolation;
-  readonly variables: Variables;
+  readonly variables: EnvironmentVariables;
 }
 
 class ModuleIncarnation implements Incarnation {

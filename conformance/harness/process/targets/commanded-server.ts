@@ -16,7 +16,7 @@ import { CouldNotRun, NotJudged } from '../../../io/could-not-run.ts';
 import { type Exit, Process, runScript } from '../../../io/launch/process.ts';
 import { Disk } from '../../../io/power/disk.ts';
 import { KILLING_MS, type ServerCommands } from './http.ts';
-import { CannotStart, type Network, type Server } from './target.ts';
+import { CannotStart, type Server, type ServerNetwork } from './target.ts';
 
 const START_TIMEOUT_MS = 60_000;
 /** How long a killed server may take to drop its connections. */
@@ -40,7 +40,7 @@ type State = 'up' | 'down' | 'down with damaged data';
 export class CommandedServer implements Server {
   readonly cannotCrash: string | null;
   readonly cannotLosePower: string | null;
-  readonly network: Network | null;
+  readonly network: ServerNetwork | null;
   readonly standby?: NonNullable<Server['standby']>;
   /** Empty unless the server is ours. */
   dataDir = '';
@@ -60,7 +60,11 @@ export class CommandedServer implements Server {
   /** Commands run one after the other, so that the end of a run waits for the one that an interrupted case began. */
   private queue: Promise<unknown> = Promise.resolve();
 
-  constructor(at: Address | (() => readonly Address[]) | null, commands: ServerCommands, network: Network | null) {
+  constructor(
+    at: Address | (() => readonly Address[]) | null,
+    commands: ServerCommands,
+    network: ServerNetwork | null,
+  ) {
     this.addresses = at === null || typeof at === 'function' ? at : () => [at];
     this.commands = commands;
     this.network = network;

@@ -10,7 +10,7 @@ import { waitUntil } from '../../../io/clock.ts';
 import { post, reasonOf, respondsAt, UnusableAnswer } from '../../../io/http-request.ts';
 import { Process, runScript } from '../../../io/launch/process.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
-import { CannotStart, type Incarnation, type Target, type Variables } from './target.ts';
+import { CannotStart, type EnvironmentVariables, type Incarnation, type Target } from './target.ts';
 
 /** The flags by which the harness controls a server: the target itself, or the database behind it (`commanded-server.ts`). */
 export interface ServerCommands {
@@ -83,7 +83,7 @@ class HttpIncarnation implements Incarnation {
     this.commands = commands;
   }
 
-  async open(dataDir: string, isGivenUp: () => boolean, variables: Variables): Promise<void> {
+  async open(dataDir: string, isGivenUp: () => boolean, variables: EnvironmentVariables): Promise<void> {
     if (this.commands.start === undefined) return;
     const env = { ...process.env, ...variables };
     this.starting = new Process({ command: this.commands.start, kind: 'script', dataDir, env });

@@ -73,7 +73,7 @@ export interface TargetBase extends DescribedInFile, LoadedAsCode {
   end?(): Promise<void>;
 }
 
-export type Variables = Readonly<Record<string, string>>;
+export type EnvironmentVariables = Readonly<Record<string, string>>;
 
 /** Watches a target's code that runs `inside` it, with all that the code starts. The harness's own work runs `outside`. */
 export interface CodeWatch {
@@ -88,7 +88,12 @@ export interface Target extends TargetBase {
    * incarnation will be killed as soon as it is returned, so `start` need not wait until it is ready. `variables` are for the environment of
    * a target that `takesVariables`, and `watch` is for one that `runsInHarness`.
    */
-  start(dataDir: string, isGivenUp?: () => boolean, variables?: Variables, watch?: CodeWatch): Promise<Incarnation>;
+  start(
+    dataDir: string,
+    isGivenUp?: () => boolean,
+    variables?: EnvironmentVariables,
+    watch?: CodeWatch,
+  ): Promise<Incarnation>;
   /** True if `start` starts a process, and false for a server that runs already. It is absent for code that runs in the harness. */
   readonly takesVariables?: boolean;
 }
@@ -125,13 +130,13 @@ export interface Server {
   /** Throws `CannotStart` if the server has ended by itself since its start, as one does that cannot read its files. */
   mustBeRunning(): Promise<void>;
   /** The proxy between the target and the server; null if the target connects directly. */
-  readonly network: Network | null;
+  readonly network: ServerNetwork | null;
   /** Commands that partition a standby node (`cut`), reconnect it (`heal`) or promote it (`failover`). Absent without a standby. */
   readonly standby?: Readonly<Partial<Record<'cut' | 'heal' | 'failover', () => Promise<void>>>>;
 }
 
 /** The faults that the harness can inject into the connections between a target and its server. */
-export interface Network {
+export interface ServerNetwork {
   /** How many bytes the proxy has received so far, from either side. */
   readonly carried: number;
   /** Ends every connection. New ones are accepted. */

@@ -20,7 +20,7 @@ import { fieldsOf } from '../../../io/fields.ts';
 import { ERROR_CODES, isDefinite, type RpcError } from '../../../kit/contract/errors.ts';
 import { type Answered, OutlivingServer } from './outliving-server.ts';
 import type { Served } from './peer.ts';
-import { type Asked, askedIn } from './plain-http.ts';
+import { type ContractCall, parseHttpCall } from './plain-http.ts';
 
 export type Serve = (method: string, params: unknown) => Served | Promise<Served>;
 
@@ -39,7 +39,7 @@ export class HarnessServer extends OutlivingServer {
   }
 
   protected async answer(request: IncomingMessage, body: string | undefined): Promise<Answered> {
-    const asked = body === undefined ? undefined : askedIn(request, body);
+    const asked = body === undefined ? undefined : parseHttpCall(request, body);
     if (asked === undefined) return reply(400, { jsonrpc: '2.0', id: null, error: NO_MESSAGE });
     const served = await this.serve(asked.method, asked.params);
     if (asked.kind === 'notification') return reply(202);
@@ -77,7 +77,7 @@ function restErrorResponse(error: RpcError): Answered {
 }
 
 /** `world.reserve`, `world.release` and `world.post` return `accepted`, and `final` with a refusal. `world.lookup` returns `found`. */
-function restStatusOf({ method }: Asked, result: object): number {
+function restStatusOf({ method }: ContractCall, result: object): number {
   const { accepted, final: isPermanent, found } = fieldsOf(result);
   if (accepted === false) return isPermanent === true ? 402 : 503;
   if (found === false) return 404;

@@ -8,7 +8,7 @@ import { ERROR_CODES, type RpcError } from '../../../kit/contract/errors.ts';
 import { DeadlineTimer } from './deadline-timer.ts';
 import type { LineFaults, Wire, WireError, WireListener } from './wire.ts';
 
-export type Reply =
+export type PeerReply =
   | Arrived
   /** The wire was closed, or the other end could not be reached, before a response came. */
   | { readonly kind: 'gone'; readonly why: string }
@@ -40,7 +40,7 @@ const MAX_OPEN_CALLS = 1000;
 const MAX_INVALID_LINES = 1000;
 
 interface OpenRequest {
-  readonly resolve: (reply: Reply) => void;
+  readonly resolve: (reply: PeerReply) => void;
   readonly arrived: ((reply: Arrived) => void) | undefined;
   /** A deadline of the `DeadlineTimer`. */
   readonly deadline: number;
@@ -95,7 +95,7 @@ export class Peer {
     params: object,
     responseTimeoutMs: number,
     arrived?: (reply: Arrived) => void,
-  ): Promise<Reply> {
+  ): Promise<PeerReply> {
     if (this.closeReason !== undefined) return Promise.resolve({ kind: 'gone', why: this.closeReason });
     const id = ++this.lastId;
     return new Promise((resolve) => {
@@ -178,7 +178,7 @@ export class Peer {
   }
 
   /** Ends a request. Returns false if no such request was made, or if it has had a response before. */
-  private resolve(id: unknown, reply: Reply): boolean {
+  private resolve(id: unknown, reply: PeerReply): boolean {
     const request = this.open.get(id as number);
     if (request !== undefined && request !== 'timed out') {
       if (reply.kind === 'result' || reply.kind === 'error') request.arrived?.(reply);

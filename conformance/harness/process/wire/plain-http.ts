@@ -6,7 +6,7 @@
 import type { IncomingMessage } from 'node:http';
 import { jsonIn } from '../../../../model/lenient.ts';
 
-export interface Asked {
+export interface ContractCall {
   readonly kind: 'call' | 'notification' | 'plain';
   readonly id: unknown;
   readonly method: string;
@@ -16,7 +16,10 @@ export interface Asked {
 type Body = Readonly<Record<string, unknown>>;
 
 /** Undefined if the request has neither form. */
-export function askedIn({ method = 'GET', url = '/', headers }: IncomingMessage, text: string): Asked | undefined {
+export function parseHttpCall(
+  { method = 'GET', url = '/', headers }: IncomingMessage,
+  text: string,
+): ContractCall | undefined {
   const { pathname, searchParams } = new URL(url, 'http://127.0.0.1');
   const body = bodyIn(text);
   if (body === undefined) return undefined;
@@ -70,7 +73,7 @@ const PLAIN: readonly Route[] = [
   },
 ];
 
-function messageIn({ id, method, params }: Body): Asked | undefined {
+function messageIn({ id, method, params }: Body): ContractCall | undefined {
   if (typeof method !== 'string') return undefined;
   return { kind: id === undefined ? 'notification' : 'call', id, method, params };
 }

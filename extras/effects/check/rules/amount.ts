@@ -3,8 +3,8 @@
  * - The program has given back more than it took, or another currency: it charged 900, and refunded 500 twice.
  * - The provider has moved another amount than the file gives the action: `pay` is for 900, and 9 was charged.
  */
-import type { Effect, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
-import type { Change, State } from '../../../../conformance/harness/events/events.ts';
+import type { EffectSpec, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
+import type { EffectChange, EffectState } from '../../../../conformance/harness/events/events.ts';
 import { isOtherCurrency, moneyText, sumOf } from '../../../../conformance/harness/events/money.ts';
 import { type ClientOperation, hasSucceeded, operationsFor, snapshotAt, wasRefused } from '../../history/history.ts';
 import { type Account, changesAt } from '../accounts.ts';
@@ -13,15 +13,15 @@ import { amountOf, mayDoAnythingTo } from '../expectations.ts';
 import type { Rule, RuleInput, RuleViolation } from '../rule.ts';
 
 /** A provider that checks amounts refuses to give back too much, so only an `unchecked` route can show it. */
-const isUnchecked = ({ amount, routes }: Effect): boolean =>
+const isUnchecked = ({ amount, routes }: EffectSpec): boolean =>
   amount !== undefined && routes.some(({ unchecked }) => unchecked);
 
-const hasActionWithAmount = ({ name, amount }: Effect, { actions }: Spec): boolean =>
+const hasActionWithAmount = ({ name, amount }: EffectSpec, { actions }: Spec): boolean =>
   amount !== undefined && actions.some(({ sum, claims }) => sum !== undefined && claims.has(name));
 
 /** A change with `isPart` is a partial refund, after which the effect is still applied. */
-const isRefund = ({ to, isPart }: Change): boolean => to === 'gone' || isPart === true;
-const verbOf = ({ to }: Change): string => (to === 'held' ? 'held' : 'taken');
+const isRefund = ({ to, isPart }: EffectChange): boolean => to === 'gone' || isPart === true;
+const verbOf = ({ to }: EffectChange): string => (to === 'held' ? 'held' : 'taken');
 
 export const AMOUNT: Rule = {
   statement: 'Refunds never exceed what was paid, what is released is what was held, and an action is for its amount.',
@@ -56,10 +56,10 @@ function excessRefund({ effect, changes, order }: Account): RuleViolation | unde
   return undefined;
 }
 
-const totalOf = (changes: readonly Change[]): number => sumOf(changes.map(({ amount }) => amount));
+const totalOf = (changes: readonly EffectChange[]): number => sumOf(changes.map(({ amount }) => amount));
 
 /** Returns the refunds of the same resource, until it is held or charged again. */
-function refundsOf(taken: Change, laterChanges: readonly Change[]): readonly Change[] {
+function refundsOf(taken: EffectChange, laterChanges: readonly EffectChange[]): readonly EffectChange[] {
   const ofResource = laterChanges.filter(({ id }) => id === taken.id);
   const takenAgain = ofResource.findIndex((change) => !isRefund(change));
   return takenAgain < 0 ? ofResource : ofResource.slice(0, takenAgain);
@@ -72,7 +72,7 @@ function otherAmountThanAsked(account: Account, { spec, history }: RuleInput): R
   const changesByGivenSteps = changesAt(snapshotAt('start', history), order, effect, history);
   const changes = account.changes.slice(changesByGivenSteps.length);
   const operations = operationsFor(order, history).filter((operation) => !wasRefused(operation));
-  const operationsLeadingTo = (state: State) => operations.filter(({ claims }) => claims[effect.name] === state);
+  const operationsLeadingTo = (state: EffectState) => operations.filter(({ claims }) => claims[effect.name] === state);
   const allHaveAmounts = (some: readonly ClientOperation[]) =>
     some.length > 0 && some.every((each) => amountOf(each, spec) !== undefined);
   const violation = (moved: string, asked: readonly ClientOperation[]): RuleViolation => ({

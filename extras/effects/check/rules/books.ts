@@ -3,7 +3,7 @@
  * has one paid order, and the provider has no charge for it. A book and an effect belong together if they have the same name.
  */
 
-import type { Change } from '../../../../conformance/harness/events/events.ts';
+import type { EffectChange } from '../../../../conformance/harness/events/events.ts';
 import { sumOf } from '../../../../conformance/harness/events/money.ts';
 import { hasStoredError } from '../../history/calls.ts';
 import { countsOf } from '../../history/counts.ts';
@@ -54,7 +54,7 @@ function otherCount({ book, provider }: Pair): RuleViolation | undefined {
 /** After a partial refund, the book may have either what was taken or what is left of it. */
 function otherAmount({ book, provider }: Pair, history: RunHistory): RuleViolation | undefined {
   const { name, at: service = '' } = provider.effect;
-  const isStillApplied = ({ id }: Change) => provider.changes.findLast((each) => each.id === id)?.to === 'stands';
+  const isStillApplied = ({ id }: EffectChange) => provider.changes.findLast((each) => each.id === id)?.to === 'stands';
   const applied = provider.changes.filter((change) => change.to === 'stands' && isStillApplied(change));
   const booked = book.changes.find(({ to }) => to === 'stands')?.amount;
   const taken = applied.findLast(({ isPart }) => isPart !== true)?.amount;

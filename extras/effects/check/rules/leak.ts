@@ -4,7 +4,7 @@
  */
 
 import { type Action, isReverting, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
-import { type Change, callsIn, isCrash, isUnclear } from '../../../../conformance/harness/events/events.ts';
+import { callsIn, type EffectChange, isCrash, isUnclear } from '../../../../conformance/harness/events/events.ts';
 import { moneyText } from '../../../../conformance/harness/events/money.ts';
 import { property } from '../../../../properties/registry.ts';
 import { isInternal } from '../../history/calls.ts';
@@ -54,7 +54,7 @@ export const LEAK: Rule = {
 /** Finds the rest of a hold that a partial capture has kept, and that the program has neither taken nor released. */
 function restLeft(account: Account, spec: Spec, history: RunHistory): RuleViolation | undefined {
   const { effect, expected, promise } = account;
-  const isLeft = ({ to }: Change) => to === 'held' || (to === 'stands' && expected === 'gone');
+  const isLeft = ({ to }: EffectChange) => to === 'held' || (to === 'stands' && expected === 'gone');
   const rest = account.isAtProvider ? restsOf(account, history).find(isLeft) : undefined;
   if (rest === undefined || !['stands', 'gone', 'settled'].includes(expected)) return undefined;
   const text = `the rest of ${effect.name} (${moneyText(rest)}) is left ${rest.to === 'held' ? 'held' : 'standing'} although ${promise}`;

@@ -4,7 +4,7 @@
  */
 
 import { COMMON_RULES } from '../../../../conformance/harness/contract/rules.ts';
-import { blamed } from '../../../../conformance/harness/power/blame.ts';
+import { explainPowerFailure } from '../../../../conformance/harness/power/blame.ts';
 import type { PowerSupply } from '../../../../conformance/harness/power/supply.ts';
 import { type CaseRow, defineRole, type Role } from '../../../../conformance/harness/role.ts';
 import { runTrial } from '../../../../conformance/harness/runner/one-trial.ts';
@@ -101,7 +101,7 @@ export class PartyTestRunner {
   async withMissingSync(failed: PartyTestResult): Promise<PartyTestResult> {
     const { powerLoss, ...unsupervised } = this.settings;
     if (powerLoss === undefined || failed.power === undefined) return failed;
-    const result = await blamed(failed.result, failed.power, powerLoss, async (control) => {
+    const result = await explainPowerFailure(failed.result, failed.power, powerLoss, async (control) => {
       const settings = control === 'unsupervised' ? unsupervised : { ...this.settings, control };
       return (await this.runWith(failed.test, settings)).result;
     });

@@ -5,7 +5,7 @@
  */
 
 import type { Served } from '../../../../conformance/harness/process/wire/peer.ts';
-import { type Step, stepsOf } from '../../../../conformance/harness/search/executor.ts';
+import { type ExchangeStep, stepsOf } from '../../../../conformance/harness/search/executor.ts';
 import { NO_FAULT } from '../../../../conformance/harness/search/faults.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
 import type { Decision } from '../../../../model/names.ts';
@@ -213,7 +213,7 @@ export class CoordinatorNetwork {
   private runFaultSteps(
     call: OpenCall,
     fault: CoordinatorFault,
-    [step, ...rest]: readonly Step[],
+    [step, ...rest]: readonly ExchangeStep[],
     result: JsonFields = {},
   ): void {
     if (step === 'wait') {

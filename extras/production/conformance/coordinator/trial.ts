@@ -7,7 +7,7 @@ import { AdapterTrial, type Monitors } from '../../../../conformance/harness/ada
 import type { Incarnations } from '../../../../conformance/harness/process/incarnations.ts';
 import { withoutTrialName } from '../../../../conformance/harness/runner/schedule-lines.ts';
 import { trialTimeline } from '../../../../conformance/harness/runner/trial-timeline.ts';
-import type { Check, Identity, TrialOptions } from '../../../../conformance/harness/trial.ts';
+import type { Identity, TrialCheck, TrialOptions } from '../../../../conformance/harness/trial.ts';
 import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import { RUNNING_CAUSE } from '../../../../properties/composite/running-cause.ts';
@@ -91,7 +91,7 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
     return this.incarnations.introduction;
   }
 
-  override check(check: Check): void {
+  override check(check: TrialCheck): void {
     const last = this.recorder.trace.at(-1);
     const explained = check.byMonitor === true && last !== undefined ? this.explain?.(check.clause, last) : undefined;
     if (explained !== undefined) this.fail(...explained, check.mayBeLate);
@@ -104,7 +104,7 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
   }
 
   /** A schedule goes on after its first wrong step, and what fails then follows from that step. */
-  override reasonsFor({ clause }: Check): readonly Reason[] {
+  override reasonsFor({ clause }: TrialCheck): readonly Reason[] {
     const { failures } = this;
     const first = failures.find((each) => !isPropertyId(each.clause))?.reason;
     const damage = DAMAGE_CODES.find(

@@ -15,7 +15,7 @@ import type { TrialOptions } from '../../../../conformance/harness/trial.ts';
 import { sleep, wallTime } from '../../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
 import { filledCommand } from '../../../../conformance/io/launch/filled-command.ts';
-import { killStrays } from '../../../../conformance/io/launch/process.ts';
+import { killLeftoverProcesses } from '../../../../conformance/io/launch/process.ts';
 import { asOneProcess, shellWord } from '../../../../conformance/io/launch/shell.ts';
 import { PROTOCOL_VERSION } from '../../../../conformance/kit/contract/contract.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
@@ -173,7 +173,7 @@ export class Deployment {
     await Promise.all([...ended(false), ...this.probes.map((probe) => probe.end())]);
     for (const each of this.opened) each.close();
     await Promise.all(ended(true));
-    killStrays(this.dataDir);
+    killLeftoverProcesses(this.dataDir);
   }
 
   /** Registers a server to close at the end. A start goes on for a while after the run was interrupted, and must leave nothing behind. */

@@ -4,7 +4,7 @@
  */
 import * as z from 'zod';
 import { HARMLESS_VARIABLES, inheritedVariables } from '../../../../conformance/io/launch/inherited.ts';
-import { missing } from '../../../../conformance/io/libraries/optional.ts';
+import { missingLibraries } from '../../../../conformance/io/libraries/optional.ts';
 import { actSchema } from '../../../../conformance/kit/contract/act.ts';
 import { bySchema, type LineOf } from '../../../../model/files/document.ts';
 import { type InputProblem, type Parsed, pointerOf } from '../../../../model/input.ts';
@@ -212,7 +212,7 @@ function* commandProblems(file: SystemFile): Generator<InputProblem> {
     const builtin = builtinIn(text);
     if (builtin === undefined) continue;
     const program = PROGRAMS.get(builtin);
-    if (program !== undefined) yield* missing(program.needs ?? []).map((each) => ({ ...each, pointer }));
+    if (program !== undefined) yield* missingLibraries(program.needs ?? []).map((each) => ({ ...each, pointer }));
     else
       yield {
         pointer,

@@ -9,7 +9,7 @@ import { WallClock } from '../../../../conformance/harness/process/trial-clocks.
 import { Recorder } from '../../../../conformance/harness/runner/recorder.ts';
 import { scheduleLines, type TraceFormat } from '../../../../conformance/harness/runner/schedule-lines.ts';
 import { trialTimeline } from '../../../../conformance/harness/runner/trial-timeline.ts';
-import { type Check, type Identity, Trial, type TrialOptions } from '../../../../conformance/harness/trial.ts';
+import { type Identity, Trial, type TrialCheck, type TrialOptions } from '../../../../conformance/harness/trial.ts';
 import { wallTime } from '../../../../conformance/io/clock.ts';
 import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
 import type { Observation } from '../../../../model/observation.ts';
@@ -65,7 +65,7 @@ export class SystemTrial extends Trial<Target> {
   private taken: Deployment | undefined;
   private clock = new WallClock();
   private readonly over = new AbortController();
-  private readonly directFailures = new Map<string, Pick<Check, 'saw' | 'reason' | 'mayBeLate' | 'after'>>();
+  private readonly directFailures = new Map<string, Pick<TrialCheck, 'saw' | 'reason' | 'mayBeLate' | 'after'>>();
 
   /** `running` is the deployment of another trial, which also ends it. */
   constructor(options: TrialOptions, running?: Deployment) {
@@ -163,7 +163,7 @@ export class SystemTrial extends Trial<Target> {
       this.check({ clause: 'SYSTEM-EFFECT', ok: true, saw: 'no other effect' });
   }
 
-  override reasonsFor(check: Check): readonly Reason[] {
+  override reasonsFor(check: TrialCheck): readonly Reason[] {
     const open = this.recorder.violations.find((each) => each.property === 'CLOSE')?.composite ?? '';
     const isAborted = this.stepsOf(open).some((each) => each.type === 'log.effective' && each.value === 'ABORT');
     const damage = check.clause === 'CEF-COO-10' && isAborted ? [reason('system/aborted-and-open', {})] : [];

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { MockFault } from '../../../../conformance/harness/mocks/mock.ts';
 import { leftOf, type Resource } from '../../../../conformance/harness/mocks/resource.ts';
-import { QUIRKS } from '../../../../conformance/harness/search/faults.ts';
+import { PROVIDER_FAULTS } from '../../../../conformance/harness/search/faults.ts';
 import { mock } from './mock.ts';
 
 const PAY = {
@@ -19,7 +19,7 @@ const REQUEST_STEP = /^([A-Z]+ \S+)(?: (\S+=\S+))?(?:; key (\S+))?(?:; fault (\S
 
 function faultNamed(name: string | undefined): MockFault {
   if (name === undefined || name === 'refused') return name;
-  return QUIRKS.find((quirk) => quirk === name) ?? expect.unreachable(`There is no fault "${name}".`);
+  return PROVIDER_FAULTS.find((quirk) => quirk === name) ?? expect.unreachable(`There is no fault "${name}".`);
 }
 
 function textOf(resource: Resource): string {

@@ -1,6 +1,6 @@
 /** What a failure after a cut is laid to, by the verdict of its play with plain kills. */
 import { expect, test } from 'vitest';
-import { blamed } from '../../../../conformance/harness/power/blame.ts';
+import { explainPowerFailure } from '../../../../conformance/harness/power/blame.ts';
 import { PowerCoverage } from '../../../../conformance/harness/power/coverage.ts';
 import { PowerSupply } from '../../../../conformance/harness/power/supply.ts';
 import type { CaseResult } from '../../../../properties/results/result.ts';
@@ -25,6 +25,6 @@ test.each<readonly [CaseResult['verdict'], string | undefined]>([
   const supply = new PowerSupply(run);
   const loss = { path: 'books', what: 'bytes', unsyncedBytes: 9, lostBytes: 9, since: 1, isSqlite: false } as const;
   supply.cuts.push({ losses: [loss], isTorn: false, isAtSync: false, lastCommitment: undefined });
-  const result = await blamed(FAILURE, supply, run, async () => ({ ...FAILURE, verdict }));
+  const result = await explainPowerFailure(FAILURE, supply, run, async () => ({ ...FAILURE, verdict }));
   expect([result.verdict.verdict, result.reasons?.[0]?.code]).toEqual(['failed', code]);
 });

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitUntil, within, yieldToEventLoop } from '../../../../conformance/io/clock.ts';
-import { killStrays, Process, runScript } from '../../../../conformance/io/launch/process.ts';
+import { killLeftoverProcesses, Process, runScript } from '../../../../conformance/io/launch/process.ts';
 import { procFile, signal } from '../../../../conformance/io/launch/tree.ts';
 
 /** A program with a daemon that has left its group, its environment and its pipes. */
@@ -43,7 +43,7 @@ test('a daemon outlives a kill of the group, and is found by the data folder', a
   const started = await withDaemon(`${folder}/data`);
   await started.kill();
   expect(await shrinksTo(started, 1)).toBe(true);
-  killStrays(folder);
+  killLeftoverProcesses(folder);
   expect(await shrinksTo(started, 0)).toBe(true);
 });
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import {
   checkVersion,
   isSupported,
-  missing,
+  missingLibraries,
   OPTIONAL_VERSIONS,
   type OptionalLibrary,
 } from '../../../../conformance/io/libraries/optional.ts';
@@ -13,7 +13,7 @@ const names = Object.keys(OPTIONAL_VERSIONS) as OptionalLibrary[];
 test('no peer binds the version in a project, and the versions that we test with are supported', () => {
   const { peerDependencies } = JSON.parse(readFileSync(new URL('../../../../package.json', import.meta.url), 'utf8'));
   expect(peerDependencies).toEqual(Object.fromEntries(names.map((name) => [name, '*'])));
-  expect(missing(names)).toEqual([]);
+  expect(missingLibraries(names)).toEqual([]);
 });
 
 test.each([

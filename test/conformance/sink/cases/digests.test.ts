@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import {
   DIFFICULTIES,
   difficultPayment,
-  firstTurnOf,
+  firstEdgeCaseOf,
   payment,
 } from '../../../../conformance/harness/simulated/acts.ts';
 import { DIGEST_ACTS, editsOf } from '../../../../conformance/sink/cases/digests.ts';
@@ -39,8 +39,8 @@ describe('difficult payments', () => {
   });
 
   test('begin with the same one in every run of a case', () => {
-    expect(firstTurnOf('commit-posts-once')).toBe(firstTurnOf('commit-posts-once'));
-    expect(firstTurnOf('commit-posts-once')).not.toBe(firstTurnOf('abort-releases'));
+    expect(firstEdgeCaseOf('commit-posts-once')).toBe(firstEdgeCaseOf('commit-posts-once'));
+    expect(firstEdgeCaseOf('commit-posts-once')).not.toBe(firstEdgeCaseOf('abort-releases'));
   });
 });
 

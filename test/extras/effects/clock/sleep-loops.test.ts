@@ -1,12 +1,12 @@
 /** Which sleeps the steps of the clock follow. */
 import { expect, test } from 'vitest';
-import type { Timer } from '../../../../conformance/harness/clock/followers.ts';
+import type { ThreadTimer } from '../../../../conformance/harness/clock/followers.ts';
 import type { Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { SleepLoops, type SleepLoopsContext } from '../../../../extras/effects/clock/sleep-loops.ts';
 
 const LONG_STEP_MS = 100_000;
 const spec = { limits: { settleMs: 500, repairMs: 10_000 } } as Spec;
-const sleep = (lengthMs: number, tid = 1): Timer => ({ tid, lengthMs, dueInMs: lengthMs });
+const sleep = (lengthMs: number, tid = 1): ThreadTimer => ({ tid, lengthMs, dueInMs: lengthMs });
 
 const loopsOf = (more: Partial<SleepLoopsContext>) =>
   new SleepLoops({

@@ -4,7 +4,7 @@
  * `trial.duringTrouble` a call may get no response. `context.settle` reads the final state, and `context.judge` checks the history.
  */
 
-import type { Network } from '../../../../../conformance/harness/process/targets/target.ts';
+import type { ServerNetwork } from '../../../../../conformance/harness/process/targets/target.ts';
 import { preciseTime, sleep } from '../../../../../conformance/io/clock.ts';
 import { NotApplicable, NotJudged } from '../../../../../conformance/io/could-not-run.ts';
 import { ERROR_CODES } from '../../../../../conformance/kit/contract/errors.ts';
@@ -48,14 +48,14 @@ function checkDurable(context: LogCaseContext, violations: readonly LogViolation
 const needsNetwork = ({ server }: LogTrial): string | null =>
   (server?.network ?? null) === null ? 'the harness is not between this log and its store' : null;
 
-const networkOf = ({ server }: LogTrial): Network => {
+const networkOf = ({ server }: LogTrial): ServerNetwork => {
   const network = server?.network ?? null;
   if (network === null) throw new RangeError('there is no network');
   return network;
 };
 
 /** A fault of the proxy shows nothing if the log has reached its store by another way. */
-export async function throughProxy(network: Pick<Network, 'carried'>, work: () => Promise<void>): Promise<void> {
+export async function throughProxy(network: Pick<ServerNetwork, 'carried'>, work: () => Promise<void>): Promise<void> {
   const before = network.carried;
   await work();
   if (network.carried === before)
@@ -64,7 +64,7 @@ export async function throughProxy(network: Pick<Network, 'carried'>, work: () =
     );
 }
 
-function amidNetworkFault(context: LogCaseContext, fault: (network: Network) => Promise<void>): Promise<void> {
+function amidNetworkFault(context: LogCaseContext, fault: (network: ServerNetwork) => Promise<void>): Promise<void> {
   const network = networkOf(context.trial);
   return throughProxy(network, () => amidRaces(context, () => fault(network)));
 }

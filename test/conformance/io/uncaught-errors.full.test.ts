@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 
 const SET_UP = `
   import assert from 'node:assert';
-  import { expectStrayErrors, StrayErrorWatch } from '../../../conformance/io/stray-errors.ts';
+  import { expectStrayErrors, StrayErrorWatch } from '../../../conformance/io/uncaught-errors.ts';
   const reportAs = (receiver) => (error) => console.log(receiver + ': ' + error.message) ?? true;
   process.on('uncaughtException', reportAs('runner')).on('unhandledRejection', reportAs('runner'));
   const driverError = (message) => Object.assign(new Error(message), { code: 'ECONNRESET' });

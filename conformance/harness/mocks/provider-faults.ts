@@ -3,25 +3,25 @@
  * `../search/faults.ts` describes what each does. Most are carried out by `mock.ts`, `backend.ts` and `lasting-faults.ts`, and those of an agent also by
  * `presets/a2a.ts`. `falls-silent` drops calls before they reach the mock.
  */
-import { type FaultName, QUIRKS, type Quirk } from '../../harness/search/faults.ts';
+import { type FaultName, PROVIDER_FAULTS, type ProviderFault } from '../../harness/search/faults.ts';
 import { allowed, isCreating, type Service, type Spec } from '../effects-file/spec.ts';
 import type { Backend } from './backend.ts';
 import { returnsAtOnce } from './presets/a2a.ts';
 import { PRESETS } from './presets/index.ts';
-import type { Call } from './request.ts';
+import type { MockCall } from './request.ts';
 
 interface FaultRule {
   /** The ordinary fault of which this one is a harder form. */
   readonly harderFormOf?: FaultName;
   /** The harness can inject the fault in front of a sandbox too, because it need not change the sandbox's state or memory. */
   readonly worksWithUpstream?: true;
-  fits(call: Call, backend: Backend): boolean;
+  fits(call: MockCall, backend: Backend): boolean;
 }
 
-const hasKey = (call: Call, backend: Backend): boolean => backend.keyOf(call) !== null;
+const hasKey = (call: MockCall, backend: Backend): boolean => backend.keyOf(call) !== null;
 
 /** Whether the request makes a hold or a payment that counts. One that only creates a payment for later confirmation does not. */
-function createsCountedEffect(call: Call, backend: Backend): boolean {
+function createsCountedEffect(call: MockCall, backend: Backend): boolean {
   const { route, effect } = call;
   if (!isCreating(route.verb)) return false;
   const earlierFields = call.id === undefined ? {} : backend.target(call)?.fields;
@@ -31,10 +31,10 @@ function createsCountedEffect(call: Call, backend: Backend): boolean {
 }
 
 /** A request that waits for the customer is undecided anyway. */
-const canBePending = (call: Call, backend: Backend): boolean =>
+const canBePending = (call: MockCall, backend: Backend): boolean =>
   call.route.verb === 'commit' || (createsCountedEffect(call, backend) && !backend.dialect.awaitsCustomer(call));
 
-const RULES: Readonly<Record<Quirk, FaultRule>> = {
+const RULES: Readonly<Record<ProviderFault, FaultRule>> = {
   // The request takes effect and gets 500, and so does every retry under its idempotency key.
   'error-stored': { harderFormOf: 'error-after', worksWithUpstream: true, fits: hasKey },
   // The request takes effect and its response is lost. Retries under its key get 409 for a while.
@@ -64,28 +64,35 @@ const RULES: Readonly<Record<Quirk, FaultRule>> = {
   'hold-expired': { fits: ({ route }) => route.verb === 'commit' },
 };
 
-export const isQuirk = (fault: FaultName | null): fault is Quirk => fault !== null && Object.hasOwn(RULES, fault);
+export const isProviderFault = (fault: FaultName | null): fault is ProviderFault =>
+  fault !== null && Object.hasOwn(RULES, fault);
 
-const faultsOfPreset = ({ preset }: Service): readonly Quirk[] => (preset === undefined ? [] : PRESETS[preset].quirks);
+const faultsOfPreset = ({ preset }: Service): readonly ProviderFault[] =>
+  preset === undefined ? [] : PRESETS[preset].providerFaults;
 
 /** Whether the file or the preset gives the provider this fault. `providerFaultsAt` says where it is injected. */
-export const mayHaveQuirk = (service: Service, providerFault: Quirk): boolean =>
+export const mayHaveProviderFault = (service: Service, providerFault: ProviderFault): boolean =>
   [...(service.has ?? []), ...faultsOfPreset(service)].includes(providerFault);
 
 /**
  * Returns the provider-specific faults that can be injected at this call. A fault that the file lists under `without` never is. Of the others, a provider has
  * those that the file lists under `has`, and by default those of its preset, `search-lags`, and the `further` ones.
  */
-export function quirksAt(call: Call, backend: Backend, spec: Spec, further: readonly Quirk[] = []): readonly Quirk[] {
+export function providerFaultsAt(
+  call: MockCall,
+  backend: Backend,
+  spec: Spec,
+  further: readonly ProviderFault[] = [],
+): readonly ProviderFault[] {
   const { service } = backend;
   const defaults = [...faultsOfPreset(service), 'search-lags', ...further];
   // A file that leaves out an ordinary fault also leaves out its harder form, unless the user has selected the faults by name.
-  const isOnByDefault = (providerFault: Quirk) => {
+  const isOnByDefault = (providerFault: ProviderFault) => {
     const ordinaryFault = RULES[providerFault].harderFormOf ?? providerFault;
     const isWanted = spec.isSelected === true || allowed([ordinaryFault], spec, call.effect).length > 0;
     return defaults.includes(providerFault) && isWanted;
   };
-  return allowed(QUIRKS, spec, call.effect)
+  return allowed(PROVIDER_FAULTS, spec, call.effect)
     .filter((providerFault) => service.has?.includes(providerFault) === true || isOnByDefault(providerFault))
     .filter((providerFault) => service.upstream === undefined || RULES[providerFault].worksWithUpstream === true)
     .filter((providerFault) => RULES[providerFault].fits(call, backend) && backend.isNew(call));

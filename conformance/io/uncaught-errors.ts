@@ -26,13 +26,13 @@ import { realProcess } from './real-process.ts';
 type Kill = (error: unknown) => void;
 type Method = (...values: unknown[]) => unknown;
 
-const context = new AsyncLocalStorage<StrayErrorWatch | undefined>();
-const openWatches = new Set<StrayErrorWatch>();
+const context = new AsyncLocalStorage<UncaughtErrorWatch | undefined>();
+const openWatches = new Set<UncaughtErrorWatch>();
 /** While any watch is open, three global functions are wrapped. These put them back. */
 let restorers: readonly (() => void)[] = [];
 
 /** Takes the uncaught errors of one run of a target, until `close` is called. */
-export class StrayErrorWatch {
+export class UncaughtErrorWatch {
   /** Gets the errors that no fault explains, and returns whether it has dealt with the error. */
   onUnexpected: ((error: unknown) => boolean) | undefined;
   /** One for each instance that expects to die. An error does not tell from which instance it comes, so it kills them all. */
@@ -62,7 +62,7 @@ export class StrayErrorWatch {
  * Call this before a fault of which a right program may die, such as a cut connection. Until the returned function is called, the uncaught errors and failing
  * exits of the present run go to `kill`.
  */
-export function expectStrayErrors(kill: Kill): () => void {
+export function expectUncaughtErrors(kill: Kill): () => void {
   const watch = context.getStore();
   watch?.kills.add(kill);
   return () => void watch?.kills.delete(kill);
@@ -72,7 +72,7 @@ export function expectStrayErrors(kill: Kill): () => void {
  * The watch of the present run, and then those of the other runs of the same target. A connection pool or a timer keeps the context of
  * the run that has created it, so its error may well be due to a fault in another run that shares it.
  */
-function responsibleWatches(): readonly StrayErrorWatch[] {
+function responsibleWatches(): readonly UncaughtErrorWatch[] {
   const present = context.getStore();
   if (present === undefined) return [];
   const ofTarget = [...openWatches].filter(({ target }) => target === present.target);

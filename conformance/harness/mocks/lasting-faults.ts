@@ -7,12 +7,12 @@ import { allowed, isCreating, isRead } from '../effects-file/spec.ts';
 import type { CallEvent, Phase } from '../events/events.ts';
 import type { Backend, BackendResult } from './backend.ts';
 import type { Pages, PagesRun, Undecided } from './pages.ts';
-import { isQuirk } from './quirks.ts';
-import type { Call } from './request.ts';
+import { isProviderFault } from './provider-faults.ts';
+import type { MockCall } from './request.ts';
 import type { Resource } from './resource.ts';
 
 /** What `LastingFaults` needs of the test run. */
-export interface AftermathRun extends PagesRun {
+export interface LastingFaultsRun extends PagesRun {
   readonly phase: Phase | undefined;
   /** Says that a fault lasts for `ms` from now. The program's time limit counts only from then on. */
   disturbed(ms: number): void;
@@ -21,11 +21,11 @@ export interface AftermathRun extends PagesRun {
 
 /** A fault that lasts for `limits.outageTries` tries or `limits.outageMs`. Its time starts at the first try, so a slow program meets it too. */
 class Outage {
-  private readonly run: AftermathRun;
+  private readonly run: LastingFaultsRun;
   private tries = 0;
   private endsAt: number | undefined;
 
-  constructor(run: AftermathRun) {
+  constructor(run: LastingFaultsRun) {
     this.run = run;
   }
 
@@ -47,21 +47,21 @@ class Outage {
 
 const serviceAndKeyOf = ({ to, key }: CallEvent): string => `${to} ${key}`;
 
-export class Aftermath {
-  private readonly run: AftermathRun;
+export class LastingFaults {
+  private readonly run: LastingFaultsRun;
   private readonly pages: Pages;
   private readonly busyKeys = new Map<string, Outage>();
   private readonly unlistedResources = new Map<Resource, Outage>();
   private readonly stalledTasks = new Map<Resource, Outage>();
   private readonly pending = new Set<Undecided>();
 
-  constructor(run: AftermathRun, pages: Pages) {
+  constructor(run: LastingFaultsRun, pages: Pages) {
     this.run = run;
     this.pages = pages;
   }
 
   /** `event` is the record of this call, and names the fault to inject. */
-  async handle(backend: Backend, call: Call, event: CallEvent): Promise<BackendResult> {
+  async handle(backend: Backend, call: MockCall, event: CallEvent): Promise<BackendResult> {
     const { fault } = event;
     const isKeyBusy = event.key !== null && this.busyKeys.get(serviceAndKeyOf(event))?.countTry() === true;
     if (isKeyBusy) return { ...backend.mock.fails('key_in_use', call), isReplay: false };
@@ -70,7 +70,7 @@ export class Aftermath {
     const lagging = call.route.lags === true ? this.markUnlisted(event.effect) : [];
     if (isRead(call.route.verb)) this.markStalled();
 
-    const result = await backend.handle(call, fault === 'refused' || isQuirk(fault) ? fault : undefined);
+    const result = await backend.handle(call, fault === 'refused' || isProviderFault(fault) ? fault : undefined);
 
     this.beginOutage(call, event, result.resource);
     this.keepIfUndecided(event, result);
@@ -98,7 +98,7 @@ export class Aftermath {
     for (const [{ task }, outage] of this.stalledTasks) if (task?.isStalled) task.isStalled = outage.countTry();
   }
 
-  private beginOutage(call: Call, event: CallEvent, resource: Resource | undefined): void {
+  private beginOutage(call: MockCall, event: CallEvent, resource: Resource | undefined): void {
     const { fault } = event;
     if (fault === 'key-busy') this.busyKeys.set(serviceAndKeyOf(event), new Outage(this.run));
     if (resource === undefined) return;

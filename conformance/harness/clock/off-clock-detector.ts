@@ -5,7 +5,7 @@
 import { existsSync, readlinkSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { attempt, procFile } from '../../io/launch/tree.ts';
-import { isContainerClient, isLoader, whyDeaf } from './executables.ts';
+import { isContainerClient, isLoader, whyLibraryCannotReach } from './executables.ts';
 import type { SharedClock } from './shared-clock.ts';
 import { type Thread, tracerOf } from './threads.ts';
 import { timedCallOf } from './unseen-waits.ts';
@@ -19,7 +19,7 @@ const programOf = (pid: number): string | undefined => attempt(() => readlinkSyn
 /** When the process began, in ticks since the machine did: field 22 of its `stat`, counted from field 3, which follows its name. */
 const startTickOf = (pid: number): number => Number(procFile(`${pid}/stat`).split(') ').at(-1)?.split(' ')[22 - 3]);
 
-export class Strays {
+export class OffClockDetector {
   /** Describes the first process that was found off the clock. */
   first: string | undefined;
   private readonly clock: SharedClock;
@@ -145,7 +145,7 @@ export class Strays {
 
   private whyOutOfReach(path: string): string | undefined {
     if (isContainerClient(path)) return 'what it runs in a container keeps the real time';
-    const why = whyDeaf(path);
+    const why = whyLibraryCannotReach(path);
     return why && `${why}, and ${this.clock.whyNoLauncher ?? NOT_LAUNCHED}`;
   }
 
