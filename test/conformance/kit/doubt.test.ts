@@ -170,7 +170,8 @@ describe('a journal that has lost records', () => {
     const { payment, reverse, refundOf, compensate, alerts } = await restoredAfterRefund();
     await expect(compensate(refundOf(payment))).rejects.toMatchObject(IN_DOUBT);
     expect(reverse).toHaveBeenCalledOnce();
-    expect(alerts.at(-1)).toMatchObject({
+    // The restored sink has a new log, whose alert LOG_LOSS may come before or after this one.
+    expect(alerts.findLast(({ reasonCode }) => reasonCode !== 'LOG_LOSS')).toMatchObject({
       reasonCode: 'JOURNAL_LOSS',
       parent: payment.compositeId,
     });
