@@ -46,9 +46,6 @@ test('the recipe for GitLab is red for a bug, with a summary, and green once the
   const red = gitLabJob('1', "sed -i '/if (!hold) run/d' hooks.ts");
   expect(red).toEqual({ code: 1, summary: expect.stringContaining('is violated') });
   const accept = blocks.find(({ text }) => text.includes('--update-baseline'))?.text ?? '';
-  const green = gitLabJob(
-    '2',
-    `CI_PIPELINE_ID=1 CI_JOB_ID=1 ${accept.replace(/--expires \S+/, '--expires 2999-01-01')}`,
-  );
+  const green = gitLabJob('2', `CI_PIPELINE_ID=1 CI_JOB_ID=1 ${accept}`);
   expect(green).toEqual({ code: 0, summary: expect.stringContaining('accepted by the baseline') });
 });

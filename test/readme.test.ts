@@ -36,24 +36,21 @@ const anchorsOf = (page: string): readonly string[] =>
   );
 
 describe('the README', () => {
-  it('shows its two commands', () => {
-    expect(readme).toContain('npm ci && npm start');
-    expect(readme).toContain('npm ci && npm test');
+  it('begins with the commands that install, run and test it', () => {
+    const [first = ''] = blocks(readme, 'sh');
+    expect(first.replaceAll(/ *#.*/g, '')).toBe('npm ci\nnpm start\nnpm test\n');
   });
 
-  it('opens with the same sentence as the help and the package', () => {
+  it('opens with the same words as the help and the package', () => {
     expect(readme.split('\n')[2]).toBe(PURPOSE);
     expect(JSON.parse(read('package.json')).description).toBe(PURPOSE);
   });
 
-  it('leads to a table with the same commands as the help', () => {
-    const section =
-      read('docs/README.md')
-        .split('\n## ')
-        .find((each) => each.startsWith('Which command')) ?? '';
-    const rows = section.split('\n').filter((line) => line.startsWith('|'));
-    const ways = rows.slice(2).map((row) => [...row.matchAll(/`([^`]+)`/g)].map(([, command]) => command));
-    expect(ways).toEqual(USES.map(([, ...commands]) => commands));
+  it('has a table with the same commands as the help, in its first 40 lines', () => {
+    const firstScreen = readme.split('\n').slice(0, 40);
+    const rows = firstScreen.filter((line) => line.startsWith('|'));
+    const ways = rows.slice(2).map((row) => [...row.matchAll(/`npx ([^`]+)`/g)].map(([, command]) => command));
+    expect(ways).toEqual(USES.map(([, ...commands]) => commands.map((command) => command.replace(/^npx /, ''))));
   });
 
   it('has only headline figures that their own pages have', () => {

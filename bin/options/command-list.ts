@@ -19,13 +19,13 @@ export const TASKS = [
 ] as const;
 const [TEST, DRAFT, GATE, FAILURE, EXTRA] = TASKS;
 
-/** The first sentence of the help, of the README and of the package's description. */
+/** The opening of the help, of the README and of the package's description. */
 export const PURPOSE =
-  'A deterministic simulator and a conformance suite for Composite Execution Finality, an Internet-Draft for two-phase commit over a write-once decision log.';
+  'Find the crash or race that makes a checkout charge without booking. Test your service in a two-phase commit, and check changes to the protocol itself.';
 
 export type Use = readonly [has: string, ...commands: string[]];
 
-/** The table at the top of the help. test/readme.test.ts checks that docs/README.md has these commands and no others. */
+/** The table at the top of the help. test/readme.test.ts checks that README.md has these commands and no others. */
 export const USES: readonly Use[] = [
   ['a service to test', 'finality init hooks typescript --module', 'npx vitest run'],
   ['a rule to change', 'finality draft init my.ts', 'finality compare reference my.ts'],

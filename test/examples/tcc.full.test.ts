@@ -36,7 +36,7 @@ describe('test sink', () => {
     expect([exitCode, result.oddities], text).toEqual([0, [expect.stringContaining('could not test the balances')]]);
   });
 
-  test('passes no-mark with a warning', async () => {
+  test('passes no-mark with a note', async () => {
     vi.stubEnv('BUG', 'no-mark');
     const { exitCode, text } = await runConformance('sink', `hooks:${HOOKS}`, {
       cases: ['hooks-release-meets-reserve'],

@@ -91,10 +91,10 @@ test('an unknown option, property or kind of document is refused', () => {
   expect(() => taskModel(INVOICE)).toThrow('is a composite, not a delegated task');
 });
 
-test('the README shows the counterexample that its property gets', async () => {
-  const section = readFileSync('README.md', 'utf8')
-    .split('\n## ')
-    .find((each) => each.startsWith('See a bug'));
+test('the page shows the counterexample that its property gets', async () => {
+  const section = readFileSync('docs/reference/fast-check.md', 'utf8')
+    .split('\n### ')
+    .find((each) => each.startsWith('A planted bug'));
   const [, seed, shown = ''] = /seed: (\d+).*```text\n(.*?)\n```/s.exec(String(section)) ?? [];
   const { plans, run } = compositeModel(INVOICE, { draft: 'reference+release-on-timeout' });
   const theorem1 = fc.property(plans, (plan) => run(plan).assertHolds('T1'));

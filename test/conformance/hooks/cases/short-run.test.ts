@@ -80,7 +80,7 @@ test('the short run catches at least 70% of the faults of the corpus', () => {
 test('the tutorial and the figures state the share that the records give', () => {
   const caught = FAULTS.filter(isCaught).length;
   const caughtByWhole = FAULTS.filter(recordedCaseOf).length;
-  expect(page('guides/vendor.md')).toContain(`catches ${Math.floor((100 * caught) / FAULTS.length)}% of the bugs`);
+  expect(page('guides/vendor.md')).toContain(`catches ${caught} of the ${FAULTS.length} bugs`);
   expect(page('explanation/figures.md')).toContain(
     `at least ${caught} of ${FAULTS.length}, and the whole suite ${caughtByWhole}`,
   );
