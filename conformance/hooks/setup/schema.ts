@@ -78,7 +78,7 @@ function refuseMisspeltFunction(ledger: unknown, context: z.RefinementCtx): unkn
 // biome-ignore format: each row is a field with its line in the manual
 export const serviceSchema = objectOf({
   run: z.string(mistake('is no command', FORMS_OF_SERVICE)).regex(/\S/).describe('The command, which must listen on 127.0.0.1 at the port in `PORT`. It gets [the variables of `database`](#your-store), and inherits all other variables, so its jobs also run early on any store that those name.'),
-  kills: aSwitch.describe('The suite kills all processes of the service with SIGKILL, at its writes and between two calls, and starts the service again. It also stops the service once with SIGTERM. `false` switches that off. A service that survives no restart gets a warning, and with `true` it fails.'),
+  kills: aSwitch.describe('The suite kills all processes of the service with SIGKILL, at its writes and between two calls, and starts the service again. It also stops the service once with SIGTERM. `false` switches that off. A service that survives no restart gets a warning by default, and fails if you write `kills: true`.'),
   replicas: replicas.describe('How many times the command runs, each time with its own `PORT`. [The default](#replicas) is that of the hooks.'),
 });
 
