@@ -7,7 +7,6 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { Socket } from 'node:net';
 import type { Address } from './address.ts';
 import { fieldsOf } from './fields.ts';
-import { thrownOf } from './thrown.ts';
 
 export interface Contact {
   readonly address: Address;
@@ -18,8 +17,6 @@ export interface Contact {
 type Method = (this: Socket, ...values: unknown[]) => unknown;
 
 const HTTP_REQUEST = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) \/\S*/;
-/** A driver has many frames of its own above the user's. */
-const STACK_FRAMES = 40;
 
 const current = new AsyncLocalStorage<SocketWatch>();
 const destinations = new WeakMap<Socket, Address>();
@@ -79,7 +76,6 @@ export function restoreSockets(): void {
 export class SocketWatch {
   private readonly onContact: (contact: Contact) => void;
   private readonly known = new WeakSet<Socket>();
-  private readonly lastWrites = new Map<number, Error>();
 
   /** `onContact` is told of the first write to each connection. */
   constructor(onContact: (contact: Contact) => void) {
@@ -99,11 +95,6 @@ export class SocketWatch {
     return watches.has(this) ? current.run(this, work) : work();
   }
 
-  /** The user's line that has last written to the connection from this local port, as `src/hooks.ts:23:5`. */
-  lineOfLastWrite(localPort: number): string | undefined {
-    return thrownOf(this.lastWrites.get(localPort)).stack[0];
-  }
-
   /** The wrappers stay for the next watch, until `restoreSockets` is called. */
   close(): void {
     if (watches.delete(this) && watches.size === 0) current.disable();
@@ -112,10 +103,6 @@ export class SocketWatch {
   private noteWrite(socket: Socket, data: unknown): void {
     const address = destinationOf(socket);
     if (address === undefined) return;
-    const { stackTraceLimit } = Error;
-    Error.stackTraceLimit = STACK_FRAMES;
-    if (!socket.connecting) this.lastWrites.set(socket.localPort ?? 0, new Error());
-    Error.stackTraceLimit = stackTraceLimit;
     if (this.known.has(socket)) return;
     this.known.add(socket);
     this.onContact({ address, isHttp: HTTP_REQUEST.test(String(data)) });

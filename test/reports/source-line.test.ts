@@ -79,7 +79,7 @@ test('the page gives concurrent calls a column each, and escapes the code', () =
     .slice(1)
     .map((row) => Number(row.includes('</th><td></td>')));
   expect(columns).toEqual([0, 1, 0]);
-  expect(page).toContain('if (a &lt; b)');
+  expect(page).toContain('10 | if (a &lt; b) {\n');
   expect(page).not.toContain('<0>');
 });
 

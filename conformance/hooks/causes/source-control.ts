@@ -13,7 +13,7 @@ import { isWithoutInterruption } from '../record/circumstances.ts';
 import type { Counterexample, Failure } from '../record/counterexample.ts';
 import type { CallRecord } from '../record/facts.ts';
 import { markedLineOf, type Repeat, tracedSourcesOf } from '../record/sources.ts';
-import { isStatement, type Step, type Story, storyOf } from '../record/story.ts';
+import { isStatement, type Step, type StepList, stepListOf } from '../record/step-list.ts';
 import { type TraceEvent, traceSince } from '../record/trace.ts';
 import { mayEnterService } from '../trial/first-play.ts';
 import type { HooksTrial, ShownFailure } from '../trial/trial.ts';
@@ -106,8 +106,8 @@ function hasRepeatedAll(trial: HooksTrial, failure: Failure): boolean {
 }
 
 /** A statement without a traced line may name its line in a comment, or may stand once in the code. */
-function sourcesOf(story: Story, failure: Failure, repeat: Repeat): ReadonlyMap<Step, SourceLine> {
-  const traced = tracedSourcesOf(story, failure.trace, repeat);
+function sourcesOf(stepList: StepList, failure: Failure, repeat: Repeat): ReadonlyMap<Step, SourceLine> {
+  const traced = tracedSourcesOf(stepList, failure.trace, repeat);
   const files = new SourceFiles(process.cwd());
   const written = new Map<string, SourceLine | undefined>();
   function writtenLineOf(step: Step): SourceLine | undefined {
@@ -115,8 +115,8 @@ function sourcesOf(story: Story, failure: Failure, repeat: Repeat): ReadonlyMap<
     return text === undefined ? undefined : written.getOrInsertComputed(text, () => files.placeOf(text));
   }
   return new Map(
-    story.steps.flatMap((step, index) => {
-      const line = traced.get(step) ?? (story.shown.includes(index) ? writtenLineOf(step) : undefined);
+    stepList.steps.flatMap((step, index) => {
+      const line = traced.get(step) ?? (stepList.shown.includes(index) ? writtenLineOf(step) : undefined);
       return line === undefined ? [] : [[step, { ...line, file: relative('', line.file) }] as const];
     }),
   );
@@ -134,14 +134,14 @@ export async function withSourceLines(trial: HooksTrial, found: Failure): Promis
   const again = isWorthRepeating(trial) ? await within(repeatTraced(trial, found), LONGEST_REPEAT_MS) : undefined;
   fixture.stopTracing();
   const hasFailedToo = again?.violation.hook === found.violation.hook && again.violation.code === found.violation.code;
-  const hasStatements = (each: Counterexample): boolean => storyOf(each).steps.some(isStatement);
+  const hasStatements = (each: Counterexample): boolean => stepListOf(each).steps.some(isStatement);
   const showsMore = hasFailedToo && hasRepeatedAll(trial, found) && !hasStatements(found) && hasStatements(again);
   const failure = showsMore
     ? { ...found, ...again, violation: { ...found.violation, saw: again.violation.saw } }
     : found;
-  const story = storyOf(failure);
-  const sources = sourcesOf(story, failure, { ...traceSince(history, factsBefore), hasFailedToo });
-  const line = lineOfException(failure) ?? markedLineOf(story, sources);
+  const stepList = stepListOf(failure);
+  const sources = sourcesOf(stepList, failure, { ...traceSince(history, factsBefore), hasFailedToo });
+  const line = lineOfException(failure) ?? markedLineOf(stepList, sources);
   const around = line && linesAround(line);
-  return { failure, story, sources, codeFrame: around && { ...line, ...around } };
+  return { failure, stepList, sources, codeFrame: around && { ...line, ...around } };
 }

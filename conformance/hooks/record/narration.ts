@@ -1,5 +1,5 @@
 /**
- * Turns a story into the steps of a report. A post whose reply was lost becomes:
+ * Turns a step list into the steps of a report. A post whose reply was lost becomes:
  *
  *     kit calls post for key-1
  *     post(key-1)  hooks.ts:31  UPDATE holds SET state = ? WHERE key = 'key-1' → 1 row
@@ -17,7 +17,7 @@ import type { CallRecord, CompletedCall } from './facts.ts';
 import type { OwnedStatement } from './owners.ts';
 import type { StatementStep } from './statement-steps.ts';
 import { codeOf, resultOf, type Style } from './statement-text.ts';
-import { callOfStep, isStatement, type Step, type Story } from './story.ts';
+import { callOfStep, isStatement, type Step, type StepList } from './step-list.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 import { callText } from './violation.ts';
 
@@ -33,8 +33,8 @@ interface Line extends Pick<TimelineEvent, 'kind' | 'sender'> {
   readonly text: string;
 }
 
-export interface Telling {
-  readonly story: Story;
+export interface Narration {
+  readonly stepList: StepList;
   readonly orders: Trace['orders'];
   readonly canReverse: boolean;
   readonly isVerbose: boolean;
@@ -103,9 +103,9 @@ export function withNames({ orders }: Pick<Trace, 'orders'>, text: string): stri
   return text.replace(/[0-9a-f]{32}/g, (key) => orders.find(({ call }) => keyOf(call) === key)?.name ?? key);
 }
 
-/** Returns the story as the data of a diagram. */
-export function timelineOf({ story, orders, canReverse, isVerbose, sources, codeFrame }: Telling): Timeline {
-  const { steps, names, marked } = story;
+/** Returns the step list as the data of a diagram. */
+export function timelineOf({ stepList, orders, canReverse, isVerbose, sources, codeFrame }: Narration): Timeline {
+  const { steps, names, marked } = stepList;
   const connections: object[] = [];
   const lines = steps.map((step) =>
     isStatement(step) ? lineOfStatement(step, { names, isVerbose }, connections) : lineOfEvent(step),

@@ -11,7 +11,7 @@ import { nameOf } from './calls.ts';
 import { Names } from './names.ts';
 import { withOwners } from './owners.ts';
 import { hasFailed, type StatementRecord } from './statements.ts';
-import { isStatement, type Step, type Story } from './story.ts';
+import { isStatement, type Step, type StepList } from './step-list.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
 /** A statement or a request, as far as it tells which code has sent it. */
@@ -76,7 +76,7 @@ function commonLine(stacks: readonly (readonly SourceLine[])[], choose: ReturnTy
   return undefined;
 }
 
-export function tracedSourcesOf(story: Story, trace: Trace, repeat: Repeat): ReadonlyMap<Step, SourceLine> {
+export function tracedSourcesOf(stepList: StepList, trace: Trace, repeat: Repeat): ReadonlyMap<Step, SourceLine> {
   const samples = [...sentIn(repeat).values()].filter(({ frames }) => frames !== undefined);
   const [byShape, choose] = [Map.groupBy(samples, ({ shape }) => shape), lineChooser(samples)];
   function lineOf({ hook, shape, shapeBefore, frames }: Sent): SourceLine | undefined {
@@ -91,7 +91,7 @@ export function tracedSourcesOf(story: Story, trace: Trace, repeat: Repeat): Rea
   }
   const sent = sentIn(trace);
   return new Map(
-    story.steps.flatMap((step) => {
+    stepList.steps.flatMap((step) => {
       const own = sent.get(isStatement(step) ? step.owned.statement : step);
       const line = own && lineOf(own);
       return line === undefined ? [] : [[step, line] as const];
@@ -104,7 +104,10 @@ export function tracedSourcesOf(story: Story, trace: Trace, repeat: Repeat): Rea
  * failed statement of its call, the last statement of its call, the statement that has met a fault before, and the call's faulty or last
  * request. A ROLLBACK only cleans up, and does not count.
  */
-export function markedLineOf({ steps, marked }: Story, sources: ReadonlyMap<Step, SourceLine>): SourceLine | undefined {
+export function markedLineOf(
+  { steps, marked }: StepList,
+  sources: ReadonlyMap<Step, SourceLine>,
+): SourceLine | undefined {
   const step = steps[marked ?? -1];
   if (step?.type !== 'response') return step && sources.get(step);
   const before = steps.slice(0, marked);

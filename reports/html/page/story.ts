@@ -24,7 +24,11 @@ export function story(explanation: Explanation, timeline: Timeline | undefined, 
   const table = timeline && concurrentCalls(keySteps, timeline);
   const isFolded = list !== false && (table !== undefined || (isDrawn && steps.length <= SHORT));
   return html`${table}${!isFolded && list}<dl class="fields">${[
-    field('Code', codeFrame && html`<pre>${codeFrameLines(codeFrame).join('\n')}</pre>`, 'lead'),
+    field(
+      'Code',
+      codeFrame && html`<pre>${codeFrameLines(codeFrame).map((line) => html`${line}${{ markup: '\n' }}`)}</pre>`,
+      'lead',
+    ),
     field('Cause', prose(cause), 'lead'),
     field('Fix', prose(fix), 'lead'),
     field('Seen', seenLines(seen)),

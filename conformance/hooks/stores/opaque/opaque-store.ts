@@ -1,7 +1,6 @@
 /**
  * The `Store` for a server whose protocol the harness does not read, such as Redis or MongoDB. Each write of the client to its socket is a
- * pause point, and can only be counted. So a report says "post(key-1) is stopped before its write 2 to the store", and adds the line of the
- * vendor's code if the hooks run in this process.
+ * pause point, and can only be counted. So a report says "post(key-1) is stopped before its write 2 to the store".
  */
 import type { Followers } from '../../../harness/clock/followers.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
@@ -111,12 +110,11 @@ export class OpaqueStore implements Store {
     const { relay, user } = this;
     const held = await relay.barrier.holdAt(point, this.withLaterWrites(call));
     if (held === undefined) return undefined;
-    const line = user.lineOfLastWrite(held.step.port);
     const write = this.isInService ? `write ${point.nth} of the service` : `its write ${point.nth}`;
     /** After a fault, this watches whether the client sends the same write again by itself. */
     let retries: RetryWatch | undefined;
     return {
-      text: `is stopped before ${write} to the ${this.noun}${line === undefined ? '' : ` (${line})`}`,
+      text: `is stopped before ${write} to the ${this.noun}`,
       untilOthersWait: (haveEnded) => this.untilOthersWait(point, haveEnded),
       resume(stepFault) {
         if (stepFault?.fault !== undefined) {

@@ -32,7 +32,6 @@ export async function namingsIn(kind: 'postgres' | 'mysql', [program = '', ...wo
       watchProcesses: () => () => false,
       beforeFault() {},
       namesOfOrders: () => [],
-      lineOfLastWrite: () => undefined,
     };
     const store = await source.open({ user, locks: new Set(), setUp: async () => {}, siteWithClock: undefined });
     const env = log.tracing({ ...process.env, DATABASE_URL: store.url, PGSSLMODE: 'disable' });

@@ -22,7 +22,6 @@ const USER = {
   namesOfOrders: () => [],
   record() {},
   framesAt: () => undefined,
-  lineOfLastWrite: () => undefined,
 };
 
 async function urlOf(server: Server): Promise<string> {

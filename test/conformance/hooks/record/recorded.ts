@@ -2,14 +2,14 @@
 import type { CallRecord, Order } from '../../../../conformance/hooks/record/facts.ts';
 import type { History } from '../../../../conformance/hooks/record/history.ts';
 import { scheduleOf, timelineOf } from '../../../../conformance/hooks/record/narration.ts';
-import { plainStoryOf } from '../../../../conformance/hooks/record/story.ts';
+import { plainStepListOf } from '../../../../conformance/hooks/record/step-list.ts';
 import type { Trace } from '../../../../conformance/hooks/record/trace.ts';
 import type { HookName, Outcome } from '../../../../conformance/kit/sink/hooks.ts';
 import { CALL } from '../opened.ts';
 
 /** Returns every step of the trace as a report words it. */
 export function linesOf(trace: Trace, isVerbose = false): readonly string[] {
-  const timeline = timelineOf({ story: plainStoryOf(trace), orders: trace.orders, canReverse: false, isVerbose });
+  const timeline = timelineOf({ stepList: plainStepListOf(trace), orders: trace.orders, canReverse: false, isVerbose });
   return scheduleOf(timeline).map(({ text }) => text);
 }
 

@@ -6,7 +6,7 @@ import { History } from '../../../../conformance/hooks/record/history.ts';
 import { scheduleOf, timelineOf } from '../../../../conformance/hooks/record/narration.ts';
 import { eventsShowing } from '../../../../conformance/hooks/record/shown-events.ts';
 import type { StatementRecord, Transaction } from '../../../../conformance/hooks/record/statements.ts';
-import { type Story, storyOf } from '../../../../conformance/hooks/record/story.ts';
+import { type StepList, stepListOf } from '../../../../conformance/hooks/record/step-list.ts';
 import { traceOf } from '../../../../conformance/hooks/record/trace.ts';
 import type { Violation } from '../../../../conformance/hooks/record/violation.ts';
 import { contentsOf, kindOfStatement } from '../../../../conformance/hooks/stores/sql/contents.ts';
@@ -59,16 +59,16 @@ export class Script {
     return this.arrive(connection, text, details, true);
   }
 
-  story(violation: Omit<Violation, 'saw'>, order: Order, trace = traceOf(this.history, order)): Story {
+  stepList(violation: Omit<Violation, 'saw'>, order: Order, trace = traceOf(this.history, order)): StepList {
     const events = eventsShowing(trace, violation.hook, undefined);
-    return storyOf({ violation: { ...violation, saw: '' }, order, trace, events });
+    return stepListOf({ violation: { ...violation, saw: '' }, order, trace, events });
   }
 
   /** Returns the steps that a report shows for this violation, with `>` before the marked one. */
   report(violation: Omit<Violation, 'saw'>, order: Order, isVerbose = false): readonly string[] {
-    const story = this.story(violation, order);
-    const steps = scheduleOf(timelineOf({ story, orders: this.history.orders, canReverse: false, isVerbose }));
-    return story.shown.map((index) => `${index === story.marked ? '> ' : ''}${steps[index]?.text}`);
+    const stepList = this.stepList(violation, order);
+    const steps = scheduleOf(timelineOf({ stepList, orders: this.history.orders, canReverse: false, isVerbose }));
+    return stepList.shown.map((index) => `${index === stepList.marked ? '> ' : ''}${steps[index]?.text}`);
   }
 
   private arrive(name: string, text: string, { parameters = [], row, ...known }: Details, wasHeld: boolean) {

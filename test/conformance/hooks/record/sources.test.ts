@@ -1,7 +1,7 @@
 /** A step of a failure gets the line of the like statements in its repeat, and none if those disagree. */
 import { expect, test } from 'vitest';
 import { markedLineOf, tracedSourcesOf } from '../../../../conformance/hooks/record/sources.ts';
-import { isStatement } from '../../../../conformance/hooks/record/story.ts';
+import { isStatement } from '../../../../conformance/hooks/record/step-list.ts';
 import { traceOf, traceSince } from '../../../../conformance/hooks/record/trace.ts';
 import type { HookName } from '../../../../conformance/kit/sink/hooks.ts';
 import { Script } from './script.ts';
@@ -29,11 +29,11 @@ function linesOf(failed: readonly string[], repeats: readonly [HookName, Sample[
     failed.map((text) => [text]),
   );
   const trace = traceOf(script.history, order);
-  const story = script.story({ hook: 'post', code: 'hooks/half-done' }, order, trace);
+  const stepList = script.stepList({ hook: 'post', code: 'hooks/half-done' }, order, trace);
   const factsBefore = script.history.facts.length;
   for (const [hook, statements] of repeats) call(script, hook, statements);
-  const sources = tracedSourcesOf(story, trace, { ...traceSince(script.history, factsBefore), hasFailedToo });
-  return [...story.steps.filter(isStatement).map((step) => sources.get(step)), markedLineOf(story, sources)].map(
+  const sources = tracedSourcesOf(stepList, trace, { ...traceSince(script.history, factsBefore), hasFailedToo });
+  return [...stepList.steps.filter(isStatement).map((step) => sources.get(step)), markedLineOf(stepList, sources)].map(
     (each) => each?.line,
   );
 }

@@ -1,5 +1,5 @@
 /**
- * The *story* of a failure has the events and the statements of its trace in one order. It also has the few of those steps that a report
+ * The *step list* of a failure has the events and the statements of its trace in one order. It also has the few of those steps that a report
  * shows at first, and the one that it marks.
  *
  * If the books are wrong, the marked step is the last that has changed them since they were seen to be right. Of several such statements,
@@ -19,7 +19,7 @@ import type { Code } from './violation.ts';
 
 export type Step = TraceEvent | StatementStep;
 
-export interface Story {
+export interface StepList {
   readonly names: Names;
   readonly steps: readonly Step[];
   /** These two have indexes of `steps`. */
@@ -61,8 +61,8 @@ function stepsOf(trace: Trace, names: Names): readonly Step[] {
   return steps;
 }
 
-/** Returns the story of a trace without a violation, which marks nothing. */
-export function plainStoryOf(trace: Trace): Story {
+/** Returns the step list of a trace without a violation, which marks nothing. */
+export function plainStepListOf(trace: Trace): StepList {
   const names = new Names(trace.orders);
   return { names, steps: stepsOf(trace, names), shown: [], marked: undefined };
 }
@@ -170,9 +170,9 @@ function statementsToShow(
     .slice(0, MAX_STATEMENTS_SHOWN);
 }
 
-export function storyOf(found: Counterexample): Story {
+export function stepListOf(found: Counterexample): StepList {
   const { trace, violation } = found;
-  const { names, steps } = plainStoryOf(trace);
+  const { names, steps } = plainStepListOf(trace);
   const events = found.events.flatMap((index) => trace.events[index] ?? []);
   const ofBooks = (): Step | undefined =>
     stepThatHasChangedBooks(steps, found) ?? events.findLast((event) => mayConcernAccount(event, found));
