@@ -1,4 +1,4 @@
-/** The README and the guide to a failed test show the report on `examples/wallet` as a test runner prints it. */
+/** The README and two guides show the report on `examples/wallet` as a test runner prints it. */
 import { join } from 'node:path';
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
@@ -38,8 +38,9 @@ test('the pages show its report, whose location is the line of the lost update',
   const home = process.cwd();
   process.chdir(join(home, 'examples/wallet'));
   onTestFinished(() => process.chdir(home));
-  const { message: output, stack } = await failureOfWallet();
-  for (const page of ['README.md', 'docs/guides/failed.md']) {
+  const { message, stack } = await failureOfWallet();
+  const output = `Error: ${message}`;
+  for (const page of ['README.md', 'docs/guides/failed.md', 'docs/guides/your-store.md']) {
     const block = blocksOf(page).find(({ text }) => text.includes('wallet.ts:'));
     expect(missingFrom({ output, shown: block?.text ?? 'no block' }), `${page}\n${output}`).toEqual([]);
   }
