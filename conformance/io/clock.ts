@@ -13,11 +13,12 @@ export const preciseTime = (): number => performance.now();
 /** Like `preciseTime`, for code that waits with the global timers. A test runner fakes both together. */
 export const timeOfGlobalTimers = (): number => globalThis.performance.now();
 
-/** Watches the event loop until `end` is called, which returns the longest stall in ms. */
-export function watchLateness(): { end(): number } {
+/** Watches the event loop until `end` is called, which returns the longest stall in ms, as `soFar` does before. */
+export function watchLateness(): { soFar(): number; end(): number } {
   const delays = monitorEventLoopDelay({ resolution: 20 });
   delays.enable();
   return {
+    soFar: () => delays.max / 1e6,
     end: () => {
       delays.disable();
       return delays.max / 1e6;

@@ -8,6 +8,8 @@ import { NotApplicable } from '../../../conformance/io/could-not-run.ts';
 import { compensationAnswerSchema } from '../../../model/delegation/extension.ts';
 import type { A2aClient } from './a2a-client.ts';
 import { type AnsweredQuestion, describeAnswer, isPending, isTransientFailure } from './answered-question.ts';
+import type { SeenEffect } from './effects-probe.ts';
+import { pauseMsOf, probeShows, waitLonger } from './moments.ts';
 import { type Question, rowOf } from './questions.ts';
 import type { TaskSequence } from './task-sequence.ts';
 import { type AgentTrial, WATCH_MS } from './trial.ts';
@@ -23,6 +25,8 @@ const CONCURRENT_QUESTIONS: Readonly<Partial<Record<Question, readonly Question[
 };
 /** An agent that takes one connection at a time may never let all requests come to their barrier. */
 const BARRIER_MS = 500;
+
+const hasReversal = (effects: readonly SeenEffect[]): boolean => effects.some(({ standing }) => !standing);
 
 /** Returns a function that resolves once `count` callers have called it, or after `BARRIER_MS`. */
 function barrier(count: number): () => Promise<void> {
@@ -101,12 +105,14 @@ export class CompensationAsker {
       isOver = true;
     };
     const watching = async () => {
-      const until = this.trial.now() + this.trial.responseTimeoutMs;
-      while (!isOver && this.trial.now() < until && (await this.sequence.effects()).every(({ standing }) => standing))
-        await sleep(WATCH_MS);
-      if (isLater) await sleep(this.trial.longestCallMs / 4);
+      const { trial, sequence } = this;
+      const until = trial.now() + trial.responseTimeoutMs;
+      sequence.timing.dueAt = trial.now();
+      while (!isOver && trial.now() < until && !(await probeShows(sequence, hasReversal))) await sleep(WATCH_MS);
+      if (isLater) await waitLonger(sequence, pauseMsOf(sequence));
       isOver = true;
-      await this.trial.kill();
+      const startedAt = trial.now();
+      await trial.kill(async () => sequence.timing.afterKillInReversal(startedAt, await sequence.effects()));
     };
     await Promise.all([asking(), watching()]);
   }

@@ -6,6 +6,7 @@ import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun, NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { isTerminal } from './a2a-client.ts';
 import type { Moment } from './cases/case.ts';
+import type { SeenEffect } from './effects-probe.ts';
 import { BEGIN_MS, type TaskSequence } from './task-sequence.ts';
 import { LOOK_MS, WATCH_MS } from './trial.ts';
 
@@ -13,8 +14,8 @@ import { LOOK_MS, WATCH_MS } from './trial.ts';
 const MARGIN_MS = 1_000;
 
 export async function reach(sequence: TaskSequence, moment: Moment): Promise<void> {
-  /** After this pause, the agent has the response to its call, and may or may not have made the next call. */
-  const pause = () => sleep(sequence.trial.longestCallMs / 4);
+  const pause = () => waitLonger(sequence, pauseMsOf(sequence));
+  if (moment !== 'before any effect') sequence.timing.dueAt = sequence.trial.now();
   switch (moment) {
     case 'before any effect':
       return;
@@ -29,7 +30,7 @@ export async function reach(sequence: TaskSequence, moment: Moment): Promise<voi
     case 'at its first effect':
       return timeFirstEffect(sequence);
     case 'before its first effect':
-      return sleep(Math.max(0, sequence.firstEffectMs - 2 * sequence.trial.longestCallMs - MARGIN_MS));
+      return nearsFirstEffect(sequence);
     case 'before its last effect':
       return waitUntilEffectsLeft(sequence, 1).then(pause);
     case 'at its last effect':
@@ -37,6 +38,26 @@ export async function reach(sequence: TaskSequence, moment: Moment): Promise<voi
     case 'when it has ended':
       return waitForEndOrEffects(sequence, Number.POSITIVE_INFINITY);
   }
+}
+
+/** So long after an effect, the agent has the answer to its call, and may or may not have made the next one. */
+export const pauseMsOf = ({ trial }: TaskSequence): number => trial.longestCallMs / 4;
+
+/** Puts the moment off, so that the wait is no lateness. */
+export function waitLonger({ timing }: TaskSequence, ms: number): Promise<void> {
+  timing.dueAt += ms;
+  return sleep(ms);
+}
+
+/** Polls the probe, and notes that the moment had not come if the effects do not show it. */
+export async function probeShows(
+  sequence: TaskSequence,
+  isMoment: (effects: readonly SeenEffect[]) => boolean,
+): Promise<boolean> {
+  const askedAt = sequence.trial.now();
+  if (isMoment(await sequence.effects())) return true;
+  sequence.timing.dueAt = askedAt;
+  return false;
 }
 
 /** No probe sees a call before its effect. If the agent keeps the pace of its first two effects, the third is about to come. */
@@ -53,7 +74,16 @@ async function timeFirstEffect(sequence: TaskSequence): Promise<void> {
   if (!sequence.trial.hasProbe) throw new NotApplicable('only a probe sees the first effect of a task: give --probe');
   const begun = sequence.trial.now();
   await waitForEndOrEffects(sequence, 1);
-  sequence.firstEffectMs = sequence.trial.now() - begun;
+  sequence.firstEffectMs = sequence.timing.dueAt - begun;
+}
+
+/** A busy machine may have slowed the earlier task, and then this one is quicker. */
+async function nearsFirstEffect(sequence: TaskSequence): Promise<void> {
+  const waitMs = sequence.firstEffectMs - 2 * sequence.trial.longestCallMs - MARGIN_MS;
+  if (waitMs <= 0) return;
+  await waitLonger(sequence, waitMs);
+  if ((await sequence.effects()).length > 0)
+    sequence.timing.doubt('the first effect came sooner than that of the earlier task');
 }
 
 /** Waits until the task has `left` effects fewer than the first task had. The task may end first: such a case is about that race. */
@@ -67,7 +97,7 @@ async function waitUntilEffectsLeft(sequence: TaskSequence, left: number): Promi
 async function pollForEffects(sequence: TaskSequence, effects: number): Promise<boolean> {
   const pause = sequence.isFirst && Number.isFinite(effects) ? WATCH_MS : LOOK_MS;
   for (const until = sequence.trial.now() + LOOK_MS; sequence.trial.now() < until; await sleep(pause))
-    if (Number.isFinite(effects) && (await sequence.effects()).length >= effects) return true;
+    if (Number.isFinite(effects) && (await probeShows(sequence, ({ length }) => length >= effects))) return true;
   return false;
 }
 
@@ -89,7 +119,7 @@ async function waitForEndOrEffects(sequence: TaskSequence, effects: number): Pro
 
 async function waitWhileRunning(sequence: TaskSequence, effects: number): Promise<void> {
   const until = sequence.trial.now() + sequence.trial.responseTimeoutMs;
-  if (!sequence.trial.hasProbe) await sleep(BEGIN_MS);
+  if (!sequence.trial.hasProbe) await waitLonger(sequence, BEGIN_MS);
   for (let hasRun = false; sequence.trial.now() < until; hasRun = true) {
     const task = await sequence.poll();
     if (task === undefined) throw new CouldNotRun('target', 'it does not know the task that it has just made');

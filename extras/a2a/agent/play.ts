@@ -3,6 +3,7 @@
  * `StepRunner` takes the steps of one `TaskSequence`. `drawn` is set only for a generated schedule, and a *crowd* is a case's many further tasks.
  */
 
+import { PlayAgain } from '../../../conformance/harness/trial.ts';
 import { sleep } from '../../../conformance/io/clock.ts';
 import { NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { property } from '../../../properties/registry.ts';
@@ -14,11 +15,16 @@ import { ExpectationChecker } from './expectation-checker.ts';
 import { FAULTS } from './generator.ts';
 import { reach } from './moments.ts';
 import { TaskSequence } from './task-sequence.ts';
+import { TOLERANCE_MS } from './timing.ts';
 import type { AgentTrial } from './trial.ts';
 
 const NEEDS_A_PROBE = 'only a probe sees what it is about: give --probe';
 const NO_CANCEL_TOOK_EFFECT =
   'no cancel took effect, since each canceled task completed: let the agent stop at a cancel, or give an --order that takes longer';
+
+const TIMING_REMEDY = 'run it on a less busy machine, or let the calls of the agent take longer';
+/** A case that misses its moment is played so often, before the runner's own retry. */
+const PLAYS = 5;
 
 const kills = ({ steps, drawn }: AgentCase): boolean =>
   drawn?.mayKill === true || steps.some((step) => 'do' in step && step.do === 'kill');
@@ -77,12 +83,15 @@ class StepRunner {
       else if (step.do === 'go on if it is known') await this.mustBeKnown();
       else if (step.do === 'look whether the crowd still runs') await this.lookAtCrowd();
       else if (step.do === 'look whether a cancel stops a task') await this.lookForAStop();
+      else if (step.do === 'hurry') this.lookForAStall();
       else {
         const { restarts } = trial;
         if (drawn !== undefined && sequence.isFirst) await injectFault(step, sequence, asking, drawn);
         await runAction(step, sequence, asking).catch(this.rethrowUnlessGenerated);
         if (drawn !== undefined && trial.restarts > restarts) await this.see(CARD_FOLLOWS);
       }
+      const awaited = 'until' in step ? step.until : undefined;
+      sequence.timing.moment = awaited === 'when it has ended' ? undefined : awaited;
     }
   }
 
@@ -114,6 +123,10 @@ class StepRunner {
   private async lookForAStop(): Promise<void> {
     if (!this.checker.hasSeenAStop) await this.play([begin('before any effect'), ...CANCELED]);
     if (!this.checker.hasSeenAStop) this.missed = NO_CANCEL_TOOK_EFFECT;
+  }
+
+  private lookForAStall(): void {
+    if (this.sequence.stallMs > TOLERANCE_MS) this.sequence.timing.doubt('the harness stood still after the cancel');
   }
 
   /** An agent may forget a task by itself (section 6.6 of the extension), though not in a restart. */
@@ -167,6 +180,16 @@ export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTr
   if (trial.service.mustUndo === true && isAccounted && trial.failures.length === 0) await checkUndone(first);
   if (extension === undefined && trial.hasProbe) await warnOfAppliedEffects(first);
   if (trial.checks.length === 0 && !trial.hasProbe) throw new NotApplicable(NEEDS_A_PROBE);
+  /** A generated schedule promises no moment. */
+  if (drawn === undefined && trial.failures.length === 0) await repeatIfMistimed(first);
+}
+
+async function repeatIfMistimed({ timing, trial }: TaskSequence): Promise<void> {
+  const missed = await timing.whyMissed();
+  if (missed === undefined) return;
+  const why = `it missed its moment in every try, since ${missed}: ${TIMING_REMEDY}`;
+  const play = { number: 1, ...trial.options.play };
+  throw play.number < PLAYS ? new PlayAgain(why, play, { number: play.number + 1 }) : new NotReached(why);
 }
 
 /** Injects the schedule's fault, if it has one here, as an extra request before the step's own. The step's request then is the retry. */
@@ -221,6 +244,12 @@ async function warnOfAppliedEffects(sequence: TaskSequence): Promise<void> {
   trial.left = left;
 }
 
+async function killNow({ trial, timing }: TaskSequence): Promise<void> {
+  const startedAt = trial.now();
+  await trial.kill();
+  timing.afterKill(startedAt);
+}
+
 function runAction(
   step: Extract<AgentStep, { readonly do: 'begin' | 'cancel' | 'kill' | 'wait' | 'ask' }>,
   sequence: TaskSequence,
@@ -230,11 +259,10 @@ function runAction(
     case 'begin':
       return sequence.begin().then(() => reach(sequence, step.until));
     case 'cancel':
+      sequence.timing.beforeCancel();
       return step.data === 'right, unless it has failed' ? sequence.cancelUnlessFailed() : sequence.cancel(step.data);
     case 'kill':
-      return step.when === 'now'
-        ? sequence.trial.kill()
-        : asking.killInTheReversal(step.when === 'in the second reversal');
+      return step.when === 'now' ? killNow(sequence) : asking.killInTheReversal(step.when === 'in the second reversal');
     case 'wait':
       return reach(sequence, step.until);
     case 'ask':

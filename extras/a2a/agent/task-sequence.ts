@@ -15,6 +15,7 @@ import type { SeenEffect } from './effects-probe.ts';
 import type { Question } from './questions.ts';
 import type { QuestionSubject } from './statement.ts';
 import type { Story } from './story.ts';
+import { Timing } from './timing.ts';
 import type { AgentTrial } from './trial.ts';
 
 /** Without a probe the first effect cannot be seen, so the agent gets this time to begin. */
@@ -48,6 +49,7 @@ export class TaskSequence {
   past = new TaskHistory();
   readonly trial: AgentTrial;
   readonly isFirst: boolean;
+  readonly timing: Timing = new Timing(this);
   /** The ids of this sequence's tasks, oldest first. */
   readonly tasks: string[] = [];
   /** How often the newest task was canceled. An agent may forget a task that is canceled again. */
@@ -108,6 +110,7 @@ export class TaskSequence {
     if (order === undefined) throw new CouldNotRun('limit', 'the agent needs an order: give --order TEXT');
     await this.trial.startProbe();
     this.trial.lastRequest = 'the order';
+    this.timing.dueAt = this.trial.now();
     const sent = this.addToStory('delegator', `orders: ${excerpt(order.replaceAll(/\s+/g, ' '))}`);
     const ordered = (stream: boolean) =>
       this.trial.newTask(() => this.order(order, stream), this.context !== undefined);
@@ -165,7 +168,7 @@ export class TaskSequence {
 
   /** Polls the task with GetTask. It returns undefined if the agent does not know the task. */
   async poll(taskId = this.taskId): Promise<SeenTask | undefined> {
-    const reply = await this.trial.client.look(this.trial.card.address, taskId);
+    const reply = await this.trial.timed('agent', this.trial.client.look(this.trial.card.address, taskId));
     if (reply.kind === 'task') return reply.task;
     if (reply.kind === 'error' && reply.error === 'task not found') return undefined;
     throw new CouldNotRun(
@@ -253,6 +256,11 @@ export class TaskSequence {
     const hash = createHash('sha256').update(`${this.trial.name} ${this.taskId}`).digest('base64url');
     const key = this.hasOddIds ? hash.padEnd(LONGEST_ID, '-') : hash;
     return { organization: extension.params.organization, taskId: this.taskId, key };
+  }
+
+  /** The longest time for which the harness has stood still since the first cancel. */
+  get stallMs(): number {
+    return this.lateness?.soFar() ?? 0;
   }
 
   /** The time until every call is over that had begun before the answer to the first cancel. */

@@ -49,6 +49,9 @@ export class AgentTrial extends Trial<Target> {
   lastRequest: string | undefined;
   questions = 0;
   restarts = 0;
+  /** When the agent was last known to be dead. */
+  killedAt = 0;
+  private readonly quickest: { agent?: number; probe?: number } = {};
   private readonly shared: Shared;
   private readonly isAlone: boolean;
   private lock: Promise<() => void> | undefined;
@@ -187,11 +190,13 @@ export class AgentTrial extends Trial<Target> {
     return service;
   }
 
-  async kill(): Promise<void> {
+  async kill(whileDown?: () => Promise<void>): Promise<void> {
     this.lastRequest = 'the restart';
     await this.server.kill();
+    this.killedAt = this.now();
     this.story.tell('agent', 'is killed', 'crash');
     for (const sequence of this.sequences) sequence.crashed();
+    await whileDown?.();
     await this.server.start();
     this.restarts++;
     const until = this.now() + this.options.responseTimeoutMs;
@@ -201,16 +206,35 @@ export class AgentTrial extends Trial<Target> {
     for (const sequence of this.sequences) sequence.restarted();
   }
 
+  /** It waits for a first answer, since a probe that is still starting would miss the first effects of a task. */
   async startProbe(): Promise<void> {
-    this.probe ??= this.shared.probe?.enter();
-    await this.probe;
+    if (this.probe !== undefined) return;
+    this.probe = this.shared.probe?.enter();
+    await (await this.probe)?.ask('effects.list', { taskId: 'no-such-task' });
+  }
+
+  /** Awaits a poll that has just begun, and notes its duration for `quickestPollMs`. */
+  async timed<Seen>(at: 'agent' | 'probe', poll: Promise<Seen>): Promise<Seen> {
+    const begun = this.now();
+    const seen = await poll;
+    this.quickest[at] = Math.min(this.quickest[at] ?? Number.POSITIVE_INFINITY, this.now() - begun);
+    return seen;
+  }
+
+  /** How long a poll of the agent and one of the probe take at best. */
+  get quickestPollMs(): number {
+    const { agent = 0, probe = 0 } = this.quickest;
+    return agent + probe;
   }
 
   /** Returns all effects of the task, as the probe sees them. */
   async effects(taskId: string): Promise<readonly SeenEffect[]> {
     if (this.probe === undefined) return [];
     const contextId = this.contexts.get(taskId);
-    const { effects, callMs } = await (await this.probe).ask('effects.list', { taskId }, { contextId });
+    const { effects, callMs } = await this.timed(
+      'probe',
+      (await this.probe).ask('effects.list', { taskId }, { contextId }),
+    );
     this.callMs = callMs;
     return effects;
   }

@@ -74,6 +74,8 @@ export type AgentStep =
   | { readonly do: 'look whether the crowd still runs' }
   /** If the canceled task has completed, a new one is canceled sooner. If that completes too, the case cannot pass. */
   | { readonly do: 'look whether a cancel stops a task' }
+  /** The next step must follow the cancel at once. If the harness has stalled since then, the case cannot pass. */
+  | { readonly do: 'hurry' }
   | { readonly see: AgentExpectation; readonly or: string };
 
 export interface AgentCase extends CaseRow {
@@ -102,6 +104,7 @@ export const begin = (until: Moment): AgentStep => ({ do: 'begin', until });
 export const BEGIN = begin('at once');
 export const cancel = (data: Extract<AgentStep, { do: 'cancel' }>['data']): AgentStep => ({ do: 'cancel', data });
 export const CANCEL = cancel('right');
+export const HURRY: AgentStep = { do: 'hurry' };
 export const KILL: AgentStep = { do: 'kill', when: 'now' };
 /** Cancels the task, asks for compensation, and kills the agent once the probe sees a reversal. */
 export const kill = (when: InReversal): AgentStep => ({ do: 'kill', when });

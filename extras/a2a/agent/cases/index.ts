@@ -16,6 +16,7 @@ import {
   CANCELED,
   cancel,
   crowd,
+  HURRY,
   KILL,
   kill,
   latest,
@@ -26,7 +27,7 @@ import {
   WAIT_FOR_THE_END,
 } from './case.ts';
 
-export const SUITE_VERSION = '0.10';
+export const SUITE_VERSION = '0.11';
 
 const [RUNNING_TASKS, FINISHED_TASKS] = [24, 110];
 const SAME_STATEMENT = see('every statement is the same', 'GATE-29');
@@ -157,7 +158,7 @@ export const CASES: readonly AgentCase[] = [
     id: 'asked-during-a-call',
     title: 'A task is canceled a moment after an effect, and compensation is asked for at once.',
     hint: 'answer "pending" for as long as a call is under way',
-    steps: [begin('in a pause'), ...CANCELED, ...ASKED, ...MATCHES_THE_PROBE],
+    steps: [begin('in a pause'), ...CANCELED, HURRY, ...ASKED, ...MATCHES_THE_PROBE],
   }),
   agentCase({
     id: 'task-that-is-not-revoked',
@@ -287,6 +288,7 @@ export const CASES: readonly AgentCase[] = [
     steps: [
       BEGIN,
       ...CANCELED,
+      HURRY,
       KILL,
       see('the task is canceled', 'A2A-ENDS'),
       see('no effect has come since', 'A2A-QUIET'),
