@@ -3,7 +3,6 @@
  * that to tell a worker's calls from a server's when both share one address. It works only on Linux.
  */
 
-import { hash } from 'node:crypto';
 import { readdirSync, readlinkSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { attempt, procFile } from '../../../conformance/io/launch/tree.ts';
@@ -34,12 +33,6 @@ function ownerOf(pids: readonly number[], { remotePort, localPort }: Socket): nu
 }
 
 export const hasConnection = (pids: readonly number[], socket: Socket): boolean => ownerOf(pids, socket) !== undefined;
-
-/** A digest of its command, without the paths and numbers that are new in each run or each fork. */
-function _nameOfProcess(pid: number): string {
-  const command = procFile(`${pid}/cmdline`).replace(/\/(finality|site|run)-\w+|order-\w+|\d+/g, '');
-  return hash('sha256', command).slice(0, 8);
-}
 
 /** Whether a connection to this port waits to be accepted, or has bytes that nobody has read. `pid` is any process in its network. */
 export const hasUnreadRequest = (pid: number, port: number): boolean =>

@@ -193,11 +193,7 @@ export class Reuse {
     await job.clear();
     /** In real time, a circuit breaker may stay open for longer than the horizon. */
     if (run.time !== undefined) return failed;
-    const remarks = failed.harms.map(({ rule, harm, cause }) =>
-      run.time === undefined
-        ? remark('real-time', `${harm}: ${cause}`)
-        : remark('later-order-fails', `${harm}: ${cause}`, { rules: [rule] }),
-    );
+    const remarks = failed.harms.map(({ harm, cause }) => remark('real-time', `${harm}: ${cause}`));
     return { ...run, warnings: [...run.warnings, ...remarks] };
   }
 
