@@ -195,4 +195,7 @@ interface WireProxy {
   passUnread?(passage: UnreadPassage): Promise<void>;
 }
 
-export interface Engine extends ServerControl, Administration, Copying, Transactions, WireProxy {}
+export interface Engine extends ServerControl, Administration, Copying, Transactions, WireProxy {
+  /** Without a password in the URL, its client takes one from a variable or a file. */
+  readonly findsPassword?: true;
+}

@@ -143,6 +143,7 @@ export const POSTGRES: Engine = {
   lostInCopy: `select 1 from pg_class where relpersistence = 'u' and relkind = 'r' and pg_relation_size(oid) > 0
     union select 1 from pg_stat_activity where datname = current_database() and backend_type = 'client backend' and pid <> pg_backend_pid()`,
   stopSignal: 'SIGQUIT',
+  findsPassword: true,
   async connect({ address, user, password, tls }, database = 'postgres') {
     const { default: pg } = await import('pg');
     const where =

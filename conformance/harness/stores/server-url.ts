@@ -40,7 +40,8 @@ export function serverAt(written: string, variable: string, engine: Engine): Ser
   const address = host.startsWith('/') ? { path: engine.socketAt(host, port) } : { host, port };
   const login = { user: take('user') ?? decoded(url.username), password: take('password') ?? decoded(url.password) };
   const statedMode = take('sslmode', 'ssl-mode', 'sslMode', 'ssl');
-  if (statedMode === undefined && login.password !== '' && isBeyondLoopback(address))
+  const mayHavePassword = login.password !== '' || engine.findsPassword === true;
+  if (statedMode === undefined && mayHavePassword && isBeyondLoopback(address))
     throw new CouldNotRun(
       'adapter',
       `${variable} cannot be used: ${MISSING_TLS_OPTION.reason}; ${MISSING_TLS_OPTION.remedy}`,

@@ -143,7 +143,7 @@ function urlOf(text: string | undefined): Parsed<string> {
     /** An unescaped character in a password makes the parser take the rest of the password for a host or a name, which would be printed. */
     const isCut = [database, host].some((part) => part?.includes('@')) || (text.includes('@') && !hasUser(text));
     if (isCut) return bad;
-    const statesTls = /[?&]ssl(mode|rootcert)?=/.test(text) || process.env.PGSSLMODE !== undefined;
+    const statesTls = /[?&]ssl(mode|rootcert)?=[^&]/.test(text) || Boolean(process.env.PGSSLMODE);
     const isRemote = !host.startsWith('/') && !isLoopback(host.replace(/^\[|\]$/g, ''));
     return isRemote && !statesTls ? refused('', MISSING_TLS_OPTION.reason, MISSING_TLS_OPTION.remedy) : parsed(text);
   } catch (error) {

@@ -1,6 +1,7 @@
 /** What the URL of a user's server says about the way of its login. Nothing connects. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { MYSQL } from '../../../../conformance/harness/stores/mysql.ts';
+import { POSTGRES } from '../../../../conformance/harness/stores/postgres.ts';
 import { serverAt } from '../../../../conformance/harness/stores/server-url.ts';
 import { withDatabase } from '../../../../runs/extras/campaigns/database.ts';
 
@@ -12,7 +13,14 @@ test('a password goes beyond loopback only if the URL says whether it has TLS', 
     expect(accountsAt(`mysql://${rest}`)).toHaveLength(1);
 });
 
+test('so does one that the client of PostgreSQL finds in a variable or a file', () => {
+  expect(() => serverAt('postgres://app@db.example/shop', 'STORE', POSTGRES)).toThrow('says nothing of TLS');
+});
+
 test('so does that of the database of a campaign', async () => {
+  /** A CI system sets a variable that has no value to the empty text. */
+  vi.stubEnv('PGSSLMODE', '');
+  onTestFinished(() => void vi.unstubAllEnvs());
   const opened = (query: string) =>
     withDatabase({ database: `postgres://app:secret@db.example/runs${query}` }, 1, async () => 'open');
   await expect(opened('')).rejects.toMatchObject({
