@@ -55,6 +55,14 @@ export class CallHistory {
     return this.calls.filter((each) => !this.isBeforeKill(each));
   }
 
+  /** The calls after a restart, but for reads of a decision that it knew before. Those only check that the log has lost nothing. */
+  get resumedWork(): readonly RecordedCall[] {
+    const { decision } = this;
+    const isCheck = ({ method, kills }: RecordedCall) =>
+      method === 'log.read' && decision !== undefined && decision.kills < kills;
+    return this.calls.filter((each) => each.kills > 0 && !isCheck(each));
+  }
+
   isBeforeKill({ kills }: RecordedCall): boolean {
     return kills < this.kills.length;
   }

@@ -62,7 +62,7 @@ function diagnoseAlone(composite: SimulatedComposite): Reason {
   const { history, state, endedAt, seen } = composite;
   const owed = dueCallsOf(composite);
   const kills = history.kills.length;
-  const isSilent = kills > 0 && history.sinceRestart.length === 0;
+  const isSilent = kills > 0 && history.resumedWork.every((each) => history.isBeforeKill(each));
   if (state === undefined && endedAt !== undefined && history.sinceRestart.length === 0 && composite.age > 86_400_000)
     return history.reason('coordinator/receipt-dropped', { age: spanOf(composite.age) });
   if (state === undefined && isSilent)
@@ -93,7 +93,7 @@ function diagnoseAlone(composite: SimulatedComposite): Reason {
   if (sibling !== undefined && (last === undefined || history.isBeforeKill(last)))
     return history.reason('coordinator/one-call-for-a-sink', { call, sibling }, last);
   if (isSilent) {
-    const wasResumed = kills > 1 && history.calls.some((each) => each.kills > 0);
+    const wasResumed = kills > 1 && history.resumedWork.length > 0;
     const code = wasResumed ? 'coordinator/not-resumed-again' : 'coordinator/not-resumed';
     return history.reason(code, { state: state ?? 'nothing', call }, last);
   }
