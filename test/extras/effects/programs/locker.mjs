@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { Redis } from 'ioredis';
 
-const { STYLE, REDIS_URL, PROTOCOL, DATABASE_URL, PORT } = process.env;
+const { STYLE, REDIS_URL, PROTOCOL, RELEASE, DATABASE_URL, PORT } = process.env;
 const redis = new Redis(REDIS_URL, { protocol: Number(PROTOCOL ?? 3) }).on('error', () => {});
 const sql = DATABASE_URL && (await import('./wallet-postgres.mjs'));
 
@@ -21,7 +21,7 @@ const SCRIPT = "if redis.call('set', KEYS[1], 1, 'NX') then redis.call('rpush', 
 
 async function locked({ id }, expiry, work) {
   if ((await redis.set(`lock:${id}`, 1, ...expiry, 'NX')) === null) return 409;
-  await work().finally(() => redis.del(`lock:${id}`));
+  await work().finally(() => (RELEASE ? redis.call(RELEASE, `lock:${id}`, 1) : redis.del(`lock:${id}`)));
 }
 
 const STYLES = {

@@ -1,14 +1,14 @@
 /** The other tests use Debian's servers, which are years old. Here a right and a faulty service meet the newest ones of conda-forge. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir, userInfo } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { isListening } from '../../../../conformance/io/address.ts';
 import { waitUntil } from '../../../../conformance/io/clock.ts';
 import { freePort } from '../../../free-port.ts';
-import { failedIn, tester } from '../tested.ts';
+import { failedIn, fileOf, only, reasonIn, tester } from '../tested.ts';
 import { mysql, postgres, redis, served } from './files.ts';
 
 const { tested, written } = tester();
@@ -18,10 +18,13 @@ chmodSync(folder, 0o755);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 afterEach(() => void vi.unstubAllEnvs());
 
+const VALKEY = 'valkey-server=9.1.0';
+
 /** Returns the folder of its programs. */
 function installed(spec: string): string {
   const prefix = join(folder, spec.replace(/=.*/, ''));
-  execFileSync('micromamba', ['create', '-qy', '-p', prefix, '--override-channels', '-c', 'conda-forge', spec]);
+  if (!existsSync(prefix))
+    execFileSync('micromamba', ['create', '-qy', '-p', prefix, '--override-channels', '-c', 'conda-forge', spec]);
   return join(prefix, 'bin');
 }
 
@@ -43,8 +46,25 @@ test('PostgreSQL 18', () => {
 
 /** It installs itself as `redis-server` too. */
 test('Valkey 9', () => {
-  putFirst(installed('valkey-server=9.1.0'));
+  putFirst(installed(VALKEY));
   return expectBothJudged(redis());
+});
+
+test('a lock that DELIFEQ releases is known as a lock', async () => {
+  putFirst(installed(VALKEY));
+  const { database: _, ...wallet } = fileOf('wallet');
+  const locker = (STYLE: string) => ({
+    ...wallet,
+    serve: { run: 'node locker.mjs', port: 'env:PORT' },
+    env: { STYLE, RELEASE: 'delifeq' },
+    redis: { env: 'REDIS_URL' },
+    books: { credit: 'GET /{order}' },
+    ...only('kill-after', 'request-lost'),
+  });
+  const right = await tested(locker('lock'), { jobs: 1 });
+  expect(right.exitCode, right.text).toBe(0);
+  const faulty = await tested(locker('lock-without-expiry'), { jobs: 1, failFast: true });
+  expect(reasonIn(faulty.result, 'EFFECT-ENDS'), faulty.text).toBe('redis/lock-left');
 });
 
 test('MySQL 9, without TLS, at which nobody has logged in yet', async () => {
