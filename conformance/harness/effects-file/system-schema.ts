@@ -22,7 +22,8 @@ export const USUAL_PORTS: Readonly<Record<InstalledKind, number>> = {
 
 export const MAX_REPLICAS = 8;
 
-const portNumber = z.int().min(1).max(65_535);
+const MAX_PORT = 65_535;
+const portNumber = z.int().min(1).max(MAX_PORT);
 export const hostName = matching(/^\w[\w.-]{0,252}$/, 'This is no host name', 'Use letters, digits, ., - or _.');
 const aliases = z.array(hostName).optional().describe('Further host names under which the services reach it.');
 
@@ -213,4 +214,15 @@ export const looksOwn = (written: object): boolean =>
   ['cwd', 'ports', 'aliases', 'replicas', 'faults', 'ready'].some((field) => field in written) ||
   ('env' in written && isObject(written.env));
 
-export const effectsJsonSchema = (): object => z.toJSONSchema(effectsFileSchema, { io: 'input' });
+/** The ports and aliases of services may refer to variables, which `reader/addresses.ts` fills in before a file is validated. */
+export const effectsJsonSchema = (): object =>
+  z.toJSONSchema(effectsFileSchema, {
+    io: 'input',
+    override({ zodSchema, jsonSchema, path }) {
+      const isAddress = zodSchema === hostName || (jsonSchema.maximum === MAX_PORT && path.includes('services'));
+      if (!isAddress) return;
+      const { description: _, ...written } = jsonSchema;
+      for (const keyword of Object.keys(written)) delete jsonSchema[keyword];
+      jsonSchema.anyOf = [written, { type: 'string', pattern: String.raw`\{env\.\w+\}` }];
+    },
+  });

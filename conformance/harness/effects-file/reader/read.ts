@@ -5,6 +5,7 @@ import { migrated } from '../migration/migrated.ts';
 import { problemsFoundBy } from '../problem.ts';
 import { pointerInSource, type Source, type Spec } from '../spec.ts';
 import { schemaFor } from '../system-schema.ts';
+import { withFilledAddresses } from './addresses.ts';
 import { checkSpec } from './checks.ts';
 import { specOf } from './defaults.ts';
 import { validated } from './validate.ts';
@@ -29,7 +30,8 @@ export function readSpec(value: unknown, lineOf?: LineOf): Parsed<Spec> {
  * take the place of actions.
  */
 export function checkedSpec(file: unknown, source: Source, lineOf?: LineOf, { isOfHooks = false } = {}): Parsed<Spec> {
-  const written = validated(file, schemaFor(file));
+  const filled = withFilledAddresses(file);
+  const written = filled.ok ? validated(filled.value, schemaFor(file)) : filled;
   if (!written.ok) return written;
   const lineInSource: LineOf | undefined = lineOf && ((pointer) => lineOf(pointerInSource(source, pointer)));
   const spec = { ...specOf(written.value, { isOfHooks }), source, lineOf: lineInSource };

@@ -16,6 +16,7 @@ import { keptServicesOf } from './left-out.ts';
 import { withoutSecrets } from './logins.ts';
 import { filesOfProject, furtherParts, inclusionsOf, type Merge, withoutFilledValues } from './merging.ts';
 import type { Files, Project } from './project.ts';
+import { References } from './references.ts';
 import { type ComposeFile, composeSchema } from './schema.ts';
 import { type LooksSecret, Secrets } from './secrets.ts';
 import { servicesOf } from './services.ts';
@@ -68,7 +69,9 @@ function wholeFile(
   return pointedAt(own.value, '/services') === undefined ? refused('', reason, remedy) : readCompose(bytes, read);
 }
 
-export function draftFromCompose(input: ComposeInput, files: Files, merge: Merge): Parsed<string> {
+export function draftFromCompose(input: ComposeInput, disk: Files, merge: Merge): Parsed<string> {
+  const texts = new Map<string, string | undefined>();
+  const files: Files = { ...disk, text: (path) => texts.getOrInsertComputed(path, disk.text) };
   const guessed = new Set<string>();
   const project: Project = { files, folder: dirname(input.path), here: input.here, guess: (line) => guessed.add(line) };
   const secrets = new Secrets(input.looksSecret);
@@ -80,12 +83,19 @@ export function draftFromCompose(input: ComposeInput, files: Files, merge: Merge
     const containers = keptServicesOf(compose, profiles, project).map(([name, service]) =>
       containerOf(name, service, variables.environmentOf(name, service), all, project),
     );
-    const { services, passEnv } = withoutSecrets(servicesOf(containers, project), containers, secrets, project);
+    const drafted = servicesOf(containers, project);
+    const committed = [...texts].flatMap(([path, text]) => (variables.paths.has(path) ? [] : (text ?? [])));
+    const references = new References(
+      variables.openValues,
+      [Buffer.from(input.bytes), ...committed].join('\n'),
+      secrets,
+    );
+    const { services, passEnv } = withoutSecrets(references.inServices(drafted), containers, secrets, project);
     project.guess('No image is built. Install the dependencies of each service, so that its "run" works in its "cwd".');
     return yamlOf({
       format: FORMAT,
       version: 3,
-      guessed: [...guessed].map((line) => secrets.replaced(line, () => '***')),
+      guessed: [...guessed].map((line) => secrets.replaced(references.inLine(line), () => '***')),
       passEnv: passEnv.length > 0 ? passEnv : undefined,
       services,
     });

@@ -34,8 +34,8 @@ export function withoutSecrets(
   const valuesByVariable = new Map<string, string | undefined>();
 
   /** Two files may give different values to one name, and `passEnv` has one value for all services. */
-  const variableFor = ({ name, value, isPart }: Secret): string => {
-    const stem = `${name.replace(/\W|^(?=\d)/g, '_')}${isPart ? '_PASSWORD' : ''}`;
+  const variableFor = ({ name, value, sort }: Secret): string => {
+    const stem = `${name.replace(/\W|^(?=\d)/g, '_')}${sort === 'part' ? '_PASSWORD' : ''}`;
     const isTaken = (each: string) => valuesByVariable.has(each) && valuesByVariable.get(each) !== value;
     let variable = stem;
     for (let count = 2; isTaken(variable); count += 1) variable = `${stem}_${count}`;
@@ -51,17 +51,21 @@ export function withoutSecrets(
     return MADE_UP_PASSWORD;
   };
   const clean = (text: string | undefined) => text && secrets.replaced(text, replacement);
+  const cleanPort = (port: number | string) => (typeof port === 'string' ? secrets.replaced(port, replacement) : port);
 
   const services = mapValues(drafted, (service) => {
     const variables = Object.entries(service.env ?? {}).map(([name, value]) => [name, clean(value) ?? ''] as const);
     const own = variables.filter(([name, value]) => value !== `{env.${name}}`);
-    const { run, cwd, password, setup, ready } = service;
+    const { run, cwd, password, setup, ready, port, ports, aliases } = service;
     const texts = {
       run: clean(run),
       cwd: clean(cwd),
       password: clean(password),
       setup: clean(setup),
       ready: clean(ready),
+      port: port && cleanPort(port),
+      ports: ports?.map(cleanPort),
+      aliases: aliases?.map((alias) => secrets.replaced(alias, replacement)),
     };
     return { ...service, ...texts, env: own.length > 0 ? Object.fromEntries(own) : undefined };
   });
@@ -101,6 +105,8 @@ function loginsOf(
   const isLogin = ([name, value]: readonly [string, string]) =>
     passwordNames.some((pattern) => pattern.test(name)) || hosts.some((host) => namesHost(value, host));
   const passwords = Object.values(drafted).map(({ password = '' }) => password);
-  const texts = [...ofServers, ...passwords, ...variables.filter(isLogin).map(([, value]) => value)];
-  return new Set(texts.flatMap((text) => secrets.secretsIn(text)).map(identityOf));
+  const secretsIn = (texts: readonly string[]) => texts.flatMap((text) => secrets.secretsIn(text));
+  /** An address may also have a port, the name of a database and options, which must keep their values. */
+  const beside = secretsIn([...ofServers, ...variables.filter(isLogin).map(([, value]) => value)]);
+  return new Set([...secretsIn(passwords), ...beside.filter(({ sort }) => sort !== 'setting')].map(identityOf));
 }

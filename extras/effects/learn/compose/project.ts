@@ -29,8 +29,9 @@ export interface DraftedService {
   readonly kind?: string | undefined;
   readonly run?: string | undefined;
   readonly cwd?: string | undefined;
-  readonly port?: number | undefined;
-  readonly ports?: readonly number[] | undefined;
+  /** A text refers to the variable that has the port. */
+  readonly port?: number | string | undefined;
+  readonly ports?: readonly (number | string)[] | undefined;
   readonly aliases?: readonly string[] | undefined;
   readonly ready?: string | undefined;
   readonly replicas?: number | undefined;

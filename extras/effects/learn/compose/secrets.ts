@@ -59,8 +59,8 @@ export interface Secret {
   readonly name: string;
   /** Undefined if the variable is not set. */
   readonly value: string | undefined;
-  /** True if the secret is only the password within the variable's value. */
-  readonly isPart: boolean;
+  /** A `part` is the password within the variable's value. A `setting` is hidden only because of where it comes from. */
+  readonly sort: 'whole' | 'part' | 'setting';
 }
 
 export class Secrets {
@@ -71,9 +71,9 @@ export class Secrets {
     this.looksSecret = looksSecret;
   }
 
-  tokenFor(name: string, value: string | undefined, isPart = false): string {
+  tokenFor(name: string, value: string | undefined, sort: Secret['sort'] = 'whole'): string {
     if (value === '' || (value !== undefined && value.replace(TOKEN, '') === '')) return value;
-    return `FINALITYSECRET${this.all.push({ name, value: value && this.revealed(value), isPart }) - 1}X`;
+    return `FINALITYSECRET${this.all.push({ name, value: value && this.revealed(value), sort }) - 1}X`;
   }
 
   /** Returns the value of a variable, with a token for the whole of it or for each password in it. */
@@ -83,7 +83,7 @@ export class Secrets {
     for (const [start, end] of secretSpansIn(value).toSorted(([a], [b]) => a - b)) {
       if (end <= position) continue;
       const before = value.slice(position, start);
-      text += before + this.tokenFor(name, value.slice(Math.max(start, position), end), true);
+      text += before + this.tokenFor(name, value.slice(Math.max(start, position), end), 'part');
       rest += before.replace(/[\w.-]*[ =]*$/, '');
       position = end;
     }

@@ -8,6 +8,7 @@ import { type EnvEntry, readEnvFile } from './env-file.ts';
 import { ownAliasesOf } from './hosts.ts';
 import { joined, type Lookup, type Piece, piecesOf } from './interpolation.ts';
 import { mapValues, type Project, type Variables } from './project.ts';
+import type { OpenValue } from './references.ts';
 import { type ComposeService, composeSchema, type EnvFileField, pairsOf } from './schema.ts';
 import { isCredential, type Secrets, secretSpansIn } from './secrets.ts';
 import { isWiring } from './wiring.ts';
@@ -27,6 +28,10 @@ export class ProjectVariables {
   private readonly usedAsSecret = new Set<string>();
   /** The names in `.env`, and in the like files of included projects. */
   readonly namesInFiles = new Set<string>();
+  /** The values that got no token, because the draft is laid out by them. */
+  readonly openValues: OpenValue[] = [];
+  /** The paths of the files with variables that were read. */
+  readonly paths = new Set<string>();
   /** Looks a variable up in the environment, and then in `.env`. */
   readonly lookup: Lookup;
   private readonly ofIncludedServices = new Map<string, Lookup>();
@@ -123,6 +128,7 @@ export class ProjectVariables {
     const candidates = [wanted, ...SAMPLE_ENDINGS.map((ending) => wanted + ending)];
     const path = candidates.find((each) => files.text(each) !== undefined);
     if (path === undefined) return undefined;
+    this.paths.add(path);
     const shown = relative(folder, path);
     if (path !== wanted) guess(`${relative(folder, wanted)} is missing, so ${shown} was read. Check its values.`);
     const { entries, badLines } = readEnvFile(files.text(path) ?? '', format);
@@ -157,8 +163,8 @@ export class ProjectVariables {
     const textOf = ({ text, variable, isUnset }: Piece): string => {
       if (variable === undefined) return text;
       const isFromComposeFile = lookup(variable) !== text || variable === 'PWD';
-      if (!isUnset)
-        return isLayout || isFromComposeFile ? this.hidden(variable, text) : this.hiddenUnlessWiring(variable, text);
+      if (!isUnset && isFromComposeFile) return this.hidden(variable, text);
+      if (!isUnset) return isLayout ? this.opened(variable, text) : this.hiddenUnlessWiring(variable, text);
       if (this.usedAsSecret.has(variable) || isCredential(variable, ''))
         return this.secrets.tokenFor(variable, undefined);
       this.project.guess(`${variable} is not set, so it was taken as empty. Set it in .env, and draft again.`);
@@ -167,10 +173,16 @@ export class ProjectVariables {
     return this.inspected(name, template, lookup).map(textOf).join('');
   }
 
-  /** Neither a name nor a form reliably tells a secret. So a value is copied only if it says how the services reach each other, and then without passwords. */
+  /** Neither a name nor a form reliably tells a secret. So a value stays open only if it says how the services reach each other, and then without passwords. */
   private hiddenUnlessWiring(name: string, value: string): string {
-    const hidden = this.hidden(name, value);
-    return isWiring(name, hidden, this.hosts) ? hidden : this.secrets.tokenFor(name, value);
+    const isOpen = isWiring(name, this.hidden(name, value), this.hosts);
+    return isOpen ? this.opened(name, value) : this.secrets.tokenFor(name, value, 'setting');
+  }
+
+  private opened(name: string, value: string): string {
+    const text = this.hidden(name, value);
+    this.openValues.push({ name, text });
+    return text;
   }
 
   private hidden(name: string, value: string): string {

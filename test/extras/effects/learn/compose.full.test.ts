@@ -1,7 +1,7 @@
 /** From a Compose file to a fault between two services, by the steps of docs/extras/effects/services.md. */
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, mkdirSync } from 'node:fs';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { folder } from '../../../bin/folder.ts';
 import { COMMAND } from '../../../command.ts';
@@ -49,6 +49,26 @@ it.runIf(CAN_CONTAIN && HAS_NGINX)('the drafted command starts nginx, which find
   written('gateway.yml', stringify({ services: { ...SERVICES, gateway: GATEWAY } }));
   written('gateway.effects.yaml', finality(['learn', 'gateway.yml']).out + stringify(ACTIONS));
   expect(flat(finality(['test', 'effects', 'gateway.effects.yaml']).out)).toContain('gateway > shop');
+});
+
+it.runIf(CAN_CONTAIN)('a draft works with a folder and a port that only variables have', () => {
+  const values = { SOURCE: './shop-source', APP_PORT: '5000' };
+  const lines = Object.entries(values).map((pair) => pair.join('='));
+  mkdirSync(`${path}/variables`);
+  cpSync(`${path}/app`, `${path}/variables/shop-source`, { recursive: true });
+  const own = (command: string) => ({ build: '$SOURCE', command, expose: ['$APP_PORT'] });
+  written('variables/.env', lines.join('\n'));
+  written(
+    'variables/compose.yml',
+    stringify({ services: { ...SERVICES, shop: { ...own('shop'), depends_on: ['wallet'] }, wallet: own('wallet') } }),
+  );
+  const draft = finality(['learn', 'variables/compose.yml']).out;
+  expect(draft).not.toMatch(/shop-source|5000/);
+  written('variables.effects.yaml', draft + stringify(ACTIONS));
+  for (const [name, value] of Object.entries(values)) vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { out, err } = finality(['test', 'effects', 'variables.effects.yaml']);
+  expect(flat(out + err)).toContain('shop > wallet');
 });
 
 it('refuses an option that would do nothing', () => {

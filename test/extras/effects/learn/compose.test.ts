@@ -1,6 +1,6 @@
 /** Drafts from Compose files. */
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
 import { runsOf } from '../../../level.ts';
 import { seedOr } from '../../../search.ts';
@@ -8,6 +8,8 @@ import { attempted, draftOf, objectionsTo, type Surroundings, textOfDraft } from
 
 /** A reference to a variable, as Compose writes it. */
 const ref = (inner: string) => `\${${inner}}`;
+
+afterEach(() => void vi.unstubAllEnvs());
 
 const SHOP = `
 x-app: &app
@@ -150,7 +152,10 @@ it.each([
 });
 
 it('interpolates as Compose does', () => {
-  const files = { '.env': `A=file\nB=file\nEMPTY=\nexport QUOTED='$A'\nJOINED="$A-$B"` };
+  const files = {
+    '.env': `A=file\nB=file\nEMPTY=\nexport QUOTED='$A'\nJOINED="$A-$B"`,
+    'shell|d||file|e|$A|$A|shell-file|': 'FOUND=yes',
+  };
   const written = [
     '$A',
     ref('EMPTY:-d'),
@@ -163,8 +168,8 @@ it('interpolates as Compose does', () => {
     '$NO',
   ];
   const app = { build: '.', env_file: written.join('|'), environment: { ALL: '$A|$B' } };
-  const { services, guessed } = draftOf({ app }, { files, environment: { A: 'shell' } });
-  expect(guessed.join()).toContain('env_file shell|d||file|e|$A|$A|shell-file| cannot');
+  const { services, guessed, passEnv } = draftOf({ app }, { files, environment: { A: 'shell' } });
+  expect(passEnv).toContain('FOUND');
   expect(services.app?.env).toEqual({ ALL: '{env.A}|{env.B}' });
   expect(guessed.join()).toContain('NO is not set');
 });
@@ -216,6 +221,63 @@ it('copies no value of an env_file or of .env, whatever its name and form', () =
   ]);
 });
 
+describe('ports, folders and addresses in variables', () => {
+  const VALUES = {
+    SOURCE: './planted/shop',
+    PREFIX: 'planted-prefix',
+    PORT: '7101',
+    DB_PORT: '7102',
+    WALLET_URL: 'http://planted@wallet:7103/planted',
+    DB_NAME: 'planted_db',
+    SUPPORT_PIN: '7104',
+  };
+  const lines = (...names: (keyof typeof VALUES)[]) => names.map((name) => `${name}=${VALUES[name]}`).join('\n');
+  const files = {
+    '.env': lines('SOURCE', 'PREFIX', 'DB_PORT', 'DB_NAME'),
+    'shop.env': `${lines('PORT', 'WALLET_URL', 'SUPPORT_PIN')}\nCACHE_URL=redis://:planted@cache\nCACHE_HOST=cache`,
+    'planted/shop/Dockerfile': 'FROM node\nCMD ["serve"]',
+  };
+  const DB_URL = `postgres://app@db:${ref('DB_PORT')}/${ref('DB_NAME')}`;
+  const services = {
+    shop: { build: '$SOURCE', env_file: 'shop.env', environment: { DB_URL } },
+    wallet: { build: '.', command: 'serve', container_name: `${ref('PREFIX')}.wallet` },
+    db: { image: 'postgres', command: '-p $DB_PORT' },
+    cache: { image: 'redis' },
+  };
+
+  it('are referred to, and not copied', () => {
+    expect(textOfDraft({ services }, { files })).not.toMatch(/planted|710\d/);
+    expect(draftOf(services, { files }).services).toMatchObject({
+      shop: {
+        cwd: '{env.SOURCE}',
+        port: '{env.PORT}',
+        env: {
+          DB_URL: 'postgres://app@db:{env.DB_PORT}/{env.DB_NAME}',
+          CACHE_URL: 'redis://:made-up-password@cache',
+          CACHE_HOST: 'cache',
+        },
+      },
+      wallet: { port: '{env.WALLET_URL}', aliases: ['{env.PREFIX}.wallet'], env: { PORT: '{port}' } },
+      db: { port: '{env.DB_PORT}' },
+    });
+  });
+
+  it('are asked for by the reader, which accepts the draft once they are set', () => {
+    const draft = textOfDraft({ services }, { files });
+    for (const [name, value] of Object.entries({ ...VALUES, DB_PORT: '', WALLET_URL: 'http://planted' }))
+      vi.stubEnv(name, value);
+    expect(objectionsTo(draft)).toMatch(/wallet\/port: .*\{env.WALLET_URL\} has no port.*db\/port: .*Set DB_PORT/s);
+    expect(objectionsTo(draft)).not.toContain('planted');
+    for (const [name, value] of Object.entries(VALUES)) vi.stubEnv(name, value);
+    expect(objectionsTo(draft)).toBe('');
+  });
+
+  it('stay if the Compose file spells them out', () => {
+    const { shop } = draftOf({ ...services, shop: { ...services.shop, ports: ['80:7101'] } }, { files }).services;
+    expect([shop?.port, shop?.env?.PORT]).toEqual([7101, '7101']);
+  });
+});
+
 it('reads raw and optional files, escaped quotes and long numbers', () => {
   const compose = `services:
   app:
@@ -223,8 +285,8 @@ it('reads raw and optional files, escaped quotes and long numbers', () => {
     env_file: [a.env, { path: raw.env, format: raw }, { path: none.env, required: false }]
     environment: { LONG: 12345678901234567891, DEEP: "${'${A:-'.repeat(5_000)}${'}'.repeat(5_000)}" }`;
   const draft = textOfDraft(compose, { files: { 'a.env': "A='it\\'s'\nPORT='80' # c", 'raw.env': 'RAW_PORT="80"' } });
-  expect(parse(draft).services.app.env).toMatchObject({ PORT: '80', LONG: '12345678901234567891' });
-  expect(parse(draft).passEnv).toEqual(['A', 'RAW_PORT']);
+  expect(parse(draft).services.app.env).toMatchObject({ LONG: '12345678901234567891' });
+  expect([parse(draft).services.app.port, parse(draft).passEnv]).toEqual(['{env.PORT}', ['PORT', 'A', 'RAW_PORT']]);
   expect(draft).not.toContain('none.env');
 });
 

@@ -11,10 +11,11 @@ guessed:
   - 'migrate: it seems to run once, so it is in the "setup" of db. Check that it takes its address and login from the placeholders there.'
   - "db: postgis/postgis:16-3.4 has extensions. Install those that you use beside the machine's server."
   - 'db: sql/3-more.sh is not run. Add what it does to "setup", with: psql -q -v ON_ERROR_STOP=1 {db.url}'
-  - "The passwords in BUS_URL, DB_PASSWORD, REDIS_PASSWORD are made up. Keep them: the harness's own servers take them."
-  - 'These may be secret, so they are under "passEnv": STRIPE_KEY, ROUTING_KEY. Set them when you run the test.'
+  - "The passwords in DB_PASSWORD, REDIS_PASSWORD are made up. Keep them: the harness's own servers take them."
+  - 'These may be secret, so they are under "passEnv": BUS_URL, STRIPE_KEY, ROUTING_KEY. Set them when you run the test.'
   - No image is built. Install the dependencies of each service, so that its "run" works in its "cwd".
 passEnv:
+  - BUS_URL
   - STRIPE_KEY
   - ROUTING_KEY
 services:
@@ -30,7 +31,6 @@ services:
     env:
       MODE: live
       PYTHONPATH: ../lib
-      BUS_URL: amqp://app:made-up-password@bus
       DATABASE_URL: postgres://app:made-up-password@pg:5433/orders
       WALLET_URL: http://wallet.api:7000
   wallet-api:
@@ -38,7 +38,6 @@ services:
     cwd: wallet
     port: 7000
     env:
-      BUS_URL: amqp://app:made-up-password@bus
       REDIS_HOST: cache
       REDIS_PASSWORD: made-up-password
     aliases:
