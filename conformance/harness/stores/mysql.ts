@@ -169,7 +169,14 @@ export const MYSQL: Engine = {
   },
   async saveTogether(names, { user, password }, { folder, run }) {
     const dump = join(folder, 'setup.sql');
-    const login = ['--no-defaults', `--socket=${join(folder, 'socket')}`, `--user=${user}`, `--password=${password}`];
+    /** From version 11.4 on, the clients insist on TLS even over a socket. */
+    const login = [
+      '--no-defaults',
+      '--skip-ssl',
+      `--socket=${join(folder, 'socket')}`,
+      `--user=${user}`,
+      `--password=${password}`,
+    ];
     await run('mariadb-dump', [
       ...login,
       '--routines',

@@ -159,7 +159,7 @@ it('a replay says in words that the setup of its database was ended', async () =
 
 it('a copy in MariaDB has the rows, keys, views and triggers of its template', async () => {
   const client =
-    'mariadb --no-defaults -h {database.host} -P {database.port} -u {database.user} -p{database.password} any -e';
+    'mariadb --no-defaults --skip-ssl -h {database.host} -P {database.port} -u {database.user} -p{database.password} any -e';
   const tables = [
     'create table wallets (id int primary key, twice int as (id * 2)); insert into wallets (id) values (7)',
     'create table asked (id text, wallet int, foreign key (wallet) references wallets (id)); create table paid (id text)',

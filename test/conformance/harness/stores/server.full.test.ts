@@ -29,7 +29,8 @@ const DIALECTS = {
     withTls: 'select 1 / count(*) from pg_stat_ssl where ssl and pid = pg_backend_pid()',
   },
   mysql: {
-    client: 'mariadb --no-defaults -f -h{database.host} -P{database.port} -u{database.user} -p{database.password}',
+    client:
+      'mariadb --no-defaults --skip-ssl -f -h{database.host} -P{database.port} -u{database.user} -p{database.password}',
     credit: "insert ignore into credits values ('{order}')",
     needsMore: 'set sql_log_bin = 0;',
     harms:

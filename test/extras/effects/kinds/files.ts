@@ -5,7 +5,8 @@ import { fileAt, twin } from '../clock/files.ts';
 export const fileOf = (name: string, isFixed = false) =>
   twin(fileAt(inCorpus(`effects/kinds/${name}.effects.yaml`)), isFixed);
 
-const MARIADB = 'mariadb -h{store.host} -P{store.port} -u{store.user} --password={store.password} {store.name} -e';
+const MARIADB =
+  'mariadb --skip-ssl -h{store.host} -P{store.port} -u{store.user} --password={store.password} {store.name} -e';
 
 /** The service `store`, with these statements as its setup. */
 export const storeOf = (kind: string, sql?: string) => ({

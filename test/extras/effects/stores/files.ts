@@ -20,7 +20,7 @@ export const postgres = (columns = 'id text primary key') => ({
 });
 
 export const MARIADB =
-  'mariadb -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name}';
+  'mariadb --skip-ssl -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name}';
 
 export const mysql = (columns = 'id varchar(99) primary key') => ({
   ...postgres(),

@@ -18,7 +18,7 @@ const BANK = {
     'savings-db': {
       kind: 'mysql',
       port: 3307,
-      setup: `mariadb -h savings-db -P 3307 -u bob -pbuilder savings -e 'create table credits (id varchar(40) primary key, amount decimal(9, 2))'`,
+      setup: `mariadb --skip-ssl -h savings-db -P 3307 -u bob -pbuilder savings -e 'create table credits (id varchar(40) primary key, amount decimal(9, 2))'`,
     },
     cache: { kind: 'redis', password: 'open sesame' },
   },
