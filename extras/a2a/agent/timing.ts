@@ -2,9 +2,10 @@
  * Tells whether a cancel, a kill or a question came at the moment that its case is about. The harness cannot hold an agent, so on a
  * busy machine the agent may have moved on. A check that fails counts all the same, but a case that has missed its moment cannot pass.
  */
+import type { SeenTask } from './a2a-client.ts';
 import type { Moment } from './cases/case.ts';
 import type { SeenEffect } from './effects-probe.ts';
-import type { TaskSequence } from './task-sequence.ts';
+import type { AgentTrial } from './trial.ts';
 
 /** A step that is later than this may find the agent in another call, or between two. */
 export const TOLERANCE_MS = 100;
@@ -19,16 +20,24 @@ const EXACT: readonly Moment[] = [
 
 const reversedIn = (effects: readonly SeenEffect[]): number => effects.filter(({ standing }) => !standing).length;
 
+/** What `Timing` needs of its `TaskSequence`. */
+interface Watched {
+  readonly trial: AgentTrial;
+  readonly taskId: string;
+  poll(taskId: string): Promise<SeenTask | undefined>;
+  effects(): Promise<readonly SeenEffect[]>;
+}
+
 export class Timing {
   /** The awaited moment has not come before this time. */
   dueAt = 0;
   /** The moment that the last step has waited for, if it matters how soon the next step comes. */
   moment: Moment | undefined;
-  private readonly sequence: TaskSequence;
+  private readonly sequence: Watched;
   /** Each step that may have missed its moment. Whether it has may show only at the end of the case. */
   private readonly doubts: { readonly why: string; readonly isMissed: () => Promise<boolean> }[] = [];
 
-  constructor(sequence: TaskSequence) {
+  constructor(sequence: Watched) {
     this.sequence = sequence;
   }
 
