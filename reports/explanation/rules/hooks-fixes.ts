@@ -68,7 +68,7 @@ const ROWS: readonly (readonly [symptoms: readonly Symptom[], when: When, fix: s
   [BALANCE, { after: FAULTS, interrupted: ['reserve'], response: ['not now'] },
     'let reserve answer unknown if any of its tries may have arrived: the kit then releases'],
   [WRONG_BOOKS, { after: FAULTS_AND_KILLS, at: ['store'] },
-    `let {hook} write the money and the record of \`key\` in ${ONE_STEP}, and only if it changes the state of \`key\`. Undo nothing after an error, since a commit may have gone through`],
+    `let {interrupted} write the money and the record of \`key\` in ${ONE_STEP}, and only if it changes the state of \`key\`. Undo nothing after an error, since a commit may have gone through`],
   [[...WRONG_BOOKS, 'done-without-effect'], { after: FAULTS_AND_KILLS, at: ['provider'] },
     'derive each idempotency key from `key` and the hook alone, and send it with every try. Let a repeat send the missing requests, and let release and lookup ask the provider by `key`. An effects file must have "key" to send one'],
   [[...ANY_SYMPTOM, 'hold-ends-early'], { after: ['restart'] },

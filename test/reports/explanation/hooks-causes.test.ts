@@ -55,7 +55,11 @@ test('no code brings a cause of its own', () => {
 test.each<[Code, Circumstances, string]>([
   ['hooks/wrong-balance', { after: 'rival of another key' }, "lock the account's row"],
   ['hooks/wrong-balance', { after: 'error', at: 'store', interrupted: 'post', response: 'done' }, 'also of its COMMIT'],
-  ['hooks/wrong-balance', { after: 'kill', at: 'store' }, 'let post write the money and the record of `key` in one'],
+  [
+    'hooks/look-up-lags',
+    { after: 'kill', at: 'store', interrupted: 'post' },
+    'let post write the money and the record of `key` in one',
+  ],
   ['hooks/wrong-balance', { after: 'rival of its key', job: 'timed' }, 'let the job claim its work'],
   ['hooks/wrong-balance', { after: 'wait', moved: 'another amount' }, 'whole minor units'],
   ['hooks/twice', { after: 'lost reply', at: 'provider' }, 'derive each idempotency key'],
