@@ -135,8 +135,14 @@ function baselineLines(result: ComparisonResult): readonly string[] {
     : [...wrapped(note.text), ...(note.command === undefined ? [] : [oneLine(note.command)])];
 }
 
+/** A broken claim has no proof either, so the report does not say beside it that none is lost. */
 function proofLines(result: ComparisonResult): readonly string[] {
-  return result.lostProofs === undefined ? [] : wrapped(lostProofsText(result) ?? 'none is lost');
+  const { lostProofs, claims = [] } = result;
+  if (lostProofs === undefined) return [];
+  const hasBrokenClaim = claims.some(({ verdict, inBaseline }) => verdict === 'broken' && inBaseline !== true);
+  const lost = lostProofsText(result);
+  if (lost !== undefined) return wrapped(lost);
+  return hasBrokenClaim ? [] : ['none is lost'];
 }
 
 const isRepair = (each: ComparedProperty): boolean => each.change === 'repaired';
