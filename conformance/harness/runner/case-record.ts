@@ -49,6 +49,7 @@ const resultSchema: z.ZodType<CaseResult> = z.strictObject({
 
 const recordSchema = z.strictObject({
   result: resultSchema,
+  /** `isDriven` stores the fact `hasVirtualClock`, `hopeless` stores `fatalReason`, `now` stores `clockMs`, and `oddities` stores `remarks`. */
   notes: z.strictObject({
     identity: z.strictObject({ name: text, version: text, sinkId: text.optional() }).nullable(),
     isDriven: z.boolean(),

@@ -34,6 +34,7 @@ export function buildCaseResult(
     id,
     title,
     verdict,
+    // `saw` is the text of what the check has observed. `kept` lists the clauses whose checks have passed.
     failed: failedClauses.map(({ clause, saw }) => ({ clause, saw: withoutTrialName(saw) })),
     kept: hasPassed || hasFailed ? [...keptClauses] : [],
     violated: [...rulesOfViolatedProperties].map(([property, rule]) => ({ property, rule })),

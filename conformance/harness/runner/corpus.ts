@@ -12,7 +12,7 @@ const NEEDS_POWER_LOSS: Blocker = {
   why: 'a saved schedule was found with --power-loss, and shows nothing without it',
 };
 
-/** Every schedule is run, also after one that has shown nothing. The result has the first reason why one has shown nothing. */
+/** Every schedule is run, also after one that has tested nothing. The field `stuck` of the result has the first reason why one has tested nothing. */
 export async function replayCorpus(context: SearchContext, runner: ScheduleRunner): Promise<CorpusResult> {
   const { state, generator, plan, options } = context;
   const isFromPropertyTest = options.onDrawnSchedule !== undefined;
@@ -37,7 +37,7 @@ export async function replayCorpus(context: SearchContext, runner: ScheduleRunne
   return { found, stuck: blocker };
 }
 
-/** Returns null if the schedule has really passed. A saved schedule of which no fault is injected any more has not. */
+/** Returns null if the schedule has really passed. A saved schedule whose faults were all missed has tested nothing. */
 function whyNothingWasShown(
   saved: SavedSchedule,
   outcome: ScheduleOutcome,

@@ -19,7 +19,10 @@ export interface ExamineOptions extends Omit<IncarnationOptions, 'target'> {
   readonly signal?: AbortSignal;
 }
 
-/** Records a step. `fix` says what to change if the step is not `ok`. With `isJudged`, the suite can run all the same, and fails the target. */
+/**
+ * Records a step. `saw` is what was observed, and `fix` says what to change if the step is not `ok`. With `isJudged`, the suite can still run, and will fail
+ * the target.
+ */
 export type NoteStep = (step: string, ok: boolean, saw: string, fix?: string | null, isJudged?: boolean) => void;
 
 /** A trial that has not started, and the role whose steps it will take. */

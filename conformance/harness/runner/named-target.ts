@@ -1,4 +1,8 @@
-/** Targets by name, as on the command line: `stdio:COMMAND`, `http://…`, `module:FILE`, `builtin:NAME`. */
+/**
+ * Turns the name of a target on the command line into the target that the runner tests: `stdio:COMMAND`, `http://…`, `module:FILE` or `builtin:NAME`. A role
+ * may know further forms, as the role `hooks` does. `parsed(value)` is a success, and `refused(pointer, reason, remedy)` is an error for the user. `commands`
+ * has `--start-cmd` and `--kill-cmd`.
+ */
 import { resolve } from 'node:path';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { moduleAt } from '../../io/module.ts';
@@ -14,8 +18,8 @@ const remedy = (role: string): string =>
   `give stdio:"COMMAND", http://HOST:PORT/PATH, module:./${role}.mjs, or builtin:reference`;
 
 export async function targetNamed(role: Role, name: string, commands: HttpCommands = {}): Promise<Parsed<TargetBase>> {
-  const own = await role.targetNamed?.(name, commands);
-  if (own !== undefined) return own;
+  const ofRole = await role.targetNamed?.(name, commands);
+  if (ofRole !== undefined) return ofRole;
   const fix = remedy(role.name);
   const colon = name.indexOf(':');
   const rest = name.slice(colon + 1).trim();
@@ -53,6 +57,7 @@ export const withSharedState = <Tested extends TargetBase>(target: Tested, isola
   survivesKill: () => `state outside the instance survives a kill: use ${isolatedAs}`,
 });
 
+/** Loads the user's module, whose export `factory` creates the target in this process. If the role `isolates` some cases, those get a child process. */
 async function moduleTarget(
   { factory, isolates, adaptFactory = (create) => create }: Role,
   name: string,

@@ -3,7 +3,7 @@
  * function that returns a `TrialOutcome`, and changes nothing that other cases can see.
  *
  * 1. `runTrial` (`one-trial.ts`) makes one trial, and turns its checks and errors into a verdict.
- * 2. `runPlays` (`plays.ts`) repeats the trial with another set-up, if the trial asks for that.
+ * 2. `runWithReruns` (`reruns.ts`) repeats the trial with another set-up, if the trial asks for that.
  * 3. `runWithRetries` (`retries.ts`) repeats that with longer timeouts, if a slow machine could explain its failure.
  * 4. `runWithControls` repeats a case that has failed after a power cut with less loss of data, to find the missing sync. Such a repetition
  *    is a *control run*, as in an experiment.
@@ -30,7 +30,10 @@ export async function runCase(source: CaseSource, context: CaseContext, others: 
   return getsPowerCut ? runWithPowerCuts(source, context, others, outcome) : outcome;
 }
 
-/** Nobody has asked for these cuts, so whatever keeps them from testing anything is a gap, and the case keeps its pass. */
+/**
+ * Repeats a passed case with the default power cuts. The user has not asked for them, so if they cannot test anything, the case keeps its pass and `Not
+ * tested` says why.
+ */
 async function runWithPowerCuts(
   source: CaseSource,
   context: CaseContext,

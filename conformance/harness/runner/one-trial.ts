@@ -42,7 +42,7 @@ export interface CaseContext {
   readonly previous?: TrialOutcome;
   /** True in a retry, which gets longer timeouts. */
   readonly hasMoreTime?: boolean;
-  /** The set-up that an earlier trial of this case has asked for. */
+  /** The set-up that an earlier trial of this case has asked for by a `RerunRequest`. Only the role knows its fields. */
   readonly play?: object | undefined;
 }
 

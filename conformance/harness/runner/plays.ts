@@ -1,6 +1,6 @@
 /**
- * Makes the trials of a case until its set-up fits. A trial may find that it needs another set-up, such as a clock that it can move, and
- * then throws `PlayAgain`. The next trial gets that set-up and the same timeouts. No set-up is tried twice, so the plays of a case end.
+ * Repeats a case until its set-up fits. A trial may find that it needs another set-up, such as a clock that it can move, and then throws `RerunRequest`. The
+ * next trial gets that set-up and the same timeouts. No set-up is tried twice, so the loop ends.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { type CaseContext, type RunnableCase, runTrial, type TrialOutcome } from './one-trial.ts';
@@ -16,11 +16,11 @@ export async function runPlays(source: CaseSource, context: CaseContext): Promis
   let outcome = await runTrial(source.first, context);
   const tried: object[] = [];
   while (outcome.playAgain !== undefined) {
-    const { play, endedPlay } = outcome.playAgain;
-    tried.push(endedPlay);
-    if (tried.some((each) => isDeepStrictEqual(each, play))) break;
+    const { nextSetup, endedSetup } = outcome.playAgain;
+    tried.push(endedSetup);
+    if (tried.some((each) => isDeepStrictEqual(each, nextSetup))) break;
     await reuse?.end();
-    outcome = await runTrial(source.again(), { ...context, settings, facts: outcome.facts, previous: outcome, play });
+    outcome = await runTrial(source.again(), { ...context, settings, facts: outcome.facts, previous: outcome, play: nextSetup });
   }
   return outcome;
 }

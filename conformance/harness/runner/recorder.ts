@@ -1,4 +1,7 @@
-/** Records the trace of a trial, and passes each observation to the monitors of its transaction, which report violated properties. */
+/**
+ * Records the trace of a trial as numbered observations. Each transaction (a *composite*) has a `CompositeJudge`, which runs the monitors of all properties
+ * on the observations of that transaction. The recorder collects the violations that the monitors find, and passes each to `report`.
+ */
 import type { Role } from '../../../model/names.ts';
 import type { Observation, ObservationBody } from '../../../model/observation.ts';
 import { CompositeJudge } from '../../../properties/judge.ts';
@@ -8,9 +11,9 @@ import type { Reason } from '../../../properties/results/reasons/index.ts';
 export interface Violation {
   readonly property: PropertyId;
   readonly composite: string;
-  /** The observation that completed it. */
+  /** The position in the trace of the observation that has completed the violation. */
   readonly seq: number;
-  /** The earlier observation that it contradicts, if a whole history was judged and no monitor knows that. */
+  /** The position of the earlier observation that is contradicted. Only a check of the whole history sets this, since it has no monitor. */
   readonly otherSeq?: number;
   readonly reason?: Reason | undefined;
 }
@@ -38,6 +41,7 @@ export class Recorder {
     this.judgement = judgement;
   }
 
+  /** `at` is the time in ms, and `role` is the kind of party in the protocol, such as `child` or `log`. */
   record(at: number, role: Role, { compositeId, childId, handleId, party }: About, body: ObservationBody): void {
     const seq = this.trace.length;
     const composite = compositeId;
@@ -59,7 +63,7 @@ export class Recorder {
     }
   }
 
-  /** Also for a property that is judged on a whole history, and not by a monitor. */
+  /** Records a violation. A role calls this directly for a property that it checks on the whole history. */
   violated(violation: Violation): void {
     this.violations.push(violation);
     this.report?.(violation);

@@ -41,6 +41,7 @@ export async function runWithRetries(
   const retryAfter = async (previous: TrialOutcome): Promise<TrialOutcome> => {
     await reuse?.end();
     const facts = withFactsOfOthers(previous.facts);
+    // `play` is the set-up of the last trial, which the retry keeps.
     const { play } = previous.trial.options;
     const again = { first: source.again(), again: () => source.again() };
     return runPlays(again, { ...context, settings, facts, previous, hasMoreTime: true, play });

@@ -1,4 +1,7 @@
-/** Options that only some roles obey. A run is refused if it is given one that it would ignore. */
+/**
+ * Some command-line options matter only to some roles, or only for some kinds of target. Each role lists its own as `RoleOptions`, and `ignoredOptions` finds
+ * those that a run would ignore, so that the run is refused. For example, `--start-cmd` may be only for a target at a URL.
+ */
 import type { InputProblem } from '../../../model/input.ts';
 
 const FLAGS = {
@@ -18,13 +21,13 @@ const FLAGS = {
 } as const;
 type Option = keyof typeof FLAGS;
 
-/** Some kinds of target: how their names begin, and what they are called in a message. */
+/** Describes some kinds of target. `names` matches their names, and `called` is their description in a message. */
 export interface TargetKinds {
   readonly names: RegExp;
   readonly called: string;
 }
 
-/** For each option that a role obeys: with which targets it does. */
+/** Maps each option that a role obeys to the targets for which the role obeys it. */
 export type RoleOptions = Readonly<Partial<Record<Option, TargetKinds>>>;
 
 export const ANY_TARGET: TargetKinds = { names: /^/, called: 'any target' };
@@ -32,10 +35,11 @@ export const BY_URL: TargetKinds = { names: /^https?:/, called: 'a target that i
 /** The harness starts and kills every other target by itself. */
 export const STARTED_BY_COMMANDS: RoleOptions = { start: BY_URL, kill: BY_URL };
 
-/** Whether a role refuses this flag with every target. */
+/** Returns whether a role refuses this flag with every target. */
 export const refusesFlag = ({ options = {} }: { readonly options?: RoleOptions }, flag: string | undefined): boolean =>
   (Object.keys(FLAGS) as Option[]).some((option) => FLAGS[option] === flag && options[option] === undefined);
 
+/** Returns one problem for each option in `given` that the role would ignore for the target with this name. */
 export function ignoredOptions(
   { name, options = {} }: { readonly name: string; readonly options?: RoleOptions },
   target: string,

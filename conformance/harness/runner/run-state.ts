@@ -1,4 +1,7 @@
-/** The state that all cases and generated schedules of one run share. */
+/**
+ * Holds the state that all cases and generated schedules of one run share: the facts about the target, and a lock. Each trial takes that lock in shared mode,
+ * and a retry that must run alone takes it exclusively (`retries.ts`).
+ */
 import { ReadWriteLock } from '../../io/read-write-lock.ts';
 import type { Role } from '../role.ts';
 import type { CaseContext, CaseSettings } from './one-trial.ts';

@@ -1,4 +1,4 @@
-/** What the parts of one search are given. */
+/** Defines the options and the context that `search.ts` passes to each part of the search, which tests the target with generated schedules of faults. */
 import type { ConformanceLevel } from '../../../properties/results/result.ts';
 import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';
 import type { ShardPosition } from '../../../sims/run/campaign/parts.ts';

@@ -1,4 +1,7 @@
-/** Decides how many generated schedules a search runs. */
+/**
+ * Decides how many generated schedules a search runs. In the resulting `SearchSize`, `runs` is null if a time budget decides, `isDriven` is the stored name
+ * of `hasVirtualClock`, and `whyNot` is the reason why the search does not apply to the target.
+ */
 import type { SearchSize } from '../search/tally.ts';
 import type { SearchContext } from './search-options.ts';
 import { batchSize, SEARCH_DEFAULTS } from './search-record.ts';

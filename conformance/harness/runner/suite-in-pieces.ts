@@ -15,37 +15,37 @@ import { buildSuiteResult } from './suite-result.ts';
 
 export class SuiteInPieces {
   /** The progress of all pieces together. */
-  private readonly whole: SuiteProgress;
+  private readonly total: SuiteProgress;
   /** The pieces of the cases that may run ahead, by the ids of those cases. */
   private readonly piecesAhead = new Map<string, PromiseWithResolvers<ConformanceResult>>();
 
   constructor(role: Role, request: SuiteRequest) {
-    this.whole = initialProgress(role, request);
+    this.total = initialProgress(role, request);
   }
 
   /** True if the first piece has failed in such a way that no further case can be judged. */
   get hasFailedFatally(): boolean {
-    return this.whole.skipReason !== null;
+    return this.total.skipReason !== null;
   }
 
   /** True if the run has this case, after what the pieces so far have found out. The first piece may have any candidate. */
   hasCase(id: string): boolean {
-    const { whole } = this;
-    const cases = whole.results.size === 0 ? candidatesOf(whole.state.role, whole.request) : casesOfRun(whole);
+    const { total } = this;
+    const cases = total.results.size === 0 ? candidatesOf(total.state.role, total.request) : casesOfRun(total);
     return cases.some((each) => each.id === id);
   }
 
   /** Runs the piece that the options select, and returns the result of that piece alone. */
   async run(options: SuiteOptions): Promise<ConformanceResult> {
-    const { whole } = this;
-    const { state, powerCoverage, skipReason } = whole;
+    const { total } = this;
+    const { state, powerCoverage, skipReason } = total;
     const piece: SuiteProgress = { request: options, state, results: new Map(), powerCoverage, skipReason };
-    const result = await continueSuite(piece, options, [...whole.results.values()]);
+    const result = await continueSuite(piece, options, [...total.results.values()]);
 
-    const isFirstPiece = whole.results.size === 0;
-    if (isFirstPiece) whole.skipReason = piece.skipReason;
-    for (const [testCase, caseResult] of piece.results) whole.results.set(testCase, caseResult);
-    whole.search ??= piece.search;
+    const isFirstPiece = total.results.size === 0;
+    if (isFirstPiece) total.skipReason = piece.skipReason;
+    for (const [testCase, caseResult] of piece.results) total.results.set(testCase, caseResult);
+    total.search ??= piece.search;
     return result;
   }
 
@@ -54,19 +54,19 @@ export class SuiteInPieces {
    * runs unless the target has lanes.
    */
   async runAhead(options: SuiteOptions, { needsLanes }: { readonly needsLanes: boolean }): Promise<ConformanceResult> {
-    const { whole } = this;
-    const cases = casesOfRun(whole).filter((each) => !whole.results.has(each));
-    const lanes = await lanesFor(cases, whole, options);
-    let knownRemarks = new Set(whole.state.facts.remarks.map(({ text }) => text));
+    const { total } = this;
+    const cases = casesOfRun(total).filter((each) => !total.results.has(each));
+    const lanes = await lanesFor(cases, total, options);
+    let knownRemarks = new Set(total.state.facts.remarks.map(({ text }) => text));
     const onResult = (testCase: CaseRow, result: CaseResult): void => {
-      const { remarks } = whole.state.facts;
+      const { remarks } = total.state.facts;
       const ownRemarks = remarks.filter(({ text }) => !knownRemarks.has(text));
       knownRemarks = new Set(remarks.map(({ text }) => text));
-      whole.results.set(testCase, result);
+      total.results.set(testCase, result);
       const piece = this.pieceOf(testCase, result, ownRemarks);
       this.aheadOf(testCase.id).resolve(buildSuiteResult(options.target.name, piece));
     };
-    if (lanes.length > 0 || !needsLanes) await runSideBySide(cases, lanes, whole, options, onResult);
+    if (lanes.length > 0 || !needsLanes) await runSideBySide(cases, lanes, total, options, onResult);
     return this.result(options.target.name);
   }
 
@@ -83,15 +83,15 @@ export class SuiteInPieces {
 
   /** The piece has only the warnings of its own case, so that they fail no other test. */
   private pieceOf(testCase: CaseRow, result: CaseResult, remarks: readonly Remark[]): SuiteProgress {
-    const { whole } = this;
-    const state = new RunState(whole.state.role);
-    state.addFacts({ ...whole.state.facts, remarks });
-    const request = { ...whole.request, only: [testCase.id] };
-    return { ...whole, request, state, results: new Map([[testCase, result]]) };
+    const { total } = this;
+    const state = new RunState(total.state.role);
+    state.addFacts({ ...total.state.facts, remarks });
+    const request = { ...total.request, only: [testCase.id] };
+    return { ...total, request, state, results: new Map([[testCase, result]]) };
   }
 
   /** Returns the result of all pieces so far. */
   result(target: string): ConformanceResult {
-    return buildSuiteResult(target, this.whole);
+    return buildSuiteResult(target, this.total);
   }
 }

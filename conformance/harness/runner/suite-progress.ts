@@ -1,4 +1,7 @@
-/** How far a run of a suite has come: what the user has asked for, and the results so far. */
+/**
+ * Tracks how far a run of a suite has come: what the user has asked for, and the results so far. Both a live run (`suite.ts`) and a merge of shards
+ * (`merge-shards.ts`) fill a `SuiteProgress`, from which `suite-result.ts` builds the result.
+ */
 import type { CaseResult, ConformanceLevel } from '../../../properties/results/result.ts';
 import { asksForShortRun } from '../../../properties/results/short-run.ts';
 import type { WorkJournal } from '../../../sims/run/campaign/journal.ts';

@@ -12,6 +12,7 @@ import type { SearchResult } from './search-record.ts';
 import { casesOfRun, type SuiteProgress } from './suite-progress.ts';
 import { sortedRemarks } from './target-facts.ts';
 
+/** Each pair is a count of what was covered, and the total. */
 const NO_COVERAGE = { paths: [0, 0], states: [0, 0], transitions: [0, 0] } as const;
 
 /** `target` is the name by which the user has given the target. */

@@ -40,7 +40,7 @@ import { buildSuiteResult } from './suite-result.ts';
 /** In real time, most of a case is waiting, so at least this many cases run at once. */
 const REAL_TIME_JOBS = 4;
 
-/** A further lane starts servers of its own, which takes longer than a few cases do. */
+/** A *lane* is a copy of the target with servers of its own. Its start takes longer than a few cases do. */
 export const LEAST_CASES_FOR_LANES = 8;
 
 export interface SuiteOptions extends SearchOptions, SuiteRequest {
@@ -152,9 +152,9 @@ async function runSearchIfAsked(
   caseResults: readonly CaseResult[],
 ): Promise<SearchResult | undefined> {
   const { part, journal } = options;
-  const { generator: ownGenerator } = state.role;
-  if (ownGenerator === undefined || options.search === undefined) return undefined;
-  const generator = options.powerLoss ? withPowerFaults(ownGenerator) : ownGenerator;
+  const { generator: roleGenerator } = state.role;
+  if (roleGenerator === undefined || options.search === undefined) return undefined;
+  const generator = options.powerLoss ? withPowerFaults(roleGenerator) : roleGenerator;
   const plan = { ...SEARCH_DEFAULTS, ...options.search };
 
   // A shard has seen only its own cases, and all shards must end their searches by the same rule.

@@ -1,6 +1,7 @@
 /**
- * The *branches* of distributed transactions: what `PREPARE TRANSACTION` or `XA PREPARE` has made durable, and what a later statement,
- * perhaps on another connection, commits or rolls back. A branch is named by its *xid*.
+ * Reads the statements of two-phase commit in SQL, so that the harness can match a prepare with its later commit. A *branch* is what `PREPARE TRANSACTION` or
+ * `XA PREPARE` has made durable, and what a later statement, perhaps on another connection, commits or rolls back. The branch is named by its *xid*, as
+ * `'tx-7'` in `XA COMMIT 'tx-7'`.
  */
 import { hash } from 'node:crypto';
 import type { Branch } from '../events/events.ts';
@@ -13,20 +14,20 @@ const VERB_AND_XID = new RegExp(
   'i',
 );
 
-/** What the statement does to a branch; of several in one text, the last. `shape` has no comments or strings, in which these words would mean nothing. */
+/** Returns what the statement does to a branch. Of several such statements in one text, the last counts. `shape` is the SQL without comments and strings. */
 export function branchStepOf(shape: string): Branch['step'] | undefined {
   const [, prepare, decision, ofXa] = [...shape.matchAll(new RegExp(VERB, 'gi'))].at(-1) ?? [];
   return (prepare ?? decision ?? ofXa)?.toLowerCase().replace('begin', 'start') as Branch['step'] | undefined;
 }
 
-/** The xid as the statement spells it. It consists of literals only. */
+/** Returns the xid as the statement spells it, if the xid consists only of literals. */
 export const xidIn = (text: string): string | undefined => VERB_AND_XID.exec(text)?.[4];
 
 const ESCAPED: Readonly<Record<string, string>> = { 0: '\0', b: '\b', n: '\n', r: '\r', t: '\t', Z: '\x1a' };
 const QUOTED = /(x?)((?:'(?:[^'\\]|\\.)*')+)/gis;
 const XA_WITH_STRINGS = new RegExp(`\\bxa\\s+\\w+(?:[\\s,]*(?:_binary\\s*)?${QUOTED.source}){1,2}`, 'gis');
 
-/** The text of a query of MySQL. An xid may be any bytes, which UTF-8 would garble, so its strings are put into hexadecimal. */
+/** Decodes a query of MySQL. An xid may be any bytes, which UTF-8 would garble, so its strings are rewritten in hexadecimal. */
 export function textWithExactXids(query: Buffer): string {
   const inHex = (literal: string, hexPrefix: string, quoted: string) => {
     if (hexPrefix !== '' || /^'[\w .:-]*'$/.test(quoted)) return literal;
@@ -51,8 +52,8 @@ function digestOf(xid: string, partCount: number): string {
   return hash('sha256', Buffer.concat(parts)).slice(0, 16);
 }
 
-/** Equal for two spellings of one xid, since a recovery may write in hexadecimal what was prepared as text. */
+/** Returns an id that is equal for two spellings of one xid, since a recovery may write in hexadecimal what was prepared as text. */
 export const branchIdOf = (xid: string): string => digestOf(xid, 2);
 
-/** Equal for all branches of one transaction of XA. */
+/** Returns an id that is equal for all branches of one XA transaction. */
 export const transactionIdOf = (xid: string): string => digestOf(xid, 1);

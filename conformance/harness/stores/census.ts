@@ -1,28 +1,31 @@
-/** The logins, settings and databases of the user's server at one moment. It sees a change whatever statement has made it. */
+/**
+ * Takes an inventory of the logins, settings and databases of the user's own server. `tenancy.ts` compares the inventories before and after a run, and warns
+ * of each difference. That finds a change whichever statement has made it.
+ */
 import type { Link } from './engine.ts';
 
-/** By query: the rows of each thing, by its `name`. A query that the server does not allow is missing. */
+/** Maps each query to its rows as JSON, grouped by their column `name`. A query that the server does not allow is missing. */
 export type Census = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
-/** What the harness makes, in this search or another one. */
+/** Matches the names of what the harness itself makes, in this run or another one. */
 const OF_THE_HARNESS = /\bfinality\\?_([\da-f]{20}|setup)/;
 
 export async function censusOf(admin: Link, queries: readonly string[]): Promise<Census> {
-  const census = new Map<string, ReadonlyMap<string, string>>();
+  const inventory = new Map<string, ReadonlyMap<string, string>>();
   for (const query of queries) {
     const rows = await admin.rows(query).catch(() => undefined);
     if (rows === undefined) continue;
-    const things = new Map<string, string>();
+    const rowsByName = new Map<string, string>();
     for (const row of rows.map((each) => JSON.stringify(each)).sort()) {
       const name = String(JSON.parse(row).name);
-      if (!OF_THE_HARNESS.test(name)) things.set(name, (things.get(name) ?? '') + row);
+      if (!OF_THE_HARNESS.test(name)) rowsByName.set(name, (rowsByName.get(name) ?? '') + row);
     }
-    census.set(query, things);
+    inventory.set(query, rowsByName);
   }
-  return census;
+  return inventory;
 }
 
-/** Such as `the login app was changed`. No value is told, since it may be a secret. */
+/** Returns phrases such as `the login app was changed`. They show no value, since a value may be a secret. */
 export function changesBetween(before: Census, after: Census): readonly string[] {
   const changes = new Map<string, string>();
   for (const [query, earlier] of before) {

@@ -13,7 +13,7 @@ export interface Account {
   readonly user: string;
   readonly password: string;
   readonly tls?: ConnectionOptions;
-  /** Of MySQL beyond loopback: its key may be fetched without TLS, although a machine on the way could replace it. */
+  /** For MySQL on another machine: its public key may be fetched without TLS, although a machine on the way could replace that key. */
   readonly allowPublicKeyRetrieval?: boolean;
 }
 
@@ -25,7 +25,7 @@ export interface Link {
   unref(): void;
 }
 
-/** One statement of the program. It has not reached the server yet, and the connection waits until it is dealt with. */
+/** One statement of the program. It has not reached the server yet, and the connection waits until the harness sends it or injects a fault. */
 export interface Statement {
   readonly text: string;
   readonly isInTransaction: boolean;
@@ -42,9 +42,9 @@ export interface Statement {
   readonly conflict?: ((isCommit: boolean) => Promise<unknown>) | undefined;
   /** In place of sending it, responds that its wait for a lock has timed out. This exists only where the transaction goes on after an error. */
   readonly lockTimeout?: () => Promise<unknown>;
-  /** It only marks a step of an XA branch. A conflict shows at the statements inside the branch, so the search tries none here. */
+  /** True if the statement only marks a step of an XA branch. A conflict shows at the statements inside the branch, so the search tries none here. */
   readonly isXaVerb?: boolean;
-  /** Only where a statement can commit the transaction that it is in, as a procedure of MySQL can. Asked after its response. */
+  /** Call this after the response. It exists only where a statement can commit the transaction that it is in, as a procedure of MySQL can. */
   readonly hasEndedTransaction?: (() => boolean) | undefined;
 }
 
@@ -53,7 +53,7 @@ export interface Guard {
   loggedIn(user: string): void;
   /** Returns why the statement must not reach the server, or undefined if it may. The reason has no quotation marks, so it can go into SQL. */
   refusalOf(text: string): string | undefined;
-  /** Told of each error that the server answers. */
+  /** Is called with each error that the server returns. */
   failed(code: string, message: string): void;
 }
 
@@ -62,22 +62,22 @@ export interface Passage {
   readonly near: Socket;
   readonly far: Socket;
   readonly guard?: Guard | undefined;
-  /** A user without a password, as whom the program is logged in whatever login it gives. */
+  /** If set, the program is logged in as this user, who has no password, whichever login the program gives. */
   readonly user?: string | undefined;
-  /** Told of the database that the program asks for. Returns the one that it gets. */
+  /** Gets the name of the database that the program asks for, and returns the name of the one that the program gets. */
   enter(asked: string): string;
-  /** Told once the login has succeeded, of the server's id of the connection. */
+  /** Is called with the server's id of the connection, once the login has succeeded. */
   loggedInAs?(id: number): void;
   /** Gets each statement, and must send it or inject a fault. The connection's next statement waits until this resolves. */
   deal(statement: Statement): Promise<unknown>;
 }
 
 /** A connection whose statements nobody watches. */
-export type UnreadPassage = Pick<Passage, 'near' | 'far' | 'enter'>;
+export type UnreadPassage = Pick<Passage, 'near' | 'far' | 'chooseDatabase'>;
 
 /** What the harness gives a server that it starts itself. */
 export interface Premises {
-  /** Empty, and writable by the server. */
+  /** An empty folder that the server may write to. */
   readonly folder: string;
   readonly password: string;
   /** Finds the program among those that are installed, and starts it. */
@@ -95,11 +95,11 @@ interface ServerControl {
   folders(): readonly string[];
   /** Starts an empty server, and returns its administrator's account. With `acceptsAnyLogin`, no account needs a password. */
   start(
-    premises: Premises,
+    workspace: Premises,
     acceptsAnyLogin?: boolean,
   ): Promise<{ readonly server: Process; readonly account: Account }>;
   /** Starts a server with all the data, logins and settings that a running server of the harness has. `original` administers that server. */
-  startCopy?(premises: Premises, original: Account): ReturnType<ServerControl['start']>;
+  startCopy?(workspace: Premises, original: Account): ReturnType<ServerControl['start']>;
   /** A query that has a row if a copy would lack something of the connection's database: some of its rows, or a client such as a worker. */
   readonly lostInCopy?: string;
   /** The signal that ends the server at once, but still lets it give back shared memory and the like. */
@@ -121,7 +121,7 @@ interface Administration {
   readonly loginsOfSetups: string;
   /** Marks a login as made by the user's `setup` command, so that the setup of a later run may drop it and make it again. */
   markAsOfSetup(admin: Link, user: string): Promise<void>;
-  /** These list all that a run must leave as it is. Each name is a phrase for a message, such as `the login app`. */
+  /** These queries list all that a run must leave as it is. Each name is a phrase for a message, such as `the login app`. */
   readonly census: readonly string[];
   /** Returns the statement by which a connection announces that the databases with this prefix belong to a run that is still alive. */
   claim(prefix: string): string;
@@ -141,7 +141,7 @@ interface Copying {
   /** Makes the database `name` as a copy of the database `template`, which `account` has filled. */
   copy(admin: Link, template: string, name: string, account: Account): Promise<void>;
   /** Like `copy`, for a database that has connections, on a server of the harness. An engine without this method can use `copy` for that. */
-  copyInUse?(admin: Link, original: string, name: string, account: Account, premises: Premises): Promise<void>;
+  copyInUse?(admin: Link, original: string, name: string, account: Account, workspace: Premises): Promise<void>;
   /** Drops a database, also while it has connections. */
   drop(admin: Link, name: string): Promise<void>;
   /** Returns the quoted names of the tables in the link's database. */
@@ -158,7 +158,7 @@ interface Copying {
    * Saves databases that refer to each other by name, and returns the function that restores them under those names. This works only on a
    * server that the harness has started. An engine without this method can copy each database by itself.
    */
-  saveTogether?(names: readonly string[], account: Account, premises: Premises): Promise<() => Promise<void>>;
+  saveTogether?(names: readonly string[], account: Account, workspace: Premises): Promise<() => Promise<void>>;
 }
 
 /** Looks at the transactions and locks of the program. */
@@ -186,13 +186,13 @@ interface Transactions {
 interface WireProxy {
   /** Asks the server on `far` for TLS, on behalf of the program on `near`. It resolves when the handshake of TLS can begin on `far`. */
   askForTls(near: Socket, far: Socket): Promise<void>;
-  /** Relays one connection until it ends, and gives each of its statements to `passage.deal`. */
-  pass(passage: Passage): void;
+  /** Relays one connection until it ends, and gives each of its statements to `connection.onStatement`. */
+  pass(connection: Passage): void;
   /**
    * Relays one connection without reading its statements, which is cheaper. It works only without TLS, and rejects if the connection ends
    * before the program has named its database.
    */
-  passUnread?(passage: UnreadPassage): Promise<void>;
+  passUnread?(connection: UnreadPassage): Promise<void>;
 }
 
 export interface Engine extends ServerControl, Administration, Copying, Transactions, WireProxy {

@@ -1,4 +1,7 @@
-/** MySQL has no templates, so each object of a database is made again, under the settings with which it was made. */
+/**
+ * Copies a MySQL database with its tables, rows, views, routines, events and triggers, so that each run of the program starts from the same data. MySQL has
+ * no template databases, so each object is created again, under the settings with which it was first created.
+ */
 import { isObject } from '../../io/values.ts';
 import type { Link } from './engine.ts';
 
@@ -26,7 +29,7 @@ const OBJECTS = `
   union all select 2 + action_order, 'TRIGGER', trigger_name from information_schema.triggers where trigger_schema = database()
   order by stage, kind, name`;
 
-/** Generated columns are left out, since the server computes them. `period`: the further columns that `copyHistory` needs. */
+/** Copies all rows, without generated columns, which the server computes. `period` has the further columns that `copyHistory` needs. */
 export async function copyRows(link: Link, from: string, to: string, period: readonly string[] = []): Promise<void> {
   const columns = await link.rows(`show columns from ${to}`);
   const stored = columns.filter(({ Extra }) => !/VIRTUAL|STORED/.test(String(Extra))).map(({ Field }) => quoted(Field));
@@ -57,7 +60,7 @@ interface Definition {
   readonly text: string;
 }
 
-/** `link` is in the template, and of no use afterwards. */
+/** `link` must be connected to the template. This changes its settings and its database, so close it afterwards. */
 export async function copyDatabase(link: Link, template: string, copy: string): Promise<void> {
   const readDefinition = async (kind: string, name: string): Promise<Definition> => {
     const [shown = {}] = await link.rows(`show create ${/TABLE|VERSIONED/.test(kind) ? 'table' : kind} ${name}`);

@@ -22,9 +22,9 @@ import {
 } from './mysql-packets.ts';
 import { nextBytes } from './relay.ts';
 
-/** Among the low 16 bits of the capabilities. */
+/** These flags are in the low 16 bits of the capabilities. */
 const [WITH_DATABASE, COMPRESSION, TLS] = [0x0008, 0x0020, 0x0800];
-/** Among the high 16 bits. */
+/** These flags are in the high 16 bits. */
 const [NAMES_PLUGIN, ZSTD, QUERY_ATTRIBUTES] = [0x0008, 0x0400, 0x0800];
 /** With these capabilities the proxy could not read the statements. */
 const [UNREADABLE_LOW, UNREADABLE_HIGH] = [COMPRESSION | TLS, ZSTD | QUERY_ATTRIBUTES];
@@ -57,13 +57,14 @@ export function takeConnectionId(near: Socket): number | undefined {
   return id;
 }
 
-/** The program's login, with the database that `enter` chooses. With `user`, it logs in as that user, without a password. */
-export function rewriteLogin(enter: Passage['enter'], login: Buffer, isTls: boolean, user?: string): Buffer {
+/** Returns the program's login with the database that `chooseDatabase` returns. With `user`, it logs in as that user, without a password. */
+export function rewriteLogin(chooseDatabase: Passage['chooseDatabase'], login: Buffer, isTls: boolean, user?: string): Buffer {
+  // These are the four bytes of the capabilities, the lowest first.
   const [first = 0, second = 0, third = 0, fourth = 0] = login.subarray(BODY_AT, FIXED_FIELDS_AT);
   const hashAt = afterString(login, USER_AT);
   const databaseAt = afterInteger(login, hashAt) + smallIntegerAt(login, hashAt);
   const restAt = (first & WITH_DATABASE) === 0 ? databaseAt : afterString(login, databaseAt);
-  const database = enter(restAt === databaseAt ? '' : stringAt(login, databaseAt));
+  const database = chooseDatabase(restAt === databaseAt ? '' : stringAt(login, databaseAt));
   const capabilities = [
     first | WITH_DATABASE,
     second | (isTls ? TLS >> 8 : 0),
@@ -86,11 +87,11 @@ export function rewriteLogin(enter: Passage['enter'], login: Buffer, isTls: bool
   return packet(1, capabilities, fixedFields, `${user}\0`, emptyHash, `${database}\0`, ...rest);
 }
 
-/** The program's change of the user, with the database that `enter` chooses. */
-export function rewriteChangeOfUser(enter: Passage['enter'], change: Buffer): Buffer {
+/** Returns the program's change of the user, with the database that `chooseDatabase` returns. */
+export function rewriteChangeOfUser(chooseDatabase: Passage['chooseDatabase'], change: Buffer): Buffer {
   const hashAt = afterString(change, PAYLOAD_AT);
   const databaseAt = hashAt + 1 + (change[hashAt] ?? 0);
-  const database = enter(stringAt(change, databaseAt));
+  const database = chooseDatabase(stringAt(change, databaseAt));
   return packet(0, change.subarray(BODY_AT, databaseAt), database, change.subarray(change.indexOf(0, databaseAt)));
 }
 

@@ -1,4 +1,8 @@
-/** Decodes the parameters of an execution and the first row of a result. A query has its rows as text, and a prepared statement in binary. */
+/**
+ * Decodes the parameters of a statement and the first row of its result from MySQL's packets, so that the report of a failure can show them. `mysql-wire.ts`
+ * keeps the packets, and calls `mysqlValues` only on demand. A query has its rows as text, and a prepared statement in binary. An *execution* is the packet
+ * COM_STMT_EXECUTE, and a *definition* is the packet that describes one column.
+ */
 import { BODY_AT, COMMAND, MAX_ONE_BYTE_INTEGER, PAYLOAD_AT, typeOf } from './mysql-packets.ts';
 import { type Column, Cursor, type StatementValues, unlessMalformed, type Value } from './values.ts';
 
@@ -26,6 +30,7 @@ const TYPE = { float: 4, double: 5, null: 6 } as const;
 const BYTES_OF_INTEGER: Readonly<Record<number, number>> = { 1: 1, 2: 2, 3: 4, 8: 8, 9: 4, 13: 2 };
 /** TIMESTAMP, DATE, TIME and DATETIME. */
 const TIME_TYPES: readonly number[] = [7, 10, 11, 12];
+/** A length above 250 begins with one of these markers, which says how many bytes follow. */
 const BYTES_BY_MARKER: Readonly<Record<number, number>> = { 252: 2, 253: 3, 254: 8 };
 const UNSIGNED = { ofColumn: 0x20, ofParameter: 0x80 } as const;
 /** An execution begins with the id of its statement (4 bytes), flags (1 byte) and a count of iterations (4 bytes). */
@@ -57,6 +62,7 @@ function binaryValue(cursor: Cursor, { code, isUnsigned }: Type): Value {
 const bitmapSize = (bits: number): number => Math.ceil(bits / 8);
 const hasBit = (bitmap: Buffer, bit: number): boolean => ((bitmap[bit >> 3] ?? 0) & (1 << (bit % 8))) !== 0;
 
+/** True if the execution lists the types of its parameters, which a flag behind the bitmap of the NULLs says. */
 export const namesTypes = (execution: Buffer, { parameterCount }: Prepared): boolean =>
   execution[NULL_BITMAP_AT + bitmapSize(parameterCount)] === 1;
 

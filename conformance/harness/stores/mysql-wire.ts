@@ -1,5 +1,5 @@
 /**
- * The proxy of one MySQL connection. It hands each statement (a query, or the execution of a prepared one) to `deal`, and
+ * The proxy of one MySQL connection. It hands each statement (a query, or the execution of a prepared one) to `onStatement`, and
  * forwards all other packets. The program's packets are handled one at a time, in their order.
  */
 import type { StatementResponse } from '../events/events.ts';
@@ -40,12 +40,12 @@ const COMMITS_IMPLICITLY =
 /** Several statements in one text, or the call of a procedure. */
 const MAY_HAVE_SEVERAL_RESULTS = /;\s*\S|\bcall\b/i;
 
-export function passMysql(passage: Passage): void {
-  new MysqlProxy(passage).start();
+export function passMysql(proxied: Passage): void {
+  new MysqlProxy(proxied).start();
 }
 
 class MysqlProxy {
-  private readonly passage: Passage;
+  private readonly proxied: Passage;
   private readonly relay: Relay;
   private readonly responses = new ResponseReader();
   private readonly prepared = new Map<number, Prepared>();
@@ -64,23 +64,23 @@ class MysqlProxy {
   /** Set while `exchange` waits. It gets each packet of the server, and undefined if the server closes the connection. */
   private responseListener: ((message: Buffer | undefined) => void) | undefined;
 
-  constructor(passage: Passage) {
-    this.passage = passage;
-    this.relay = new Relay(passage.near, passage.far);
-    this.isTls = 'encrypted' in passage.far;
+  constructor(proxied: Passage) {
+    this.proxied = proxied;
+    this.relay = new Relay(proxied.near, proxied.far);
+    this.isTls = 'encrypted' in proxied.far;
     this.isGreeted = this.isTls;
     this.isSequenceShifted = this.isTls;
   }
 
   start(): void {
-    const { near, far } = this.passage;
+    const { near, far } = this.proxied;
     far.on('close', () => this.responseListener?.(undefined));
     onMessages(far, packetSizeOf, (message) => this.onServerPacket(message));
     onMessages(near, packetSizeOf, (message) => this.onProgramPacket(message));
   }
 
   private onServerPacket(message: Buffer): void {
-    const { near, guard, loggedInAs } = this.passage;
+    const { near, guard, loggedInAs } = this.proxied;
     const type = typeOf(message);
     /** The first OK after the greeting ends the login. */
     const connectionId = type === RESPONSE.ok ? takeConnectionId(near) : undefined;
@@ -98,20 +98,20 @@ class MysqlProxy {
   }
 
   private onProgramPacket(message: Buffer): void {
-    const { relay, passage } = this;
+    const { relay, proxied } = this;
     if (this.hasProgramSentLogin) {
       relay.inTurn(message.length, () => this.dispatch(message));
       return;
     }
-    passage.guard?.loggedIn(userOfLogin(message));
-    relay.inTurn(message.length, () => relay.toServer(rewriteLogin(passage.enter, message, this.isTls, passage.user)));
+    proxied.guard?.loggedIn(userOfLogin(message));
+    relay.inTurn(message.length, () => relay.toServer(rewriteLogin(proxied.chooseDatabase, message, this.isTls, proxied.user)));
     this.hasProgramSentLogin = true;
   }
 
   /** Handles one packet of the program after its login. The next packet waits until this resolves. */
   private async dispatch(message: Buffer): Promise<unknown> {
     const { relay, responses } = this;
-    const { far, guard, enter, deal } = this.passage;
+    const { far, guard, chooseDatabase, onStatement } = this.proxied;
     const command = typeOf(message) ?? 0;
     /** A packet with a later number continues an authentication, a long command or a file. */
     const isContinuation = sequenceOf(message) !== 0;
@@ -129,22 +129,22 @@ class MysqlProxy {
       return this.send(queryPacket(`signal sqlstate '42000' set message_text = '${refusal}'`), true);
     switch (command) {
       case COMMAND.query:
-        return deal(this.statementOf(message, textWithExactXids(message.subarray(PAYLOAD_AT))));
+        return onStatement(this.statementOf(message, textWithExactXids(message.subarray(PAYLOAD_AT))));
       case COMMAND.execute:
       case COMMAND.executeBatch: {
         const prepared = this.prepared.get(message.readUInt32LE(PAYLOAD_AT));
         if (prepared !== undefined && namesTypes(message, prepared)) prepared.executionWithTypes = message;
-        return deal(this.statementOf(message, prepared?.text ?? '', prepared && { ...prepared }));
+        return onStatement(this.statementOf(message, prepared?.text ?? '', prepared && { ...prepared }));
       }
       case COMMAND.changeUser:
         guard?.loggedIn(stringAt(message, PAYLOAD_AT));
         responses.resetStatus();
-        return this.exchange(rewriteChangeOfUser(enter, message));
+        return this.exchange(rewriteChangeOfUser(chooseDatabase, message));
       case COMMAND.resetConnection:
         return this.send(message, true);
     }
     const first = await this.exchange(
-      command === COMMAND.initDb ? packet(0, [COMMAND.initDb], enter(payloadTextOf(message))) : message,
+      command === COMMAND.initDb ? packet(0, [COMMAND.initDb], chooseDatabase(payloadTextOf(message))) : message,
     );
     if (command === COMMAND.prepare && first !== undefined && typeOf(first) === RESPONSE.ok) {
       /** The id of the statement (4 bytes) is followed by the counts of its columns and of its parameters (2 bytes each). */
@@ -194,7 +194,7 @@ class MysqlProxy {
    */
   private exchange(command: Buffer, isEnough = (_: Buffer) => true): Promise<Buffer | undefined> {
     return new Promise((resolve) => {
-      if (this.passage.far.destroyed) return resolve(undefined);
+      if (this.proxied.far.destroyed) return resolve(undefined);
       let first: Buffer | undefined;
       this.responseListener = (message) => {
         if (message !== undefined) {
@@ -222,6 +222,6 @@ class MysqlProxy {
 
   private injectShutdown(): undefined {
     this.relay.toProgram(errorPacket(ERROR_CODE.shutdown, '08S01', 'Server shutdown in progress'));
-    this.passage.far.destroy();
+    this.proxied.far.destroy();
   }
 }

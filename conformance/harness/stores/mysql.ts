@@ -13,11 +13,11 @@ import { askForTls } from './mysql-login.ts';
 import { passMysql } from './mysql-wire.ts';
 import { START_MS } from './premises.ts';
 
-/** Nothing of it needs to survive a crash of the server. */
+/** The data need not survive a crash of the server, so these settings trade durability for speed. */
 const SETTINGS = ['--innodb-flush-log-at-trx-commit=0', '--innodb-log-file-size=8M', '--innodb-buffer-pool-size=32M'];
 
 /** Neither a busy machine nor a jump of the clock must cost the program or the harness a connection. */
-const PATIENCE = [
+const LONG_TIMEOUTS = [
   '--connect-timeout=600',
   ...['wait', 'net-read', 'net-write'].map((name) => `--${name}-timeout=31536000`),
   '--max-connections=400',
@@ -36,7 +36,7 @@ const loginsOf = (user: string): readonly string[] => [`${user}@'%'`, `${user}@l
 const SETUP_MARK = 'finality_setup';
 
 /** MariaDB and MySQL have the variables in different schemas. Those of transaction ids move with every write. */
-const CENSUS = [
+const INVENTORY_QUERIES = [
   "select concat('the login ', user) as name, u.* from mysql.user u",
   "select concat('the login ', user) as name, host, md5(priv) from mysql.global_priv",
   "select concat('the membership of ', user, ' in ', role) as name, host, admin_option from mysql.roles_mapping",
@@ -103,7 +103,7 @@ export const MYSQL: Engine = {
     await run('mariadb-install-db', [...common, '--auth-root-authentication-method=normal', '--skip-test-db']);
     const own = [`--socket=${path}`, '--skip-networking', `--init-file=${first}`, '--character-set-server=utf8mb4'];
     return {
-      server: start('mariadbd', [...common, ...own, ...PATIENCE, ONE_PURGE_THREAD]),
+      server: start('mariadbd', [...common, ...own, ...LONG_TIMEOUTS, ONE_PURGE_THREAD]),
       account: { address: { path }, user: 'root', password },
     };
   },
@@ -147,7 +147,7 @@ export const MYSQL: Engine = {
       await admin.rows(`grant show view on ${SETUP_MARK}.* to ${grantee}`);
     }
   },
-  census: CENSUS,
+  census: INVENTORY_QUERIES,
   /** A claim is a named lock, which ends with its connection. A connection to a database with the prefix counts as one too. */
   claim: (prefix) => `select get_lock('${prefix}', 0)`,
   claims: (prefix) => `select 1 from information_schema.processlist

@@ -34,15 +34,15 @@ export const withoutChannelBinding = (offer: Buffer): Buffer =>
     Buffer.from(offer.toString('latin1', BODY_AT).replace('SCRAM-SHA-256-PLUS\0', ''), 'latin1'),
   );
 
-/** The program's StartupMessage, with the database that `enter` chooses. Its body is `name\0value\0name\0value\0\0`. */
+/** The program's StartupMessage, with the database that `chooseDatabase` chooses. Its body is `name\0value\0name\0value\0\0`. */
 export function rewriteStartup(
   startup: Buffer,
-  { enter, guard, user }: Pick<Passage, 'enter' | 'guard' | 'user'>,
+  { chooseDatabase, guard, user }: Pick<Passage, 'chooseDatabase' | 'guard' | 'user'>,
 ): Buffer {
   const strings = startup.toString('utf8', UNTYPED_HEADER_BYTES, startup.length - 2).split('\0');
   const parameter = (name: string) => strings.findLast((_, index) => index % 2 === 1 && strings[index - 1] === name);
   guard?.loggedIn(parameter('user') ?? '');
-  const database = enter(parameter('database') ?? parameter('user') ?? '');
+  const database = chooseDatabase(parameter('database') ?? parameter('user') ?? '');
   const replaced = { database, ...(user && { user }) };
   const nameOfPairAt = (index: number) => strings[index - (index % 2)] ?? '';
   const others = strings.filter((_, index) => !Object.hasOwn(replaced, nameOfPairAt(index)));
@@ -59,15 +59,15 @@ async function nextUntypedMessage(near: Socket): Promise<Buffer> {
 }
 
 /** Reads only the program's first message, which names the database. All further bytes pass as they come. */
-export async function passPostgresUnread(passage: UnreadPassage): Promise<void> {
-  const { near, far } = passage;
+export async function passPostgresUnread(connection: UnreadPassage): Promise<void> {
+  const { near, far } = connection;
   far.on('close', () => near.destroySoon());
   let first = await nextUntypedMessage(near);
   while (asksForEncryption(codeOf(first))) {
     near.write(NO_ENCRYPTION);
     first = await nextUntypedMessage(near);
   }
-  far.write(codeOf(first) === CANCEL_REQUEST ? first : rewriteStartup(first, passage));
+  far.write(codeOf(first) === CANCEL_REQUEST ? first : rewriteStartup(first, connection));
   near.on('close', () => far.end()).pipe(far);
   far.pipe(near);
 }

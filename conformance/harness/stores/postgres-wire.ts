@@ -5,7 +5,7 @@
  *
  *   the program sends   Parse Bind Execute         Parse Bind Execute         Sync
  *   the server gets     Parse Bind Execute Flush | Parse Bind Execute Flush | Sync
- *   `deal` gets         the first statement        the second statement       "commit of the pipeline"
+ *   `onStatement` gets  the first statement        the second statement       "commit of the pipeline"
  */
 import type { Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -178,12 +178,12 @@ class CopyData {
   }
 }
 
-export function passPostgres(passage: Passage): void {
-  new PostgresProxy(passage).start();
+export function passPostgres(proxied: Passage): void {
+  new PostgresProxy(proxied).start();
 }
 
 class PostgresProxy {
-  private readonly passage: Passage;
+  private readonly proxied: Passage;
   private readonly relay: Relay;
   /** Each prepared statement and each portal (a statement with its parameters), by name. */
   private readonly prepared = new Map<string, Prepared>();
@@ -205,13 +205,13 @@ class PostgresProxy {
   private pending: PendingResponse | undefined;
   private readonly copy = new CopyData(() => this.relay);
 
-  constructor(passage: Passage) {
-    this.passage = passage;
-    this.relay = new Relay(passage.near, passage.far, () => this.copy.isAwaitingProgram);
+  constructor(proxied: Passage) {
+    this.proxied = proxied;
+    this.relay = new Relay(proxied.near, proxied.far, () => this.copy.isAwaitingProgram);
   }
 
   start(): void {
-    const { near, far, guard } = this.passage;
+    const { near, far, guard } = this.proxied;
     far.on('close', () => {
       keysWithUnsentStatement.delete(this.cancelKey);
       this.pending?.resolve({ kind: 'other', text: 'the connection closed' });
@@ -232,13 +232,13 @@ class PostgresProxy {
     if (type === SERVER.error) {
       this.copy.needsData = false;
       this.isSkipping = true;
-      this.passage.guard?.failed(errorCodeOf(message), errorMessageOf(message));
+      this.proxied.guard?.failed(errorCodeOf(message), errorMessageOf(message));
     }
     if (this.pending === undefined || this.pending.isDelivered(type))
       this.relay.toProgram(type === SERVER.authentication ? withoutChannelBinding(message) : message);
     if (type === SERVER.backendKeyData) {
       this.cancelKey = message.toString('hex', BODY_AT);
-      this.passage.loggedInAs?.(message.readInt32BE(BODY_AT));
+      this.proxied.loggedInAs?.(message.readInt32BE(BODY_AT));
     }
     if (type === SERVER.readyForQuery) {
       this.transaction = isIdle(message) ? 'none' : 'explicit';
@@ -268,7 +268,7 @@ class PostgresProxy {
   }
 
   private onStartup(message: Buffer): void {
-    const { near, far } = this.passage;
+    const { near, far } = this.proxied;
     const code = codeOf(message);
     if (asksForEncryption(code)) {
       near.write(NO_ENCRYPTION);
@@ -276,7 +276,7 @@ class PostgresProxy {
     }
     this.hasStartedUp = true;
     if (code === CANCEL_REQUEST) this.relay.inTurn(0, () => cancelAfterStatement(far, message));
-    else far.write(rewriteStartup(message, this.passage));
+    else far.write(rewriteStartup(message, this.proxied));
   }
 
   private onProgramMessage(message: Buffer): void {
@@ -350,9 +350,9 @@ class PostgresProxy {
     const statement = commitsPipeline ? { prepared: { text: 'commit of the pipeline' } } : portal;
     if (statement === undefined || this.isSkipping)
       return batch.ending === FLUSH ? this.relay.toServer(bytesOf(batch)) : this.exchange(batch);
-    if (!this.passage.far.destroyed) keysWithUnsentStatement.add(this.cancelKey);
-    const { deal } = this.passage;
-    return deal(this.statementOf(batch, statement));
+    if (!this.proxied.far.destroyed) keysWithUnsentStatement.add(this.cancelKey);
+    const { onStatement } = this.proxied;
+    return onStatement(this.statementOf(batch, statement));
   }
 
   private statementOf(batch: Batch, portal: Portal): Statement {
@@ -372,7 +372,7 @@ class PostgresProxy {
       },
       fail: () => {
         this.relay.toProgram(SHUTDOWN);
-        this.passage.far.destroy();
+        this.proxied.far.destroy();
       },
       /** In place of the statement, the server raises the error that it gives when two transactions conflict. */
       conflict: async (isCommit) => {
@@ -402,7 +402,7 @@ class PostgresProxy {
   private exchange(batch: Batch, isDelivered: TypeTest = DELIVER.all): Promise<StatementResponse> {
     return new Promise((resolve) => {
       keysWithUnsentStatement.delete(this.cancelKey);
-      if (this.passage.far.destroyed) return resolve({ kind: 'other', text: 'the connection had closed' });
+      if (this.proxied.far.destroyed) return resolve({ kind: 'other', text: 'the connection had closed' });
       this.firstRow = undefined;
       const endsWithReady = batch.ending !== FLUSH;
       this.pending = { isDelivered, endsWithReady, summary: { kind: 'other', text: 'done' }, resolve };

@@ -11,7 +11,7 @@ import { START_MS } from './premises.ts';
 
 const DEBIAN = '/usr/lib/postgresql';
 const PORT = 5432;
-/** Nothing of it needs to survive a crash of the server. */
+/** The data need not survive a crash of the server, so these settings trade durability for speed. */
 const SETTINGS = [
   'listen_addresses=',
   'fsync=off',
@@ -31,7 +31,7 @@ const PREPARED = 'select quote_literal(gid) as xid from pg_prepared_xacts where 
 const SETUP_MARK = 'made by a setup under finality test effects';
 
 /** Only a superuser may read `pg_authid` and `pg_file_settings`, and `pg_parameter_acl` came with version 15. */
-const CENSUS = [
+const INVENTORY_QUERIES = [
   `select 'the login ' || rolname as name, to_jsonb(r) - 'rolconfig' as state from pg_roles r`,
   `select 'the login ' || rolname as name, md5(rolpassword) from pg_authid`,
   `select format('the membership of %s in %s', member::regrole, roleid::regrole) as name, admin_option from pg_auth_members`,
@@ -109,10 +109,10 @@ function loginVariables({ address, user, password }: Account): object {
   return { PGHOST: 'path' in address ? dirname(address.path) : address.host, PGUSER: user, PGPASSWORD: password };
 }
 
-/** Starts the server on the data that the premises have by now. */
-function serve(premises: Premises, password: string): Awaited<ReturnType<Engine['start']>> {
-  const { folder, start } = premises;
-  const server = start('postgres', ['-D', dataIn(premises), '-k', folder, ...SETTINGS.flatMap((each) => ['-c', each])]);
+/** Starts the server on the data that the workspace has by now. */
+function serve(workspace: Premises, password: string): Awaited<ReturnType<Engine['start']>> {
+  const { folder, start } = workspace;
+  const server = start('postgres', ['-D', dataIn(workspace), '-k', folder, ...SETTINGS.flatMap((each) => ['-c', each])]);
   return { server, account: { address: { path: POSTGRES.socketAt(folder, PORT) }, user: 'postgres', password } };
 }
 
@@ -123,8 +123,8 @@ export const POSTGRES: Engine = {
     (attempt(() => readdirSync(DEBIAN)) ?? [])
       .sort((a, b) => Number(b) - Number(a))
       .map((version) => join(DEBIAN, version, 'bin')),
-  async start(premises, acceptsAnyLogin) {
-    const { folder, password, run } = premises;
+  async start(workspace, acceptsAnyLogin) {
+    const { folder, password, run } = workspace;
     const secret = join(folder, 'password');
     writeFileSync(secret, password);
     const access = [
@@ -132,13 +132,13 @@ export const POSTGRES: Engine = {
       `--auth=${acceptsAnyLogin ? 'trust' : 'scram-sha-256'}`,
       `--pwfile=${secret}`,
     ];
-    await run('initdb', ['-D', dataIn(premises), ...access, '--no-sync', '--encoding=UTF8', '--locale=C']);
-    return serve(premises, password);
+    await run('initdb', ['-D', dataIn(workspace), ...access, '--no-sync', '--encoding=UTF8', '--locale=C']);
+    return serve(workspace, password);
   },
-  async startCopy(premises, original) {
-    const words = ['-D', dataIn(premises), '--checkpoint=fast', '--no-sync', '--no-manifest'];
-    await premises.run('pg_basebackup', words, loginVariables(original));
-    return serve(premises, original.password);
+  async startCopy(workspace, original) {
+    const words = ['-D', dataIn(workspace), '--checkpoint=fast', '--no-sync', '--no-manifest'];
+    await workspace.run('pg_basebackup', words, loginVariables(original));
+    return serve(workspace, original.password);
   },
   lostInCopy: `select 1 from pg_class where relpersistence = 'u' and relkind = 'r' and pg_relation_size(oid) > 0
     union select 1 from pg_stat_activity where datname = current_database() and backend_type = 'client backend' and pid <> pg_backend_pid()`,
@@ -177,7 +177,7 @@ export const POSTGRES: Engine = {
       `select format('comment on role %I is %L', rolname, '${SETUP_MARK}') as sql from pg_roles
         where rolname = '${POSTGRES.escaped(user)}' and shobj_description(oid, 'pg_authid') is null`,
     ),
-  census: CENSUS,
+  census: INVENTORY_QUERIES,
   claim: (prefix) => `set application_name = ${prefix}`,
   claims: (prefix) => `select from pg_stat_activity
     where application_name = '${prefix}' or (datname like '${prefix}%' and usename is not null)`,

@@ -1,4 +1,7 @@
-/** Where a server that the harness starts runs, and as whom. */
+/**
+ * Prepares the *workspace* of a server that the harness starts, such as PostgreSQL or Redis: a fresh folder, a random password, and functions that start the
+ * installed programs of that server. If a program is missing, the error tells the user how to install it.
+ */
 import { randomBytes } from 'node:crypto';
 import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
@@ -9,7 +12,7 @@ import { Process } from '../../io/launch/process.ts';
 import { shellWord } from '../../io/launch/shell.ts';
 import type { Premises } from './engine.ts';
 
-/** PostgreSQL refuses to run as root. */
+/** The id of the user `nobody`. A harness that is root runs its servers as that user, since PostgreSQL refuses to run as root. */
 const NOBODY = 65_534;
 export const START_MS = 120_000;
 
@@ -17,9 +20,9 @@ interface Product {
   readonly name: string;
   readonly programs: RegExp;
   readonly debian: string;
-  /** Its package at conda-forge, if it has one there. */
+  /** The name of its package at conda-forge, if it has one there. */
   readonly conda?: string;
-  /** The file may name a running server instead. */
+  /** True if an effects file may name a running server instead. */
   readonly isDatabase?: boolean;
 }
 
@@ -31,7 +34,7 @@ const PRODUCTS: readonly Product[] = [
   { name: 'NATS', programs: /^nats-server$/, debian: 'nats-server', conda: 'nats-server' },
 ];
 
-/** The program in the first of the folders that has it. If none has, the error says how to install it. */
+/** Returns the path of the program in the first of the folders that has it. If none has it, the error says how to install it. */
 export function installedPath(program: string, folders: readonly string[]): string {
   const path = folders.map((each) => resolve(each, program)).find((each) => existsSync(each));
   if (path === undefined) throw new CouldNotRun('adapter', missingText(program));
@@ -48,19 +51,22 @@ function missingText(program: string): string {
   return `${name} is not installed (${program} was not found): ${remedies.join(', or ')}`;
 }
 
-/** `parent`: the folder of the search, whose janitor also ends the server. `further`: where to look besides the PATH. `clock`: its variables. */
+/**
+ * Creates a workspace inside `parent`. The programs are looked up in the PATH and in `further`, and get the variables of the virtual clock from `clock`. Each
+ * started process is added to `processes`. If the harness dies, the janitor process of `parent` ends the server.
+ */
 export function premisesIn(
   parent: string,
   further: readonly string[],
   processes: Process[],
   clock: object = {},
 ): Premises {
-  const site = mkdtempSync(join(parent, 'site-'));
-  const folder = join(site, 'db');
+  const workspaceDir = mkdtempSync(join(parent, 'site-'));
+  const folder = join(workspaceDir, 'db');
   const user = process.getuid?.() === 0 ? NOBODY : undefined;
   mkdirSync(folder, { mode: 0o700 });
   if (user !== undefined) {
-    for (const above of [parent, site]) chmodSync(above, 0o711);
+    for (const above of [parent, workspaceDir]) chmodSync(above, 0o711);
     chownSync(folder, user, user);
   }
   const folders = [...(process.env.PATH ?? '').split(delimiter), ...further];
@@ -73,8 +79,8 @@ export function premisesIn(
       cwd: folder,
       env,
       user,
-      dataDir: site,
-      tag: announceTag(site),
+      dataDir: workspaceDir,
+      tag: announceTag(workspaceDir),
     });
     processes.push(started);
     return started;
@@ -87,4 +93,5 @@ export function premisesIn(
   return { folder, password: randomBytes(12).toString('hex'), start, run };
 }
 
+/** Returns the last two lines that the process has written to stderr. */
 export const lastWords = ({ output }: Process): string => output.stderr.trim().split('\n').slice(-2).join(' | ');

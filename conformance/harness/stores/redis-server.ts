@@ -1,4 +1,4 @@
-/** Starts an empty Redis, and gives it commands over its socket. */
+/** Starts an empty Redis for a program under test, and sends it single commands over its Unix socket. `Words` is a command with its arguments. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { lastWords, premisesIn, START_MS } from './premises.ts';
 import { encoded, type Words } from './redis-wire.ts';
 
 interface RedisSetting {
-  /** Empty for none. */
+  /** An empty string means that the server demands no password. */
   readonly password: string;
   /** Further arguments of `redis-server`. */
   readonly settings: readonly string[];
@@ -18,7 +18,7 @@ interface RedisSetting {
   readonly clock: object | undefined;
 }
 
-/** Whether the server at this socket responds to the command with OK. */
+/** Sends the command, and returns whether the server at this socket responds with OK. */
 export async function redisCarriesOut(path: string, password: string | undefined, words: Words): Promise<boolean> {
   const socket = connect(path);
   const succeeds = async (command: Words): Promise<boolean> => {

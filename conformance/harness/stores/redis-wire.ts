@@ -1,6 +1,7 @@
 /**
- * Passes a connection to Redis through, in RESP2 or RESP3. A pipeline is sent one command at a time, so each answer belongs to
- * one command. A transaction is one statement at its EXEC, since nothing of it happens before.
+ * The proxy of one Redis connection, in the protocols RESP2 and RESP3. It gives each command to the harness, which sends the command on or injects a fault. A
+ * pipeline is sent one command at a time, so each response belongs to one command. A transaction is one request at its EXEC, since none of its commands takes
+ * effect earlier.
  */
 import type { Socket } from 'node:net';
 import { onMessages, Relay } from './relay.ts';
@@ -11,11 +12,11 @@ export type Words = readonly string[];
 export interface Request {
   /** One command, or all from MULTI to EXEC. */
   readonly commands: readonly Words[];
-  /** Resolves with the first line of the answer. The program gets the answer only if it `isDelivered`. */
+  /** Resolves with the first line of the response. The program gets the response only if it `isDelivered`. */
   send(isDelivered: boolean): Promise<string>;
-  /** In its place, responds as a server does that has become a replica. Resolves with that line. */
+  /** In place of sending the request, responds with the error READONLY of a server that has become a replica. Resolves with that line. */
   refuse(isDelivered: boolean): Promise<string>;
-  /** The server is a replica for all that the program has sent so far, and so for the rest of a pipeline. */
+  /** Sets `isAtReplica` for all commands that the program has sent so far, and so for the rest of a pipeline. */
   becomeReplica(): void;
   /** The request had arrived before a call of `becomeReplica`. If it writes, the caller should `refuse` it. */
   readonly isAtReplica: boolean;
@@ -23,11 +24,12 @@ export interface Request {
   ask(words: Words): Promise<string>;
 }
 
+/** One connection of the program: `near` leads to the program, and `far` to the server. */
 export interface RedisPassage {
   readonly near: Socket;
   readonly far: Socket;
   deal(request: Request): Promise<void>;
-  /** Told of each command as it arrives. */
+  /** Is called with each command as it arrives. */
   arrived(words: Words): void;
 }
 
@@ -70,7 +72,7 @@ export const encoded = (words: Words): Buffer =>
   Buffer.from(`*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`, 'latin1');
 
 const SUBSCRIBES = /^[PS]?(UN)?SUBSCRIBE$/;
-/** After these, answers and commands do not come in pairs. */
+/** After these, responses and commands do not come in pairs. */
 const STREAMS = /^(MONITOR|CLIENT REPLY)\b/i;
 /** Commands that may wait in the server, such as BLPOP. */
 const BLOCKS = /^(B[LRZ]|XREAD|WAIT)/;
@@ -79,30 +81,30 @@ const READ_ONLY = "READONLY You can't write against a read only replica.";
 
 const ENDS_TRANSACTION = /^(EXEC|DISCARD|RESET)$/;
 
-export function passRedis(passage: RedisPassage): void {
-  new RedisProxy(passage).start();
+export function passRedis(proxied: RedisPassage): void {
+  new RedisProxy(proxied).start();
 }
 
-/** The answer that the server owes. */
-interface PendingAnswer {
+/** The response that the proxy is waiting for. */
+interface PendingResponse {
   readonly isDelivered: boolean;
-  /** Takes the first line of the answer, or an empty text if the connection has closed. */
+  /** Takes the first line of the response, or an empty text if the connection has closed. */
   resolve(line: string): void;
 }
 
 class RedisProxy {
-  private readonly passage: RedisPassage;
+  private readonly proxied: RedisPassage;
   private readonly relay: Relay;
-  /** The server has answered the last HELLO with a map, which only RESP3 has. */
+  /** The server has responded to the last HELLO with a map, which only RESP3 has. */
   private isResp3 = false;
-  /** Once answers and commands no longer come in pairs, all further commands pass unread. */
+  /** Once responses and commands no longer come in pairs, all further commands pass unread. */
   private isPassThrough = false;
   /** The commands of the open transaction, from its MULTI on. */
   private transaction: Words[] | undefined;
   /** Commands are numbered from 1 as they arrive. Those up to `lastAtReplica` meet a replica. */
   private lastArrived = 0;
   private lastAtReplica = 0;
-  private pending: PendingAnswer | undefined;
+  private pending: PendingResponse | undefined;
   /** The latest command is one of `BLOCKS`, outside a transaction. */
   private mayBlock = false;
   /** The first line of the value that the server is sending. Empty between two values. */
@@ -110,15 +112,15 @@ class RedisProxy {
   /** The parts so far of the command that the program is sending. */
   private commandParts: Buffer[] = [];
 
-  constructor(passage: RedisPassage) {
-    this.passage = passage;
+  constructor(proxied: RedisPassage) {
+    this.proxied = proxied;
     /** A blocked command must not take an item for a program that has left, so the relay then ends the server's socket at once. */
     const isBlocked = () => this.mayBlock && this.pending !== undefined;
-    this.relay = new Relay(passage.near, passage.far, isBlocked);
+    this.relay = new Relay(proxied.near, proxied.far, isBlocked);
   }
 
   start(): void {
-    const { near, far } = this.passage;
+    const { near, far } = this.proxied;
     far.on('close', () => this.pending?.resolve(''));
     onParts(far, (part, isLast) => this.onServerPart(part, isLast));
     onParts(near, (part, isLast) => this.onProgramPart(part, isLast));
@@ -126,7 +128,7 @@ class RedisProxy {
 
   private onServerPart(part: Buffer, isLast: boolean): void {
     const line = this.firstLine || part.toString('latin1', 0, part.indexOf('\r'));
-    /** A push is a value of RESP3 that answers no command, such as a message on a channel. The program always gets it. */
+    /** A push is a value of RESP3 that responds to no command, such as a message on a channel. The program always gets it. */
     const isPush = line.startsWith('>');
     this.firstLine = isLast ? '' : line;
     if (isPush || this.pending?.isDelivered !== false) this.relay.toProgram(part);
@@ -141,7 +143,7 @@ class RedisProxy {
     const message = Buffer.concat(this.commandParts);
     const words = wordsIn(this.commandParts);
     this.commandParts = [];
-    this.passage.arrived(words);
+    this.proxied.arrived(words);
     const number = ++this.lastArrived;
     this.relay.inTurn(message.length, () => this.dispatch(message, words, number));
   }
@@ -149,7 +151,7 @@ class RedisProxy {
   /** The next command waits until this resolves. */
   private async dispatch(message: Buffer, words: Words, number: number): Promise<void> {
     const [command = '', argument] = words;
-    /** In RESP3 a subscription is answered by pushes, and the connection still takes other commands. */
+    /** In RESP3 a subscription is acknowledged by pushes, and the connection still takes other commands. */
     this.isPassThrough ||= (SUBSCRIBES.test(command) && !this.isResp3) || STREAMS.test(`${command} ${argument}`);
     if (this.isPassThrough || command === '' || SUBSCRIBES.test(command)) return this.relay.toServer(message);
     this.mayBlock = this.transaction === undefined && BLOCKS.test(command);
@@ -161,7 +163,7 @@ class RedisProxy {
     const abandonsTransaction = !isOnlyQueued && commands.length > 1 && command !== 'EXEC';
     if (command === 'HELLO') this.isResp3 = (await this.exchange(message, true)).startsWith(MAP_TYPE);
     else if (isOnlyQueued || abandonsTransaction) await this.exchange(message, true);
-    else await this.passage.deal(this.requestOf(message, commands, number));
+    else await this.proxied.onRequest(this.requestOf(message, commands, number));
   }
 
   /** `message` is the last of the `commands`, and the only one that the server has not got yet. */
@@ -185,10 +187,10 @@ class RedisProxy {
     return `-${error}`;
   }
 
-  /** Sends one command, and resolves at the end of its answer, with the first line. */
+  /** Sends one command, and resolves at the end of its response, with the first line. */
   private exchange(bytes: Buffer, isDelivered: boolean): Promise<string> {
     return new Promise((resolve) => {
-      if (this.passage.far.destroyed) return resolve('');
+      if (this.proxied.far.destroyed) return resolve('');
       this.pending = { isDelivered, resolve };
       this.relay.toServer(bytes);
     });

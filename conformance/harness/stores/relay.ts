@@ -1,10 +1,13 @@
-/** The two sockets of a connection that is passed through: `near` leads to the program, and `far` to the server. */
+/**
+ * The socket handling that the proxies for PostgreSQL, MySQL and Redis share. `Relay` queues the program's messages and applies backpressure, and
+ * `onMessages` cuts a stream of bytes into messages. In each connection, `near` is the socket to the program, and `far` the socket to the server.
+ */
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import type { Account, Engine } from './engine.ts';
 
-/** The program is no longer read once so many of its bytes wait in the queue. */
+/** The relay stops reading from the program once this many of its bytes wait in the queue. */
 const MAX_BACKLOG = 2 ** 20;
 
 /**
@@ -111,7 +114,7 @@ export function onMessages(
   });
 }
 
-/** The next bytes of a socket that nothing else reads yet. */
+/** Resolves with the next `count` bytes of a socket that nothing else reads yet. */
 export function nextBytes(socket: Socket, count: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const closed = () => reject(socket.errored ?? new Error('the connection closed'));
@@ -127,7 +130,7 @@ export function nextBytes(socket: Socket, count: number): Promise<Buffer> {
   });
 }
 
-/** The socket to the server, with TLS if the account asks for it. */
+/** Returns the socket to the server, with TLS if the account asks for it. */
 export async function secured(engine: Engine, { tls }: Account, near: Socket, socket: Socket): Promise<Socket> {
   if (tls === undefined) return socket;
   await engine.askForTls(near, socket);

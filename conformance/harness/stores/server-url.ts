@@ -1,4 +1,8 @@
-/** The URL of a running server, with the parameters that say where it is and how it is reached. */
+/**
+ * Parses the URL of the user's own database server, such as `postgres://ann@db.example/shop?sslmode=prefer`, into the accounts with which the harness
+ * connects. That example gives two accounts: one with TLS, and one without. The names of the parameters follow libpq and the drivers of MySQL.
+ * `CouldNotRun('adapter', …)` blames the user's set-up.
+ */
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
@@ -8,14 +12,14 @@ import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Account, Engine } from './engine.ts';
 
 export interface ServerUrl {
-  /** To be tried in turn. */
+  /** The harness tries these in order. */
   readonly accounts: readonly Account[];
   readonly database: string | undefined;
   /** The names of the parameters that have no effect. */
   readonly unused: readonly string[];
 }
 
-/** By the words of libpq and of MySQL: whether each try uses TLS. */
+/** Maps each value of `sslmode`, as libpq and MySQL spell it, to a list that says for each try whether it uses TLS. */
 const MODES: readonly (readonly [RegExp, readonly boolean[]])[] = [
   [/^(disabled?|false|0)$/, [false]],
   [/^allow$/, [false, true]],
@@ -23,7 +27,7 @@ const MODES: readonly (readonly [RegExp, readonly boolean[]])[] = [
   [/^(required?|no-verify|verify[-_](ca|full|identity)|true|1)$/, [true]],
 ];
 
-/** `variable` is what an error calls the URL, which may have a password. */
+/** Errors name the URL only by `variable`, since the URL may have a password. */
 export function serverAt(written: string, variable: string, engine: Engine): ServerUrl {
   /** libpq allows a user without a host. */
   const text = written.replace(/^([^/]*\/\/[^/?]*@)(?=[/?:]|$)/, '$1localhost');

@@ -63,7 +63,7 @@ export class DatabaseServer {
   /** Resolves with the name of the template, once the setup has filled it. */
   private filled: Promise<string> | undefined;
   private saved: Saved | undefined;
-  private premises: Premises | undefined;
+  private workspace: Premises | undefined;
   /** The databases that a server of the harness had before the setup. */
   private builtIn: readonly string[] = [];
   /** Ends with the latest work on the admin connection. */
@@ -73,7 +73,7 @@ export class DatabaseServer {
   userForEveryLogin: string | undefined;
 
   /**
-   * `parent`: the folder in which a server of the harness gets its premises. `clock`: the environment variables that put it on the
+   * `parent`: the folder in which a server of the harness gets its workspace. `clock`: the environment variables that put it on the
    * virtual clock. `acceptsAnyLogin`: only programs in a network of their own can reach it, so it may take whatever login they have
    * in their code.
    */
@@ -123,10 +123,10 @@ export class DatabaseServer {
   /** Copies a database that has connections, and returns the name of the copy. */
   async snapshotOf(original: string): Promise<string> {
     const account = await this.account();
-    const { engine, premises } = this;
+    const { engine, workspace } = this;
     const { copyInUse } = engine;
-    if (copyInUse === undefined || premises === undefined) return this.copyOf(original);
-    return this.make((admin, name) => copyInUse(admin, original, name, account, premises));
+    if (copyInUse === undefined || workspace === undefined) return this.copyOf(original);
+    return this.make((admin, name) => copyInUse(admin, original, name, account, workspace));
   }
 
   /** Returns its name. */
@@ -213,7 +213,7 @@ export class DatabaseServer {
   }
 
   private async save(first: string, further: readonly string[]): Promise<Saved> {
-    const { engine, premises } = this;
+    const { engine, workspace } = this;
     const account = await this.account();
     const withTables: string[] = [];
     for (const name of [first, ...further]) {
@@ -223,8 +223,8 @@ export class DatabaseServer {
     }
     /** A script such as `create database shop; \c shop; create table …` means no second database, so `shop` becomes the first. */
     const names = [...new Set([...(withTables.length === 1 ? withTables : []), first, ...further])];
-    if (engine.saveTogether !== undefined && premises !== undefined)
-      return { names, restore: await engine.saveTogether(names, account, premises) };
+    if (engine.saveTogether !== undefined && workspace !== undefined)
+      return { names, restore: await engine.saveTogether(names, account, workspace) };
     const templates = new Map<string, string>();
     for (const name of names) templates.set(name, await this.copyOf(name));
     return { names, restore: () => Promise.all([...templates].map(([name, template]) => this.copyOf(template, name))) };
@@ -273,9 +273,9 @@ export class DatabaseServer {
 
   private async startOwnServer(): Promise<Connection> {
     const { engine } = this;
-    this.premises = premisesIn(this.parent, engine.folders(), this.processes, this.clock);
-    const copy = this.original && engine.startCopy?.(this.premises, await this.original.account());
-    const { server, account } = await (copy ?? engine.start(this.premises, this.acceptsAnyLogin));
+    this.workspace = premisesIn(this.parent, engine.folders(), this.processes, this.clock);
+    const copy = this.original && engine.startCopy?.(this.workspace, await this.original.account());
+    const { server, account } = await (copy ?? engine.start(this.workspace, this.acceptsAnyLogin));
     if (this.acceptsAnyLogin) this.userForEveryLogin = account.user;
     let admin: Link | undefined;
     await server.ready(async () => {

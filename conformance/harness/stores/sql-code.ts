@@ -1,4 +1,7 @@
-/** Puts SQL into the one form that the patterns of `server-statements.ts` and `login-changes.ts` are written for. */
+/**
+ * Normalises SQL text for the guard that keeps a program inside its copy of the database. The patterns of `server-statements.ts` and `login-changes.ts` are
+ * written for exactly this form, so a change here can silently make them miss a statement.
+ */
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
 import { TOKEN } from './statements.ts';
 

@@ -1,8 +1,8 @@
 /**
- * The harness as a guest on the user's server. It guards the other databases in one of two modes:
+ * A *tenancy* is one stay of the harness on the user's own database server. It guards the other databases in one of two modes:
  *
  * - restricted, by default: the program gets a login of the harness, which has rights on the copies alone;
- * - by text, if the file has `useServerLogin`: the program gets the user's own login, and `trespassIn` checks each statement's text.
+ * - by text, if the file has `useServerLogin`: the program gets the user's own login, and `reachBeyondCopy` checks each statement's text.
  *
  * The text does not show a name that is computed. So the harness never goes from the first mode to the second by itself.
  */
@@ -24,7 +24,7 @@ export const prefixOf = (random: string): string =>
 const namesBy = async (link: Link, sql: string): Promise<string[]> =>
   (await link.rows(sql)).map(({ name }) => String(name));
 
-/** `reached` is a reach as `trespassIn` words it. `"server"` and `{database.name}` are a field and a placeholder of the user's file. */
+/** `reached` is a reach as `reachBeyondCopy` words it. `"server"` and `{database.name}` are a field and a placeholder of the user's file. */
 function remedyFor(reached: string): string {
   if (reached.startsWith('the database')) return 'leave that out, or name the copy, which is {database.name}';
   if (reached.startsWith('the whole server')) return 'leave that out, or "server", so that the harness starts its own';
@@ -59,7 +59,7 @@ export class Tenancy {
   private protectedLogins: Scope['protectedLogins'] = 'all';
   /** The statements that were let through and may have made a login, in small letters. */
   private readonly makingLogins = new Set<string>();
-  private census: Census = new Map();
+  private inventory: Census = new Map();
   /** The other databases that even the restricted login may change, such as MariaDB's `test`. */
   private publicDatabases: readonly string[] = [];
 
@@ -73,7 +73,7 @@ export class Tenancy {
     this.otherDatabases = await namesBy(admin, engine.databases);
     await this.removeLeftovers(admin);
     this.protectedLogins = await this.loginsToKeep(admin).catch(() => 'all' as const);
-    this.census = await censusOf(admin, engine.census);
+    this.inventory = await censusOf(admin, engine.census);
     if (this.usesServerLogin) this.warnings.add(WEAKER_GUARD);
     else await this.addRestrictedLogin(admin, account);
   }
@@ -96,11 +96,11 @@ export class Tenancy {
     await engine.drop(admin, probeDatabase).catch(() => {});
   }
 
-  /** A sentence about all that has changed on the server since this was last asked, if anything has. */
+  /** Returns a sentence about all that has changed on the server since the last call, if anything has. */
   async takeChanges(admin: Link): Promise<string | undefined> {
-    const before = this.census;
-    this.census = await censusOf(admin, this.engine.census);
-    const changes = changesBetween(before, this.census);
+    const before = this.inventory;
+    this.inventory = await censusOf(admin, this.engine.census);
+    const changes = changesBetween(before, this.inventory);
     return changes.length === 0 ? undefined : `your server changed during the run, and stays so: ${changes.join(', ')}`;
   }
 
@@ -118,7 +118,7 @@ export class Tenancy {
     if (this.lackOfRights !== undefined) throw new CouldNotRun('adapter', this.lackOfRights);
   }
 
-  /** The guard of one connection to the database `copy`. `refused` is told of each statement that reaches further or lacks rights. */
+  /** Returns the guard of one connection to the database `copy`. `refused` gets the reason for each statement that reaches further or lacks rights. */
   guard(copy: string, refused: (why: string) => void): Guard {
     let isRestricted = false;
     /** An error of the server is taken to belong to the text that was checked last. */

@@ -31,7 +31,7 @@ interface Sent {
 export class Transaction {
   private statements: Sent[] = [];
 
-  /** Adds a statement, and returns a copy of it that also notes the server's answer. */
+  /** Adds a statement, and returns a copy of it that also notes the server's response. */
   add(statement: Statement): Statement {
     const sent: Sent = { text: statement.text };
     const hasEnded = ENDS_TRANSACTION.test(this.statements.at(-1)?.text ?? '');

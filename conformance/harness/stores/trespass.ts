@@ -1,6 +1,7 @@
 /**
- * Reads from the text of a statement whether it reaches beyond the copy. This file finds other databases, and
- * `server-statements.ts` finds the rest. It is a weaker guard than a login without rights, since it cannot see a computed name.
+ * Guards the user's own server by the text of each statement, which must stay inside the test's copy of the database. For example, `drop database shop` has
+ * the *reach* `the database shop`, and is refused. This file finds other databases, and `server-statements.ts` finds the rest. It is a weaker guard than a
+ * login without rights, since it cannot see a computed name.
  */
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
 import type { Scope } from './login-changes.ts';
@@ -74,7 +75,7 @@ function namesObjectOf(database: string, statement: string): boolean {
   });
 }
 
-/** The reach of the text, such as `the database shop`; undefined if it stays in `copy`. */
+/** Returns the reach of the text, such as `the database shop`, or undefined if the text stays in `copy`. */
 export function trespassIn(
   text: string,
   kind: DatabaseKind,

@@ -1,4 +1,7 @@
-/** The values that a statement has carried to its server and back. They are decoded only for the report of a failure. */
+/**
+ * Defines the values that an SQL statement has carried to its server and back, and the helpers that `mysql-values.ts` and `postgres-values.ts` share to
+ * decode them. The values are decoded only for the report of a failure.
+ */
 
 /** A value as text. It is null for NULL, and undefined if its binary form cannot be read. */
 export type Value = string | null | undefined;

@@ -65,10 +65,7 @@ export class BalanceCheck {
     return this.measuredFunds === undefined || this.measuredFunds.areAsExpected();
   }
 
-  /**
-   * Fails the case if the balance is wrong. Without a ledger, the next experiment has the same account and needs its funds. So this then
-   * releases the open holds, and checks the balance again.
-   */
+  /** Fails the case if the balance is wrong. Without a ledger, the next experiment needs the same funds, so this releases the open holds and checks again. */
   async endExperiment(experiment: Experiment): Promise<void> {
     const { trial, account } = this;
     await this.expectRightBalance(experiment);

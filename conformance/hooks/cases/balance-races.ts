@@ -3,7 +3,7 @@
  * pause point, always in these steps:
  *
  * 1. `prepareOrder` begins the experiment.
- * 2. The interrupter calls the hook, holds that call, and kills the hooks or sends the concurrent calls (the *rivals*).
+ * 2. The interrupter calls the hook, pauses that call, and kills the hooks or sends the concurrent calls (the *rivals*).
  * 3. `finishCalls` retries each call until it is done.
  * 4. The balance is checked. `experimentOf` says which hook is to blame if it is wrong.
  */
@@ -20,10 +20,7 @@ import type { HooksTrial } from '../trial/trial.ts';
 import type { Account, WritingHook } from './account.ts';
 import type { BalanceContext, Experiment } from './balance-check.ts';
 
-/**
- * At how many pause points a call is killed, or meets a concurrent call. Without a ledger, each race that pays uses up an order of the
- * vendor's stock, so there are few of those.
- */
+/** The most pause points for each kind of interruption. Without a ledger, each race that pays uses up the vendor's stock, so there are few of those. */
 const MOST_POINTS = { crowds: 1, kills: 7, races: 12, racesThatPay: 2 } as const;
 
 const OVERTAKING_RELEASE = rivalOfKey('release');
@@ -68,7 +65,7 @@ export async function findPausePoints(
     /** An account may have limits of any kind, so a refusal proves nothing here. */
     checks: 'no call',
     ready: () => prepareOrder(account, write),
-    /** To the kit, a reverse is a post. So if a reverse is held, a rival `post` stands for another reverse. */
+    /** To the kit, a reverse is a post. So if a reverse is paused, a rival `post` stands for another reverse. */
     otherOrder: (hook) => account.orderIn(usualTransitionOf(hook === kitHookOf(write) ? write : hook)),
     async conclude(attempt) {
       await finishCalls(trial, account, attempt);
@@ -77,10 +74,7 @@ export async function findPausePoints(
   });
 }
 
-/**
- * Holds the hook at each pause point outside the stores, while one other call runs. The cases `hooks-…-statements` do the same inside the
- * stores.
- */
+/** Pauses the hook at each point outside the stores, while one other call runs. The cases `hooks-…-statements` do the same inside the stores. */
 async function trySingleRivals(
   { trial, account }: BalanceContext,
   write: WritingHook,
@@ -88,10 +82,7 @@ async function trySingleRivals(
 ): Promise<void> {
   const hasLedger = trial.driver.accounts !== undefined;
   const pays = kitHookOf(write) === 'post';
-  /**
-   * Without a ledger, these races need funds that released holds have given back. Post-only hooks have no such holds, and each race of
-   * `reverse` would cost further payments.
-   */
+  /** Without a ledger, the races need funds that released holds give back. Post-only hooks have no holds, and each race of `reverse` costs payments. */
   if (!hasLedger && (write === 'reverse' || !trial.canReserve)) return;
   const mayRivalPay = hasLedger || pays;
   const otherOrders = OTHER_ORDERS.filter(({ name }) => mayRivalPay || name !== 'rival-post');

@@ -2,9 +2,8 @@
  * The case `hooks-balance`. Hooks may keep the record of each key right, and still move a balance twice. For example, a retried `release`
  * returns "done" as it should, but gives the funds back again.
  *
- * So the case makes many small *experiments*: a few calls for one account, and then a check of its balance. The responses are not checked,
- * since an account may have limits of any kind. The first wrong balance ends the case, so
- * the simple experiments come first, and a race is not blamed for what one hook does alone.
+ * So the case makes many small *experiments*: a few calls for one account, and then a check of its balance. The responses are not checked, since an account
+ * may have limits of any kind. The first wrong balance ends the case, so simple experiments come first, and no race is blamed for what one hook does alone.
  */
 import type { Interrupter } from '../interruptions/loop.ts';
 import { type Transition, transitionIn, usualTransitionOf } from '../order/machine.ts';

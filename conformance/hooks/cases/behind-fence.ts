@@ -1,5 +1,6 @@
 /**
- * Keeps the fence (`../../harness/fence/`) from blaming right hooks, and from hiding a bug.
+ * Judges a case whose clock has moved behind the *fence*, which keeps jobs that run early from data outside the test. The fence must neither blame right
+ * hooks nor hide a bug.
  *
  * | The fence has            | and then the hooks                 | The run has                          |
  * | ------------------------ | ---------------------------------- | ------------------------------------ |
@@ -34,7 +35,7 @@ function noteInterference(trial: HooksTrial, fence: Fence, hasStopped: boolean):
   noteGap(trial, { line, unmovedClock: 'store' });
 }
 
-/** Ends the case without a verdict. A case that had a clock only to shorten its waits is played again in real time. */
+/** Ends the case without a verdict. A case that had a clock only to shorten its waits is rerun in real time. */
 function giveUp(trial: HooksTrial, why: string): never {
   trial.driver.accounts?.forgetFailure();
   if (trial.play.isClockForJobs)
@@ -54,8 +55,8 @@ function warnOfViolation(trial: HooksTrial, fence: Fence, failure: Failure, erro
   throw new NotApplicable('the hooks broke a rule after the test had kept them from data outside it');
 }
 
-/** Takes the error that has ended the case. It returns if the fence cannot be the reason. */
-function excuse(trial: HooksTrial, clock: HooksClock, fence: Fence, error: unknown): void {
+/** Judges the error that has ended the case. It returns normally if the fence cannot be the reason. */
+function judgeErrorBehindFence(trial: HooksTrial, clock: HooksClock, fence: Fence, error: unknown): void {
   const { failure } = trial;
   if (clock.isHeldBack) {
     noteGap(trial, unfencedGap(fence));
@@ -76,7 +77,7 @@ export async function judgedBehindFence(trial: HooksTrial, run: () => Promise<vo
   try {
     await run();
   } catch (error) {
-    excuse(trial, clock, clock.fence, error);
+    judgeErrorBehindFence(trial, clock, clock.fence, error);
     throw error;
   }
   if (clock.isHeldBack) noteGap(trial, unfencedGap(clock.fence));

@@ -96,10 +96,7 @@ async function warnIfUnstatedHoldHasEnded(trial: HooksTrial, order: Order, passe
   return false;
 }
 
-/**
- * Expects the hold to be in the balance still, and posts it. Returns false if its end is only a warning. `suspect` is blamed for any
- * violation.
- */
+/** Expects the hold to be in the balance still, and posts it. Returns false if its end is only a warning. `suspect` is blamed for any violation. */
 export async function expectHoldKept(
   trial: HooksTrial,
   clock: HooksClock,

@@ -1,5 +1,5 @@
 /**
- * Cases in which calls overlap or arrive in the wrong order, without being held at a pause point. They find hooks that check a key and
+ * Cases in which calls overlap or arrive in the wrong order, without a pause point. They find hooks that check a key and
  * write it in two steps, and hooks that forget a release which came before its reserve. `races.ts` has the cases with pause points.
  */
 

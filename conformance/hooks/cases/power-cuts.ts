@@ -1,5 +1,5 @@
 /**
- * The second play of `hooks-restarts`, for hooks that write to their data folder: the power is cut right after each kind of response, which
+ * The part of `hooks-restarts` for hooks that write to their data folder: the power is cut right after each kind of response, which
  * must still be true afterwards. For example, `reserve` returns "done" before its file is synced, and `post` then finds no hold.
  *
  * A `ledger` of the test writes to that folder from outside, and such a write cannot be taken back. So all accounts are opened before the

@@ -38,7 +38,7 @@ export async function holdLasts(trial: HooksTrial): Promise<void> {
   await endOrder(trial, order, 'post');
 }
 
-/** Makes the call of the transition, and expects the order to be paid once, or to be released for good. */
+/** Makes the call of the transition, ends the order, and expects it to be paid once or to be released permanently. */
 export async function goOn(trial: HooksTrial, order: Order, { call, state, isDuplicate }: Transition): Promise<void> {
   /** The kit repeats a release until that is definite. */
   await (isDuplicate && call !== 'release' ? trial.calls.once(call, order) : trial.calls.untilDefinite(call, order));

@@ -38,16 +38,16 @@ export async function ordersBeforeRestart(trial: HooksTrial): Promise<readonly [
   return orders;
 }
 
-/** Call this first in a case that kills the service. If the experiment is due, the case is then played again with its result. */
+/** Call this first in a case that kills the service. If the experiment is still due, this makes it, and then reruns the case with its result. */
 export async function learnWhetherServiceSurvives(trial: HooksTrial): Promise<void> {
-  const { driver, play } = trial;
-  if (play.killsService !== 'if it works') return;
+  const { driver, runSetup } = trial;
+  if (runSetup.killsService !== 'if it works') return;
   const [paid, reserved] = await ordersBeforeRestart(trial);
   const whyServiceIsNotKilled = await lossInRestart(trial, paid, reserved).catch((error: Error) =>
     driver.fixture.withoutSecrets(error.message),
   );
   if (whyServiceIsNotKilled !== undefined)
     trial.playAgain(whyServiceIsNotKilled, { killsService: 'no' }, { whyServiceIsNotKilled });
-  /** The next play begins with a history that has no kill, so that no report names this one as a cause. */
+  /** The rerun begins with a history that has no kill, so that no report names this kill as a cause. */
   trial.playAgain('the service survives a restart', { killsService: 'yes' }, { serviceSurvivesRestart: true });
 }

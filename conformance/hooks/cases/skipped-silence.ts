@@ -1,9 +1,9 @@
 /**
- * Lets a case move the clock of the hooks through its silences, so that a client's timeout of five seconds takes a moment.
+ * Lets a case move the clock of the hooks through *silences* (requests without a reply), so that a client's timeout of five seconds takes a moment.
  *
  * The clocks of the service and the stores stay, since servers with a clock of their own would cost a start for each case. Right hooks may
  * mind that: for example, their request has a deadline, which has not passed for the service when the request arrives late. So only a pass
- * counts on the moved clock. After any other end, the runner plays the case again, in real time.
+ * counts on the moved clock. After any other end, the runner reruns the case in real time.
  */
 
 import { PlayAgain } from '../../harness/trial.ts';
@@ -26,7 +26,7 @@ const onlyOnMovedClock = (id: string, saw: string): string =>
 const failedOnMovedClock = (id: string, saw: string): string =>
   `${id} failed with the clock of the hooks some seconds ahead, and then passed in real time. That is a bug which does not show in every run, unless the hooks may rely on clocks that agree: ${saw}`;
 
-/** True if the books no longer keep an invariant. A second play would then ignore the invariant, so the first play must count. */
+/** True if the books no longer keep an invariant. A rerun would then ignore the invariant, so the first run must count. */
 async function areBooksBroken({ invariants }: HooksTrial): Promise<boolean> {
   return (await invariants.all?.().catch(() => undefined)) !== undefined;
 }
@@ -82,9 +82,9 @@ export const skippingSilences = (hooksCase: HooksCase): HooksCase => ({
   ...hooksCase,
   skipsSilences: true,
   run(trial) {
-    /** A case that is played again may have a clock for the retries of jobs, which is not for its silences. */
-    const { clock, play } = trial.driver.fixture;
-    return clock === undefined || play.clock !== 'hooks'
+    /** A case that is rerun may have a clock for the retries of jobs, which is not for its silences. */
+    const { clock, runSetup } = trial.driver.fixture;
+    return clock === undefined || runSetup.clock !== 'hooks'
       ? runInRealTime(hooksCase, trial)
       : runOnMovedClock(hooksCase, trial, clock);
   },

@@ -1,4 +1,7 @@
-/** A binding as `doctor` prints it. Headers and variables may be secrets, so only their names are shown. */
+/**
+ * Describes one route of a binding (`bind.ts`) in a line for `finality doctor`, such as `POST /payments; JSON: the whole act, order = order, amount =
+ * act.amount`. Headers and variables may be secrets, so only their names are shown.
+ */
 import {
   type Binding,
   type BoundRoute,
@@ -11,6 +14,7 @@ import {
 const textOf = (parts: Text): string =>
   parts.map((part) => (typeof part === 'string' ? part : `{${sourceOf(part)}}`)).join('');
 
+/** Says where the value of a term comes from, such as `act.amount`, `constant true` or `env.API_KEY`. */
 function sourceOf(term: Term): string {
   if (term.from === 'act') return nameOf(term.path);
   if (term.from === 'text') return JSON.stringify(textOf(term.parts));
@@ -18,6 +22,7 @@ function sourceOf(term: Term): string {
   return term.variable === undefined ? `constant ${JSON.stringify(term.value)}` : `env.${term.variable}`;
 }
 
+/** Lists each innermost field as `path = source`. `within` is the prefix of the paths. */
 const leavesIn = (members: NamedTerms, within = ''): readonly string[] =>
   members.flatMap(([name, term]) =>
     'members' in term && term.members.length > 0
@@ -25,6 +30,7 @@ const leavesIn = (members: NamedTerms, within = ''): readonly string[] =>
       : `${within}${name} = ${sourceOf(term)}`,
   );
 
+/** `first` is the route that creates the payment, `where` filters the items of `list`, and `notFound` says what its status 404 means. */
 export function boundText(route: BoundRoute, { routes: [first], where = [], notFound }: Binding): string {
   const { verb, method, path, headers, body, isForm } = route;
   const sent = [

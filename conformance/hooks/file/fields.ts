@@ -51,10 +51,10 @@ function ignoredInService(file: HooksFile, name: string, written: object): reado
   if (file.provided === undefined) return fieldsBeyond(OBEYED_FIELDS.upstream, place, written);
   const { has = [] } = file.spec.services.find((each) => each.name === name) ?? {};
   /** `has` lists the faults that only this provider has, such as a capture that stays pending. */
-  const otherQuirks = has.filter((quirk) => !OBEYED_QUIRKS.some((each) => each === quirk));
+  const otherFaults = has.filter((fault) => !OBEYED_QUIRKS.some((each) => each === fault));
   return [
     ...fieldsBeyond(OBEYED_FIELDS.mock, place, written),
-    ...otherQuirks.map((quirk) => `${quirk} in ${place}/has`),
+    ...otherFaults.map((fault) => `${fault} in ${place}/has`),
   ];
 }
 

@@ -1,5 +1,5 @@
 /**
- * The *crowd*: more calls than a pool has connections are held at their first statement in one process, and then all go on.
+ * The *crowd*: more calls than a pool has connections are paused at their first statement in one process, and then all go on.
  *
  * For example, `reserve` opens a transaction, and takes a second connection from the pool to read its account. With ten connections and ten
  * such calls, each waits for a connection that another has. Four concurrent calls never show that, and a kill would end the deadlock unseen.
@@ -20,7 +20,7 @@ const CALLS = 32;
 const POLL_MS = 20;
 /** The pool is used up once no call has arrived for so long, and for twice the usual time of a call. */
 const FULL_MS = 100;
-/** A process that polls may never be found at rest on a busy machine, and the held calls must go on before their timeouts. */
+/** A process that polls may never be found at rest on a busy machine, and the paused calls must go on before their timeouts. */
 const LONGEST_PAUSE_MS = 2_000;
 /** The calls are deadlocked once none has got a definite response for so long, and for ten times the usual time of a call. */
 const DEADLOCK_MS = 1_500;

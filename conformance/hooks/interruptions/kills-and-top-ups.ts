@@ -1,4 +1,7 @@
-/** The interruptions that are no call of a hook and no mere fault: a kill of the hooks, a kill of their service, and a top-up. Each ends the pause. */
+/**
+ * Carries out three interruptions of a paused call for `interrupt.ts`: a kill of the hooks, a kill of their service or of one replica, and a *top-up*, in
+ * which the user's `ledger.deposit` adds funds to the account. Each of them ends the pause. `within(promise, ms)` waits for at most `ms`.
+ */
 
 import { catchUp, within } from '../../io/clock.ts';
 import type { Pause } from '../pause-points/pause-points.ts';
@@ -7,7 +10,7 @@ import type { Fault } from '../record/fault.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { CONNECTION_CUT } from './table.ts';
 
-/** Kills the hooks while their call is held. The held step then never reaches its server. */
+/** Kills the hooks while their call is paused. The paused step then never reaches its server. */
 export async function killHooks({ driver }: HooksTrial, pause: Pause): Promise<void> {
   /**
    * `catchUp` lets pending callbacks run. The call must have been sent before the kill. And hooks in this process must have begun to close
@@ -20,13 +23,13 @@ export async function killHooks({ driver }: HooksTrial, pause: Pause): Promise<v
     .finally(() => pause.resume({ fault: CONNECTION_CUT.fault, faultOfRetries: CONNECTION_CUT.fault }));
 }
 
-/** The held step gets to its store within so long, and a rival shows within so long whether it is blocked. */
+/** The paused step gets to its store within so long, and a rival shows within so long whether it is blocked. */
 const LONGEST_WAIT_MS = 2_000;
 
 /** Kills a program, and runs `whileDead` before that program starts again. */
 type Kill = (whileDead: () => Promise<void>) => Promise<void>;
 
-/** Kills the program while its step is held, or once the store has carried that step out. The relay then cuts the connection. */
+/** Kills the program while its step is paused, or once the store has carried that step out. The relay then cuts the connection. */
 export async function killAtStep(pause: Pause, fault: Fault, kill: Kill): Promise<void> {
   const { promise: death, resolve: noteDeath } = Promise.withResolvers<void>();
   const readyForKill = new Promise<void>((noteReady) => {
@@ -43,7 +46,7 @@ export async function killAtStep(pause: Pause, fault: Fault, kill: Kill): Promis
 
 const UNCLEAR_TOP_UPS = 'the free funds after some top-ups, since `ledger.deposit` has failed while a call was paused';
 
-/** Adds funds to the account of the held call. The call goes on once the top-up has ended, or is blocked by it. */
+/** Adds funds to the account of the paused call. The call goes on once the top-up has ended, or is blocked by it. */
 export async function topUp({ driver, findings }: HooksTrial, order: Order, pause: Pause): Promise<void> {
   const { topUps } = driver;
   const account = driver.accounts?.of(order)?.account;

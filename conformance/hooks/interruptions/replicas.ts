@@ -1,4 +1,7 @@
-/** Takes replicas away for some attempts, and brings them back afterwards. */
+/**
+ * Kills replicas of the hooks or of their service for the attempts that need a single process, and starts them again afterwards. `jobs.countWorkers()` must
+ * follow each such change, and `driver.prepare()` starts any hooks that were killed.
+ */
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** Starts each replica of the hooks and of their service that does not run. */

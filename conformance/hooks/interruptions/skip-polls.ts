@@ -1,4 +1,8 @@
-/** Moves the clocks from poll to poll while the relay keeps the operation of a call pending, so that a long poll takes a moment. */
+/**
+ * Serves the interruption `stays-pending`, in which the relay responds to each poll of a call with the reply to the poll before (a *stale* reply). This file
+ * moves the clocks from poll to poll meanwhile, so that minutes of polling take a moment. `clock.skipSilence` moves them until the hooks send their next
+ * request.
+ */
 
 import { sleep } from '../../io/clock.ts';
 import type { Fixture } from '../fixture/fixture.ts';

@@ -1,4 +1,8 @@
-/** Brings real orders into the states of the machine (`../order/machine.ts`). */
+/**
+ * Brings real orders into the states of the machine (`../order/machine.ts`), by calling the hooks along the *path* of events that leads there. For example,
+ * the path `['reserve', 'lookUp']` gives a held order that was looked up. `trial.calls.once` makes one checked call, and `untilDefinite` retries until the
+ * response is definite.
+ */
 import type { HookName } from '../../kit/sink/hooks.ts';
 import { newAccount } from '../money/accounts.ts';
 import { type Event, isCall, type Transition } from '../order/machine.ts';
@@ -43,7 +47,10 @@ export function orderFor({ driver }: HooksTrial, path: readonly Event[], kind?: 
   return order;
 }
 
-/** Returns the order, or its reversal. An order that lacks funds may get "not now" for good, and one of post-only hooks begins as if it were held. */
+/**
+ * Applies the events, and returns the order or its reversal. An order that lacks funds may get "not now" forever, and one of post-only hooks begins as if it
+ * were held.
+ */
 export async function follow(trial: HooksTrial, first: Order, path: readonly Event[]): Promise<Order> {
   let order = first;
   for (const event of path) {

@@ -26,7 +26,7 @@ export function isTriedBefore({ isWrite, continuesWrite, inTransaction }: Step, 
 }
 
 /**
- * Another process cannot tell whether a call is held before `BEGIN` or before the next statement. And a fault inside a transaction leaves
+ * Another process cannot tell whether a call is paused before `BEGIN` or before the next statement. And a fault inside a transaction leaves
  * the same books as one at its commit, so only the error handler of that statement remains to be tried. One replica meets whatever that
  * handler leaves, except for a lock of the session, which the same connection may take again. Only the fault at the commit shows such a lock.
  */

@@ -1,4 +1,4 @@
-/** Gives the functions of a vendor's `ledger` the data folder and the URLs of one fixture, so that their callers pass only an account. */
+/** Gives the functions of a vendor's `ledger` the data folder and the URLs of one fixture (`setting`), so that their callers pass only an account. */
 import type { BooksSetting, Ledger } from '../../harness/hooks-options.ts';
 import { CURRENCY } from '../record/names.ts';
 import type { AccountId, BoundLedger } from './accounts.ts';

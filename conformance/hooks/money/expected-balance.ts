@@ -55,7 +55,10 @@ const DIRECTIONS: Readonly<Record<keyof Hooks, Required<Balance>>> = {
   lookUp: { free: 0, held: 0, paid: 0 },
 };
 
-/** Returns the hooks whose money the ledger has not shown yet for this order. */
+/**
+ * Returns the hooks whose money the ledger has not shown yet for this order. `state` is where the responses say the money is, `booked` is where the ledger
+ * has last shown it, and `parent` is the payment that a refund undoes.
+ */
 export function openMovesOf({
   money: { state },
   booked,

@@ -1,12 +1,15 @@
-/** How large the accounts and the orders of a ledger are. */
+/**
+ * Chooses the funds of a new account and the amounts of orders, so that they fit the user's `ledger.maxFunds`. For example, if an account can have only 100
+ * seats, the usual amount 1,901 becomes 9.
+ */
 import { USUAL_FUNDS } from '../../../properties/results/ledger-effort.ts';
 
 export const LEAST_FUNDS = 20;
-/** No case has so many open or paid orders on one account, except those that count their own. */
+/** No case has more open or paid orders on one account, except the cases that compute their own amounts. */
 const ORDERS_OF_ACCOUNT = 10;
 
 export class Scale {
-  /** What a new account has. */
+  /** The funds of a new account. */
   readonly funds: number;
   private readonly isStated: boolean;
 
@@ -15,7 +18,7 @@ export class Scale {
     this.isStated = maxFunds !== undefined;
   }
 
-  /** The usual amount if it fits. Otherwise the amounts still differ from each other, as far as there is room. */
+  /** Returns the usual amount if it fits. Otherwise it returns a smaller one, and different usual amounts still differ as far as there is room. */
   amountFor(usual: number): number {
     const largest = Math.floor(this.funds / ORDERS_OF_ACCOUNT);
     return usual <= largest ? usual : largest - (usual % Math.ceil(largest / 2));

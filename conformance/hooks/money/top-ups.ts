@@ -1,6 +1,6 @@
 /**
  * Adds funds to an account by the user's `ledger.deposit`, which stands for the writers of the vendor's application other than the hooks.
- * For example, an account opens with 995,000 and gets a *top-up* of 5,000 while a `reserve` is held. Its `free` must then include the 5,000.
+ * For example, an account opens with 995,000 and gets a *top-up* of 5,000 while a `reserve` is paused. Its `free` must then include the 5,000.
  *
  * A deposit that throws may or may not have taken effect, and is not repeated. The `free` of its account is not compared any more.
  */
@@ -11,7 +11,7 @@ import { MAX_LAG_MS, TIMEOUT_MS } from '../record/retries.ts';
 import { type AccountId, type Accounts, newAccount, type TestAccount } from './accounts.ts';
 
 const USUAL_AMOUNT = 5_000;
-/** A deposit that has taken so much longer than usual is taken to wait for a lock of the held call. */
+/** A deposit that has taken so much longer than usual is taken to wait for a lock of the paused call. */
 const BLOCKED = { afterMs: 40, timesUsual: 2, latestMs: 2_000 } as const;
 
 type Deposit = (account: AccountId, amount: number) => Promise<unknown>;

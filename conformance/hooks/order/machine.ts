@@ -1,9 +1,9 @@
 /**
  * The states of one order, and the calls and jobs that can meet each state. The suite derives its attempts from this machine:
  *
- * 1. Each transition by a call or a job has a *victim*, which the suite interrupts.
+ * 1. The suite interrupts each transition that a call or a job makes.
  * 2. The shortest path to the state of that transition prepares a new order for each attempt.
- * 3. A call that is possible both before and after the victim can also come during it, and is a *rival*.
+ * 3. A call that is possible both before and after that transition can also come during it, and is a *rival*.
  *
  * For example, `post` takes a held order to `posted`. Its rivals are `post`, `lookUp` and `reserve`, but not `release`, which the kit never
  * sends once it has begun to post. The network may delay or duplicate any call, so a late `reserve` can meet an order that has ended.
@@ -51,6 +51,7 @@ const USUAL = { reserve: 'new', post: 'held', release: 'held', lookUp: 'maybe po
 /** A call mostly runs the same code in these states as in its usual one. */
 const RARE: readonly State[] = ['absent', 'poor', 'refused', 'reversal absent'];
 
+/** XState serves only to find the shortest paths. The first step of each path is the start of the machine, which is no event. */
 const machine = createMachine({
   types: {} as { events: { type: Event } },
   initial: 'new',

@@ -1,33 +1,37 @@
-/** The part that all relays share: each step of the hooks passes a barrier, which lists the steps and can hold one of them. */
+/**
+ * Each relay passes every *step* of the hooks (a request, a statement or a write) through a `Barrier`, which can list the steps and pause one of them. For
+ * example, `pauseAt({ nth: 1, label: 'COMMIT', … }, call)` resolves once the next COMMIT is waiting, and its `resume` lets that step go on, with or without a
+ * fault. A barrier serves one request for a pause at a time.
+ */
 import type { Fault } from '../record/fault.ts';
 import type { Point, Step, StepFault } from './pause-points.ts';
 
 /** A loop of retries mostly gives up after three to five tries. One that never does gets through afterwards. */
 const MOST_FAULTY_RETRIES = 5;
-/** Any other transaction has these statements too. */
+/** Every transaction has these statements, so a further one is not known to be a retry. */
 const OF_ALL_TRANSACTIONS = /^(begin|start transaction|commit)\b/i;
 
-export interface HeldStep<Passing> {
-  readonly step: Passing;
+export interface HeldStep<RelayStep> {
+  readonly step: RelayStep;
   resume(stepFault?: StepFault): void;
 }
 
-export class Barrier<Passing extends Step = Step> {
-  private readonly listeners = new Set<(step: Passing) => void>();
-  private hold: ((step: Passing) => Promise<StepFault | undefined> | undefined) | undefined;
-  private faultOfRetry: ((step: Passing) => Fault | undefined) | undefined;
+export class Barrier<RelayStep extends Step = Step> {
+  private readonly listeners = new Set<(step: RelayStep) => void>();
+  private pauseIfWanted: ((step: RelayStep) => Promise<StepFault | undefined> | undefined) | undefined;
+  private faultOfRetry: ((step: RelayStep) => Fault | undefined) | undefined;
 
-  /** A relay calls this before it passes a step on. If the step is held, the result resolves with the step's fate. */
-  pass(step: Passing): Promise<StepFault | undefined> | undefined {
+  /** A relay calls this before it passes a step on. If there is a result, the relay must await it, and inject the fault with which it resolves. */
+  pass(step: RelayStep): Promise<StepFault | undefined> | undefined {
     for (const listener of this.listeners) listener(step);
     const fault = this.faultOfRetry?.(step);
-    return fault === undefined ? this.hold?.(step) : Promise.resolve({ fault });
+    return fault === undefined ? this.pauseIfWanted?.(step) : Promise.resolve({ fault });
   }
 
-  /** The steps that pass while the work runs. The work sees that list grow. */
-  async stepsDuring(work: (steps: readonly Passing[]) => Promise<unknown>): Promise<readonly Passing[]> {
-    const steps: Passing[] = [];
-    const listener = (step: Passing): void => void steps.push(step);
+  /** Returns the steps that pass while the work runs. The work gets that list, and sees it grow. */
+  async stepsDuring(work: (steps: readonly RelayStep[]) => Promise<unknown>): Promise<readonly RelayStep[]> {
+    const steps: RelayStep[] = [];
+    const listener = (step: RelayStep): void => void steps.push(step);
     this.listeners.add(listener);
     await work(steps).finally(() => this.listeners.delete(listener));
     return steps;
@@ -39,10 +43,10 @@ export class Barrier<Passing extends Step = Step> {
     return (await labelsOfWait()).intersection(await labelsOfWait());
   }
 
-  /** Holds the step at the point, counted from now on. Undefined if the work ends before that step. */
-  holdAt({ nth, label }: Point, work: Promise<unknown>): Promise<HeldStep<Passing> | undefined> {
+  /** Pauses the step at the point, counted from now on. Resolves with undefined if the work ends before that step. */
+  holdAt({ nth, label }: Point, work: Promise<unknown>): Promise<HeldStep<RelayStep> | undefined> {
     let count = 0;
-    const isCounted = (step: Passing): boolean =>
+    const isCounted = (step: RelayStep): boolean =>
       step.isOfJob !== true && (label === undefined || label === step.label);
     return this.holdFirst((step) => isCounted(step) && ++count === nth, work);
   }
@@ -61,29 +65,29 @@ export class Barrier<Passing extends Step = Step> {
     return retries;
   }
 
-  /** Holds every step with this label, until `resume` is called. `held` grows meanwhile. */
-  holdAll(label: Point['label']): { readonly held: readonly unknown[]; resume(): void } {
-    const held: Passing[] = [];
+  /** Pauses every step with this label, until `resume` is called. `paused` grows meanwhile. */
+  holdAll(label: Point['label']): { readonly paused: readonly unknown[]; resume(): void } {
+    const paused: RelayStep[] = [];
     const { promise, resolve } = Promise.withResolvers<undefined>();
-    this.hold = (step) => {
+    this.pauseIfWanted = (step) => {
       if (step.label !== label || step.isOfJob === true) return undefined;
-      held.push(step);
+      paused.push(step);
       return promise;
     };
     const resume = (): void => {
-      this.hold = undefined;
+      this.pauseIfWanted = undefined;
       resolve(undefined);
     };
-    return { held, resume };
+    return { paused, resume };
   }
 
-  /** Holds the first step that is wanted, which may be that of a job. Undefined if the work ends before such a step. */
-  holdFirst(isWanted: (step: Passing) => boolean, work: Promise<unknown>): Promise<HeldStep<Passing> | undefined> {
-    const held = new Promise<HeldStep<Passing>>((announce) => {
-      this.hold = (step) => (isWanted(step) ? new Promise((resume) => announce({ step, resume })) : undefined);
+  /** Pauses the first step that is wanted, which may be that of a job. Resolves with undefined if the work ends before such a step. */
+  holdFirst(isWanted: (step: RelayStep) => boolean, work: Promise<unknown>): Promise<HeldStep<RelayStep> | undefined> {
+    const paused = new Promise<HeldStep<RelayStep>>((announce) => {
+      this.pauseIfWanted = (step) => (isWanted(step) ? new Promise((resume) => announce({ step, resume })) : undefined);
     });
-    return Promise.race([held, work.then(() => undefined)]).finally(() => {
-      this.hold = undefined;
+    return Promise.race([paused, work.then(() => undefined)]).finally(() => {
+      this.pauseIfWanted = undefined;
     });
   }
 }

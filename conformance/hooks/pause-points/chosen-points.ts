@@ -1,7 +1,10 @@
-/** Each point at which a call is stopped uses up an order, so a call with many changes is stopped only before some of them. */
+/**
+ * Chooses a sample of the steps of a call as pause points. Each pause uses up an order, so a call with many steps is paused only before some of them. For
+ * example, of ten steps that begin a write, `chosenPoints(steps, 2)` returns 3 and 8.
+ */
 import type { Step } from './pause-points.ts';
 
-/** At most `most` of the points, at even distances. */
+/** Returns at most `most` of the points, at even distances. */
 function spread(points: readonly number[], most: number): readonly number[] {
   if (points.length <= most) return points;
   const places = Array.from({ length: most }, (_, index) => Math.floor(((index + 0.5) * points.length) / most));
@@ -9,7 +12,7 @@ function spread(points: readonly number[], most: number): readonly number[] {
 }
 
 /**
- * The numbers of at most `most` changes, counted from 1. A write that continues another is chosen last, since a database makes
+ * Returns the numbers of at most `most` changes, counted from 1. A write that continues another is chosen last, since a database makes
  * many of those within one transaction.
  */
 export function chosenPoints(changes: readonly Pick<Step, 'continuesWrite'>[], most: number): readonly number[] {

@@ -1,4 +1,7 @@
-/** The changes of files in the data folder as pause points. The supervisor holds the thread just before its system call. */
+/**
+ * Offers the changes that the hooks make to files in their data folder as pause points. The *supervisor* is the harness's program that watches the system
+ * calls of the hooks, and `ChangeWatch` tells it to stop a thread just before its nth change. The change can then go on, or fail with an I/O error.
+ */
 import { isBusy } from '../../io/launch/tree.ts';
 import type { ChangeWatch } from '../../io/power/change-watch.ts';
 import { untilIdle } from './idle.ts';
@@ -28,7 +31,10 @@ export function fileWrites(files: ChangeWatch): PausePoints {
         resume: (stepFault) => (stepFault?.fault?.reply === 'I/O error' ? hold.fail() : hold.resume()),
       };
     },
-    /** A statement fails in everyday use, as when the database is busy. A plain file fails only with its disk, which the suite takes for sound. */
+    /**
+     * Only hooks with SQLite get an I/O error. A statement can fail in everyday use, but a plain file fails only with its disk, which the suite takes for
+     * sound.
+     */
     canHave: () => usesSqlite,
   };
 }

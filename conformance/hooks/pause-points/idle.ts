@@ -1,5 +1,5 @@
 /**
- * Waits until the hooks have nothing left to do. For example, a held call may go on once a concurrent call is blocked, and the only sign of
+ * Waits until the hooks have nothing left to do. For example, a paused call may go on once a concurrent call is blocked, and the only sign of
  * that is that the hooks send nothing and use no processor time.
  *
  * These waits count the polls that find the hooks asleep, and not the time that has passed. So a busy machine does not cut them short.
@@ -26,7 +26,7 @@ export async function untilIdle(
 export const POLL_MS = 4;
 /** A call that sends nothing for so long waits for something in its own process, such as the only connection of its pool. */
 const QUIET_MS = 60;
-/** Hooks that send so many messages while another call is held are waiting in a loop, and will not become quiet. */
+/** Hooks that send so many messages while another call is paused are waiting in a loop, and will not become quiet. */
 const POLLING_TRAFFIC = 48;
 
 /** Returns how long a call must be quiet to count as blocked. A call that usually takes longer has longer gaps between its steps. */

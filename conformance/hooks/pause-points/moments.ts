@@ -1,8 +1,11 @@
-/** Moments of time as pause points. Nothing holds the call there, so a short window is hit only by luck. */
+/**
+ * Offers *moments* of time as pause points, for hooks whose steps no relay sees. The usual time of a call is divided into twelve parts, and the interruption
+ * comes at the start of the nth part. Nothing pauses the call there, so a short window is hit only by luck.
+ */
 import { sleep, yieldToEventLoop } from '../../io/clock.ts';
 import type { PausePoints, Step } from './pause-points.ts';
 
-/** The usual time of a call is divided into so many equal parts. */
+/** The number of moments in one call. */
 const COUNT = 12;
 const STEPS: readonly Step[] = Array.from({ length: COUNT }, () => ({ isWrite: true, continuesWrite: false }));
 

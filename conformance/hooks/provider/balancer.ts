@@ -5,7 +5,7 @@
  * 2. The requests of one call stay at one replica.
  * 3. The calls of one order alternate, so a call finds nothing that the call before it has left in memory.
  *
- * For example, `reserve` goes to the first replica and its `post` to the second. A copy of that `post`, sent while it is held, goes to the
+ * For example, `reserve` goes to the first replica and its `post` to the second. A copy of that `post`, sent while it is paused, goes to the
  * first.
  */
 import type { CallRecord } from '../record/facts.ts';

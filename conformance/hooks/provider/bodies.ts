@@ -1,11 +1,14 @@
-/** Reads the body of a request or of a response in part. What is not read stays in the message, which is paused. */
+/**
+ * Reads the body of an HTTP message for the relay to the vendor's service, either as a whole or only its beginning, so that a stream can be passed on as it
+ * comes. What is not read stays in the message, which is left paused.
+ */
 import type { IncomingMessage } from 'node:http';
 import { MAX_BODY_BYTES, tooLarge } from '../../harness/mocks/forwarding.ts';
 import { afterWaiting } from '../../io/clock.ts';
 
 const BEGINNING_BYTES = 2 ** 20;
 
-/** Reads until the end, until more than `bytes` have come, or for `ms`. Undefined if the message is cut off before that. */
+/** Reads until the end, until more than `bytes` have come, or for `ms`. Resolves with undefined if the message is cut off before that. */
 function read(message: IncomingMessage, bytes: number, ms?: number): Promise<Buffer | undefined> {
   if (message.readableEnded) return Promise.resolve(Buffer.alloc(0));
   if (message.destroyed) return Promise.resolve(undefined);
@@ -28,7 +31,7 @@ function read(message: IncomingMessage, bytes: number, ms?: number): Promise<Buf
   });
 }
 
-/** The whole of a usual body, and the first part of a large or slow one. `readableEnded` of the message tells which. */
+/** Returns the whole of a usual body, and the first part of a large or slow one. `readableEnded` of the message tells which it was. */
 export const beginningOf = (message: IncomingMessage, ms: number): Promise<Buffer | undefined> =>
   read(message, BEGINNING_BYTES, ms);
 

@@ -1,22 +1,22 @@
 /**
- * Which `Host` the vendor's service gets. A service on loopback first gets the `Host` that the hooks have sent, so that its links and
+ * Chooses the `Host` header that the vendor's service gets. A service on loopback first gets the `Host` that the hooks have sent, so that its links and
  * their signatures name the relay. But a service may accept only its own address, and a refusal can have any form. So the choice is
  * made by experiment: what fails with the `Host` of the hooks is tried with the service's own. All relays of a run share the result.
  */
 export class HostChoice {
-  /** Undefined until a call has shown it. */
+  /** The header that the service gets from now on. It is undefined until a call has shown which one works. */
   known: 'of the hooks' | 'own' | undefined;
 
   get needsOwnHost(): boolean {
     return this.known === 'own';
   }
 
-  /** The service has served a call with the `Host` of the hooks, or serves none with its own either. */
+  /** Call this if the service has served a call with the `Host` of the hooks, or serves none with its own either. */
   keepHostOfHooks(): void {
     this.known ??= 'of the hooks';
   }
 
-  /** An experiment has shown that the service needs its own address, perhaps in an earlier part of the run. */
+  /** Call this if an experiment has shown that the service needs its own address, perhaps in an earlier part of the run. */
   noteOwnHost(): void {
     this.known = 'own';
   }

@@ -4,8 +4,8 @@
  *
  * | Caller | Call | Result |
  * | --- | --- | --- |
- * | `provider-server.ts`, before it injects a quirk | `canHave(capture, quirk)` | true. Nothing changes. |
- * | `provider-server.ts`, for each request | `carryOut(capture, false, quirk)` | the reply "pending". No payment exists yet. |
+ * | `provider-server.ts`, before it injects a provider's fault | `canHave(capture, 'pending')` | true. Nothing changes. |
+ * | `provider-server.ts`, for each request | `carryOut(capture, false, 'pending')` | the reply "pending". No payment exists yet. |
  * | the driver, between two calls of the hooks | `decidePending()` | The payment is made, and its webhook is queued. |
  * | the checks, at any time | `entries` | The entry of the hold is now a payment. |
  * | some cases | `passDay()` | See `mock-backends.ts`. |
@@ -40,7 +40,7 @@ import type { Webhooks } from './webhooks.ts';
  * `LastingFaults` passes a call to its backend, and remembers what that call has left pending. It wants a run of `test effects` to record into.
  * This suite keeps a history of its own, so that run records nothing.
  */
-function newAftermath(spec: Spec): LastingFaults {
+function newLastingFaults(spec: Spec): LastingFaults {
   const run = { spec, events: [], phase: undefined, record: () => {}, disturbed: () => {}, now: wallTime };
   return new LastingFaults(run, new Pages(run));
 }
@@ -63,7 +63,7 @@ export class Mocks implements Books {
   readonly compared: readonly string[];
   private readonly effect: EffectSpec;
   private readonly providers: MockedProviders;
-  private readonly aftermath: LastingFaults;
+  private readonly lastingFaults: LastingFaults;
   /** Only `passDay` replaces them. */
   private backends: MockBackends;
 
@@ -77,32 +77,32 @@ export class Mocks implements Books {
     this.compared = isPreset && areProvidersCalledDirectly ? ['amount', 'currency'] : [];
     this.providers = { spec, isPreset, ledger: emptyLedger(nonce, (change) => webhooks.post(change)) };
     this.backends = backendsOfFirstDay(this.providers, nonce);
-    this.aftermath = newAftermath(spec);
+    this.lastingFaults = newLastingFaults(spec);
   }
 
   get entries(): readonly Entry[] {
     return this.providers.ledger.of({ effect: this.effect });
   }
 
-  /** True if this request can meet the quirk, which is a fault that only some providers have. */
-  canHave(request: MockRequest, quirk: ProviderFault): boolean {
+  /** True if this request can meet the fault, which is one that only some providers have. */
+  canHave(request: MockRequest, providerFault: ProviderFault): boolean {
     return this.backends.main.some((backend) => {
       const call = callOf(backend.service, request);
       if (call === undefined) return false;
       const further = showsState(call.route) ? defaultQuirksOf(backend.service) : [];
-      return providerFaultsAt(call, backend, this.providers.spec, further).includes(quirk);
+      return providerFaultsAt(call, backend, this.providers.spec, further).includes(providerFault);
     });
   }
 
-  /** The first backend that knows the route responds. With `declines`, it refuses a new hold or payment, and then meets no quirk. */
-  async carryOut(request: MockRequest, declines: boolean, quirk?: ProviderFault): Promise<RawReply> {
+  /** The first backend that knows the route responds. With `declines`, it refuses a new hold or payment, and then ignores `providerFault`. */
+  async carryOut(request: MockRequest, declines: boolean, providerFault?: ProviderFault): Promise<RawReply> {
     const backends = request.path.endsWith('/search') ? this.backends.search : this.backends.main;
     for (const backend of backends) {
       /** A request is a *call* if its route belongs to an effect of the file, as a capture does. */
       const call = callOf(backend.service, request);
       if (call !== undefined) {
-        const fault = declines && backend.canDecline(call) ? 'refused' : (quirk ?? null);
-        const { reply } = await this.aftermath.handle(backend, call, eventOf(backend, call, fault));
+        const fault = declines && backend.canDecline(call) ? 'refused' : (providerFault ?? null);
+        const { reply } = await this.lastingFaults.handle(backend, call, eventOf(backend, call, fault));
         return httpReply(reply);
       }
       /** The file may give a fixed reply for a route without an effect, such as a login. */
@@ -113,7 +113,7 @@ export class Mocks implements Books {
   }
 
   decidePending(): void {
-    this.aftermath.passTime();
+    this.lastingFaults.passTime();
   }
 
   passDay(): void {

@@ -1,7 +1,7 @@
-/** A *quirk* is a fault that only some providers have, such as leaving a capture pending. An effects file lists them under `has`. */
+/** Lists the faults that only some providers have, such as leaving a capture pending. An effects file names those of its provider under `has`. */
 import type { ProviderFault } from '../../harness/search/faults.ts';
 
-/** The quirks that this suite injects. The other quirks concern refunds or agents. */
+/** The suite for hooks injects these, each as a row of `../interruptions/table.ts`. The harness's other provider faults concern refunds or agents. */
 export const OBEYED_QUIRKS = [
   'pending',
   'pending-fails',

@@ -1,5 +1,5 @@
 /**
- * The header fields of a message as they leave the relay. All other fields keep their spelling and their order.
+ * Computes the header fields of a message as it leaves the relay to the vendor's service. Fields that this table omits keep their spelling and order.
  *
  * | Part | Change |
  * | --- | --- |

@@ -1,4 +1,7 @@
-/** The requests of hooks to their provider, and the replies to those requests, as pause points. */
+/**
+ * Offers the HTTP requests of the hooks, or the replies to those requests, as pause points. The provider's server passes each through a barrier, which this
+ * file uses to list the steps of a call and to pause one. Concurrent calls count as blocked once the server has been quiet for a while.
+ */
 import { quietTimeFor, untilQuiet } from '../pause-points/idle.ts';
 import type { PausePoints } from '../pause-points/pause-points.ts';
 import type { ProviderServer } from './provider-server.ts';
@@ -14,15 +17,15 @@ export function requestPoints(
     kind,
     stepsOf: (call) => barrier.stepsDuring(() => call),
     async pause(point, call) {
-      const held = await barrier.holdAt(point, call);
-      if (held === undefined) return undefined;
-      const { route, called } = held.step;
+      const paused = await barrier.holdAt(point, call);
+      if (paused === undefined) return undefined;
+      const { route, called } = paused.step;
       return {
         text: kind === 'request' ? `is stopped before ${route} arrives` : `is stopped before the reply to ${route}`,
         async untilOthersWait(haveEnded) {
           await untilQuiet(provider, quietTimeFor(point.usualMs), watchProcesses(), haveEnded);
         },
-        resume: held.resume,
+        resume: paused.resume,
         wasRetried: () => called.sent.length > point.nth,
       };
     },

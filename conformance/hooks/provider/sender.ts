@@ -29,7 +29,7 @@ function callNamedIn({ text, hasAmountOfAct }: RequestText, calls: readonly Call
   return calls.find(({ order }) => words.includes(String(order.call.act.amount)));
 }
 
-/** A request belongs to the call that it names, or else to the latest call. `paused` has the calls that are held at a pause point. */
+/** A request belongs to the call that it names, or else to the latest call. `paused` has the calls that are paused at a pause point. */
 export function senderOf(request: RequestText, calls: readonly CallRecord[], paused: ReadonlySet<CallRecord>): Sender {
   const running = calls.filter((called) => called.outcome === undefined && !paused.has(called));
   /** A post that has returned "unknown" may go on in the background. */

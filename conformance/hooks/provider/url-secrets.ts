@@ -1,4 +1,7 @@
-/** The login, the path and the query of a service's URL may hold a credential, and HTTP clients quote URLs in their errors. */
+/**
+ * Hides the secrets of a service's URL in the text of a report. The login, the path and the query may hold a credential, and HTTP clients quote URLs in their
+ * errors. For example, with the URL `https://pay.example/t/s3cr3tT0ken`, the text `POST /t/s3cr3tT0ken/charges` becomes `POST /***/charges`.
+ */
 import { decoded } from '../../../model/lenient.ts';
 
 const MASK = '***';
@@ -7,7 +10,7 @@ const TOKEN_START = 8;
 
 export const escapedForRegExp = (text: string): string => text.replace(/[^\w]/g, (sign) => `\\${sign}`);
 
-/** A plain word, such as "payments", is hidden only as a part of the URL. */
+/** True if a part is long, or has eight characters with a digit or a capital. A plain word, such as "payments", is hidden only as a part of the URL. */
 const looksLikeToken = (part: string): boolean => part.length >= 2 * TOKEN_START || /^(?=.*[\dA-Z]).{8}/.test(part);
 
 const spellingsOf = (part: string): readonly string[] => [...new Set([part, decoded(part), encodeURIComponent(part)])];
@@ -18,10 +21,10 @@ export function secretsHider(url: string): (text: string) => string {
   const path = pathname.replace(/\/$/, '');
   const parts = [username, password, ...path.split('/'), ...searchParams.values()];
   const login = password === '' ? username : `${username}:${password}`;
-  const wholes = [login && `${login}@`, path, search].filter((whole) => whole !== '').flatMap(spellingsOf);
+  const sections = [login && `${login}@`, path, search].filter((section) => section !== '').flatMap(spellingsOf);
   const tokens = parts.filter(looksLikeToken).flatMap(spellingsOf);
   const patterns = [
-    ...wholes.map((whole) => `${escapedForRegExp(whole)}${/\w$/.test(whole) ? '(?!\\w)' : ''}`),
+    ...sections.map((section) => `${escapedForRegExp(section)}${/\w$/.test(section) ? '(?!\\w)' : ''}`),
     ...tokens.map(escapedForRegExp),
     ...tokens.map((token) => `${escapedForRegExp(token.slice(0, TOKEN_START))}[\\w.~%+=-]*`),
   ];

@@ -54,13 +54,13 @@ export class Webhooks {
   }
 
   /**
-   * Queues the events for a change at the mock. `news.thing` is the hold or payment that has changed, and its effect names the provider in
+   * Queues the events for a change at the mock. `change.resource` is the hold or payment that has changed, and its effect names the provider in
    * `at`.
    */
-  post(news: LedgerEvent): void {
-    const service = this.spec.services.find(({ name }) => name === news.resource.call.effect.at);
+  post(change: LedgerEvent): void {
+    const service = this.spec.services.find(({ name }) => name === change.resource.call.effect.at);
     if (service?.webhook === undefined || this.receiver === undefined) return;
-    const stamped = { ...news, at: Math.floor(this.receiver.now() / 1000) };
+    const stamped = { ...change, at: Math.floor(this.receiver.now() / 1000) };
     for (const event of eventsOf(service, stamped, () => `evt_${this.nonce}_${++this.count}`)) {
       const waiting = { ...event, service, refusals: 0 };
       this.waiting.add(waiting);

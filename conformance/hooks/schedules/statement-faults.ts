@@ -1,5 +1,5 @@
 /**
- * The steps of a schedule that interrupt a call at a statement or a write in the first store of the hooks. This one holds the post of
+ * The steps of a schedule that interrupt a call at a statement or a write in the first store of the hooks. This one pauses the post of
  * `key-1` before its second statement, and cuts its connection there:
  *
  *     { at: 'key-1 statement 2 of post#1', fault: 'connection-cut' }
@@ -16,7 +16,7 @@ import type { HooksTrial } from '../trial/trial.ts';
 
 /** A step of the schedule, in the terms of `../interruptions/`. */
 export interface StatementFault {
-  /** The statement before which the call is held. */
+  /** The statement before which the call is paused. */
   readonly place: PausePlace;
   /** What happens there, such as a cut connection or a concurrent call. */
   readonly row: Interruption;
@@ -24,7 +24,10 @@ export interface StatementFault {
   markAsInjected(): void;
 }
 
-/** Call this only for the first call of a hook for an order, which `#1` stands for. Returns the first step that the schedule has for this call, and that can happen with these hooks. It changes nothing. */
+/**
+ * Returns the first step that the schedule has for this call, and that can happen with these hooks. It changes nothing. Call this only for the first call of
+ * a hook for an order, which `#1` stands for.
+ */
 export function statementFaultOf(
   trial: HooksTrial,
   injector: Injector<string>,

@@ -106,9 +106,9 @@ function simulationOf(file: HooksFile): Simulation {
     records: recordsOf(file),
     webhookSecrets: () => secretsOf(spec),
     allowsFault: (name) => allowed([name], spec, provided).length > 0,
-    providerHas: (quirk) =>
+    providerHas: (fault) =>
       provided !== undefined &&
-      spec.services.some((each) => mayHaveProviderFault(each, quirk) || defaultQuirksOf(each).includes(quirk)),
+      spec.services.some((each) => mayHaveProviderFault(each, fault) || defaultQuirksOf(each).includes(fault)),
     createProvider(nonce) {
       const webhooks = new Webhooks(spec, nonce);
       return { books: provided ? new Mocks(spec, provided, nonce, webhooks) : new TestProvider(), webhooks };

@@ -1,5 +1,5 @@
 /**
- * How many processes of the hooks and of their service run at once. A program whose books are on a database server usually has several
+ * Decides how many processes of the hooks and of their service run at once. A program whose books are on a database server usually has several
  * processes in production, and a lock in its memory then protects nothing. So with a store and a ledger, the default is two.
  */
 import { combinedEffort, type Effort } from '../../../properties/results/effort.ts';

@@ -110,7 +110,7 @@ export interface RunLimits {
   /** False for a fault that the user has left out. */
   allowsFault(name: CallFaultName): boolean;
   /** True if the user has said that the provider can behave in this unusual way, such as leaving a capture pending. */
-  providerHas(quirk: ProviderFault): boolean;
+  providerHas(fault: ProviderFault): boolean;
   /** Why the hooks cannot get a clock that the suite moves. It is undefined if they can. */
   readonly whyNoClock: string | undefined;
   /** The hooks are the routes of a provider's preset, so no timer of the vendor could end a hold. */

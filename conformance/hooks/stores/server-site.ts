@@ -1,4 +1,7 @@
-/** The folder and the clock of servers that the harness starts for hooks. A janitor cleans up if this process ends first. */
+/**
+ * A *site* is the temporary folder, and optionally the virtual clock, of the database servers that the harness starts for hooks. Call `end` to kill the
+ * servers and remove the folder. If this process dies first, a janitor process does that.
+ */
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +12,7 @@ import { killLeftoverProcesses } from '../../io/launch/process.ts';
 
 export class ServerSite {
   readonly folder = realpathSync(mkdtempSync(join(tmpdir(), 'finality-')));
-  /** Only if the servers are to run on a clock that the harness can move. */
+  /** The processes on the site's clock. It is undefined if the servers keep the real time. */
   readonly followers: Followers | undefined;
   private readonly dismissJanitor = startJanitor(this.folder);
 
@@ -17,7 +20,7 @@ export class ServerSite {
     this.followers = hasClock ? new Followers(new SharedClock(this.folder)) : undefined;
   }
 
-  /** The variables that give a server the clock. */
+  /** The environment variables that put a server on the clock, if that clock can be used. */
   get clockVariables(): SharedClock['environment'] | undefined {
     const clock = this.followers?.clock;
     return clock?.whyNot === undefined ? clock?.environment : undefined;

@@ -1,4 +1,7 @@
-/** Makes records of the statements that traced hooks have executed in `node:sqlite`, as a relay does for a server. */
+/**
+ * Turns the statements that hooks have executed in `node:sqlite` into the records that a report shows. SQLite has no server, and so no relay. Instead, a
+ * failure is rerun with a tracer in the hooks, which logs each statement as a `SqliteEntry` with its lines of code (`frames`).
+ */
 import type { StatementResponse } from '../../harness/events/events.ts';
 import type { SqliteEntry } from '../../harness/source-lines/entries.ts';
 import { shapeOf } from '../../harness/stores/statements.ts';
@@ -6,7 +9,7 @@ import { preciseTime } from '../../io/clock.ts';
 import type { StatementRecord, Transaction } from '../record/statements.ts';
 import { contentsOf, kindOfStatement } from './sql/contents.ts';
 
-/** SQLite repeats the count of its last write for a statement that is none. */
+/** After a read, SQLite still reports the row count of its last write, so that count is left out. */
 function responseOf(
   { error, changedRows, returnedRows }: SqliteEntry,
   kind: StatementRecord['kind'],

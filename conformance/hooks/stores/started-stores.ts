@@ -1,10 +1,13 @@
-/** Migrations may take minutes. So two suites of one process share a started store if it has the same name and the same `setup`. */
+/**
+ * Caches the stores that the harness has started, since migrations may take minutes. Two suites of one process share a store if it has the same name and the
+ * same `setup`, which is the user's function or command that creates the tables.
+ */
 
 import type { StartedDatabase } from '../../harness/hooks-options.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { remembered } from './store.ts';
 
-/** No test file has so many migrations, but a `setup` that is written inside a property is a new one in each run. */
+/** No test file has this many migrations. But a `setup` that is written inside a property test is a new function in each run. */
 const MOST_SETUPS = 50;
 
 export class StartedStores<Started> {

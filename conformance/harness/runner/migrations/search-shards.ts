@@ -15,6 +15,7 @@ import type { Missing, SearchPlan, SearchResult } from '../search-record.ts';
 
 const RUNS_PER_CHUNK = 50;
 
+/** The keys are those that release 0.1.0 has stored. `breaches` lists the broken rules of a failure, and `saw` says what was observed. */
 const chunkSchemaOf = ({ step }: Version1<unknown, unknown>) =>
   z.object({
     runs: z.int(),

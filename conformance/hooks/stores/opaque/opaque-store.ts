@@ -108,8 +108,9 @@ export class OpaqueStore implements Store {
 
   async pause(point: Point, call: Promise<unknown>): Promise<Pause | undefined> {
     const { relay, user } = this;
-    const held = await relay.barrier.holdAt(point, this.withLaterWrites(call));
-    if (held === undefined) return undefined;
+    const paused = await relay.barrier.holdAt(point, this.withLaterWrites(call));
+    if (paused === undefined) return undefined;
+    const line = user.lineOfLastWrite(paused.step.port);
     const write = this.isInService ? `write ${point.nth} of the service` : `its write ${point.nth}`;
     /** After a fault, this watches whether the client sends the same write again by itself. */
     let retries: RetryWatch | undefined;
@@ -119,9 +120,9 @@ export class OpaqueStore implements Store {
       resume(stepFault) {
         if (stepFault?.fault !== undefined) {
           user.beforeFault();
-          retries = new RetryWatch(relay, held.step, stepFault.faultOfRetries, call);
+          retries = new RetryWatch(relay, paused.step, stepFault.faultOfRetries, call);
         }
-        held.resume(stepFault);
+        paused.resume(stepFault);
       },
       wasRetried: () => retries?.wasRetried === true,
     };

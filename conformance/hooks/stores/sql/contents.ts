@@ -1,4 +1,7 @@
-/** Takes an SQL statement apart into its code and its values. Its comments are dropped, and each placeholder gets its parameter. */
+/**
+ * Splits an SQL statement into its code and its values, so that a report can show the statement and hide values that may be secrets. For example, `update t
+ * set a = $1` with the parameter 5 gives the pieces `update t set a = ` and `{ value: '5' }`. Comments are dropped.
+ */
 import type { DatabaseKind } from '../../../harness/effects-file/flow-schema.ts';
 import { kindOf, TOKEN, tablesOf } from '../../../harness/stores/statements.ts';
 import type { StatementValues, Value } from '../../../harness/stores/values.ts';
@@ -10,6 +13,7 @@ const ROLLBACK = /^rollback(?!.*\bto\b)/i;
 /** `select … for update`, and `lock table`. */
 const ONLY_LOCKS = /^(lock|select)\b(?!.*\binto\b)/i;
 
+/** Sorts a statement for the report, by its *shape*, which is its text without values. `upkeep` is a statement that touches no row, such as `SET`. */
 export function kindOfStatement(shape: string): StatementRecord['kind'] {
   if (ANY_BEGIN.test(shape)) return 'begin';
   if (ROLLBACK.test(shape)) return 'rollback';
@@ -39,6 +43,7 @@ export function contentsOf(text: string, dialect: DatabaseKind, values?: Stateme
     for (const [index, part] of (dialect === 'postgres' ? [code] : code.split('?')).entries())
       pieces.push(...(index === 0 ? [] : [{ value: unused.shift() }]), part);
   }
+  // `TOKEN` matches a quoted name (group 1), a value (group 2), or a comment (no group).
   let end = 0;
   for (const { 0: token, 1: quotedName, 2: value, index } of text.matchAll(TOKEN[dialect])) {
     addCode(text.slice(end, index));

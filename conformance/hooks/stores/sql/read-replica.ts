@@ -23,12 +23,12 @@ export class SqlReadReplica implements ReadReplica {
 
   /** Opens a relay whose statements are pause points like all others of that watch, and returns its URL. */
   async openUrl(watch: StatementWatch): Promise<string> {
-    const enter = (): string => {
+    const chooseDatabase = (): string => {
       this.isUsed = true;
       return this.shown;
     };
     const { engine } = this.server;
-    const relay = await DatabaseRelay.open({ engine, account: await this.server.account(), enter }, watch);
+    const relay = await DatabaseRelay.open({ engine, account: await this.server.account(), chooseDatabase }, watch);
     this.relays.push(relay);
     return relay.urlOf(this.primary);
   }

@@ -1,6 +1,6 @@
 /**
  * A loopback port of the harness that leads to a server of PostgreSQL or MySQL. A client connects to `urlOf('shop')`, and its statements go
- * to that server. With a `StatementWatch`, each statement can be held or meet a fault on the way. The port does not keep the process alive.
+ * to that server. With a `StatementWatch`, each statement can be paused or meet a fault on the way. The port does not keep the process alive.
  */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
@@ -14,11 +14,11 @@ export interface Destination {
   /** The address and the login of the server. */
   readonly account: Account;
   /** Maps the name of the database that a client asks for to the one that it gets. */
-  readonly enter: Passage['enter'];
+  readonly enter: Passage['chooseDatabase'];
 }
 
-/** `deal` gets each statement. This one sends it on, and lets the reply through. */
-const UNWATCHED: Pick<Passage, 'deal'> = { deal: (statement) => statement.send(true) };
+/** `onStatement` gets each statement. This one sends it on, and lets the reply through. */
+const UNWATCHED: Pick<Passage, 'onStatement'> = { onStatement: (statement) => statement.send(true) };
 
 export class DatabaseRelay {
   private readonly listener = createServer({ allowHalfOpen: true }).unref();
@@ -61,7 +61,7 @@ export class DatabaseRelay {
    * that.
    */
   private pass(near: Socket): void {
-    const { engine, account, enter } = this.destination;
+    const { engine, account, chooseDatabase } = this.destination;
     const toServer = connect(account.address);
     const hangUp = (): void => {
       near.destroy();
@@ -77,8 +77,8 @@ export class DatabaseRelay {
       .then(() => secured(engine, account, near, toServer))
       .then((far) => {
         const mayPassUnread = this.watch === undefined && account.tls === undefined;
-        if (mayPassUnread && engine.passUnread !== undefined) return engine.passUnread({ near, far, enter });
-        return engine.pass({ near, far, enter, ...(this.watch?.follow(near, far, hangUp) ?? UNWATCHED) });
+        if (mayPassUnread && engine.passUnread !== undefined) return engine.passUnread({ near, far, chooseDatabase });
+        return engine.pass({ near, far, chooseDatabase, ...(this.watch?.follow(near, far, hangUp) ?? UNWATCHED) });
       })
       .catch(hangUp);
   }

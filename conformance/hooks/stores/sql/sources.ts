@@ -59,7 +59,7 @@ async function openRelays(
 async function behindRelays(server: DatabaseServer, name: string): Promise<ClosableDatabase & RelayedDatabase> {
   const { engine, written } = server;
   const account = await server.account();
-  const relays = await openRelays({ engine, account, enter: () => name }, written, (relay) => relay.urlOf(name));
+  const relays = await openRelays({ engine, account, chooseDatabase: () => name }, written, (relay) => relay.urlOf(name));
   const readReplica = new SqlReadReplica(server, name);
   return {
     ...relays,
@@ -147,7 +147,7 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
     const scheme = url.slice(0, url.indexOf(':'));
     const urlAt = (relay: DatabaseRelay): string =>
       `${relay.urlOf(server.database ?? '', scheme)}${queryForDriver(wholeUrl, server.unused)}`;
-    const { close: _, ...relays } = await openRelays({ engine, account, enter: (asked) => asked }, written, urlAt);
+    const { close: _, ...relays } = await openRelays({ engine, account, chooseDatabase: (asked) => asked }, written, urlAt);
     /** The user's functions get the URL as the user has written it. */
     const urls = { directUrl: url, commandUrl: relays.directUrl };
     return { ...relays, ...urls, connect: () => engine.connect(account, server.database) };

@@ -1,4 +1,7 @@
-/** The URL of a vendor's server as its own driver reads it, and what remains of its parameters on the way to the relay. */
+/**
+ * Adapts the URL of a vendor's own SQL server for the relay. `withPostgresDefaults` adds what a driver would take from PGHOST, PGPORT and PGSSLMODE, so that
+ * the harness reaches the same server. `queryForDriver` returns the parameters that the driver must still get in the relay's URL.
+ */
 
 /** Each pattern finds the part of a URL for which the drivers of PostgreSQL otherwise take a variable. */
 const POSTGRES_DEFAULTS = [
@@ -17,7 +20,7 @@ export function withPostgresDefaults(url: string, environment: NodeJS.ProcessEnv
   return added.length === 0 ? url : `${url}${url.includes('?') ? '&' : '?'}${added.join('&')}`;
 }
 
-/** With its `?`, or empty. `unused` names the parameters that the relay has not taken. The relay speaks no TLS to the driver. */
+/** Returns the query with its `?`, or an empty string. `unused` names the parameters that the relay has not taken. The relay speaks no TLS to the driver. */
 export function queryForDriver(url: string, unused: readonly string[]): string {
   const pairs = /\?([^#]*)/.exec(url)?.[1]?.split('&') ?? [];
   const kept = pairs.flatMap((pair) => {
