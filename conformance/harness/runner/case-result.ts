@@ -11,6 +11,7 @@ import { withoutTrialName } from './schedule-lines.ts';
 /** A failed result quotes at most this many characters of the latest messages. The transcript has more. */
 const MAX_QUOTED_CHARACTERS = 50_000;
 
+/** `hint` is the advice of the case, which the `fix` of a failed check replaces. `schedule` has the trace of a failure as lines of text. */
 export function buildCaseResult(
   { id, title, hint }: CaseRow,
   trial: Trial,

@@ -44,6 +44,7 @@ async function runWithPowerCuts(
     ...passed,
     facts: mergeFacts(facts, { whyNoPowerCut }),
   });
+  // `PowerCoverage` records what the cuts have tested. `isOfMachine` says that this machine, and not the target, rules the cuts out.
   const coverage = new PowerCoverage();
   const powerLoss = defaultPowerLossFor(context.settings.target, coverage);
   if ('whyNot' in powerLoss) {

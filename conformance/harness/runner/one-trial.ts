@@ -95,9 +95,9 @@ export async function runTrial(testCase: RunnableCase, context: CaseContext): Pr
     const ending = await startAndRunUnlessStalled(testCase, trial, context);
     const verdict = 'verdict' in ending ? ending.verdict : judgeError(ending.error, trial, context);
     hasEndedWell = verdict.verdict === 'passed' || verdict.verdict === 'not applicable';
-    const playAgain = 'error' in ending && ending.error instanceof PlayAgain ? ending.error : undefined;
+    const rerun = 'error' in ending && ending.error instanceof PlayAgain ? ending.error : undefined;
     const facts = mergeFacts(ending.facts, {
-      learnt: playAgain?.learnt ?? {},
+      learnt: rerun?.learnt ?? {},
       hasPassedCase: verdict.verdict === 'passed',
       clockMs: trial.now(),
       fatalReason: trial.fatalReason,
@@ -113,7 +113,7 @@ export async function runTrial(testCase: RunnableCase, context: CaseContext): Pr
       result: power === undefined ? result : unlessInDoubt(result, power),
       facts,
       mayBeLate: couldMoreTimeHelp(trial, verdict, ending),
-      playAgain: verdict.verdict === 'failed' ? undefined : playAgain,
+      playAgain: verdict.verdict === 'failed' ? undefined : rerun,
       hasWrittenFiles: testCase.hasDefaultPowerCut === true && folders.some(hasFiles),
       power,
     };

@@ -30,6 +30,7 @@ const MAX_ROUND_LENGTH = 6;
 /** Lines that repeat less often than this are printed as they are. */
 const MIN_ROUNDS = 3;
 
+/** `arrowOf` gives the sender and the receiver of an observation, and `eventWords` its usual sentence without the name of the party. */
 export function scheduleLines(trace: readonly Observation[], format: TraceFormat): readonly ScheduleStep[] {
   const shown = trace.filter((each, index) => format.isShown(each, trace, index));
   const isOneComposite = new Set(shown.map(({ composite }) => composite)).size < 2;

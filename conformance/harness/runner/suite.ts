@@ -104,6 +104,7 @@ export async function runSideBySide(
   const jobs = Math.max(lanes.length, jobsFor(options, progress.state, REAL_TIME_JOBS));
   const inOrderOfStart = lanes.length === 0 ? cases : longFirst(cases);
   try {
+    // `pooled` runs at most `jobs` cases at once. Each of its workers keeps to one lane.
     await pooled([...inOrderOfStart.entries()], jobs, async ([index, each], worker) => {
       const target = lanes[worker % lanes.length] ?? options.target;
       onResult(each, await runOrSkip(each, progress, { ...options, target }, cases.length - index));

@@ -6,6 +6,7 @@
 import { hash } from 'node:crypto';
 import type { Branch } from '../events/events.ts';
 
+/** Its groups are `prepare`, the `commit` or `rollback` of PostgreSQL, and the verb of XA. `VERB_AND_XID` adds the xid as group 4. */
 const VERB = /\b(?:(prepare)\s+transaction|(commit|rollback)\s+prepared|xa\s+(start|begin|prepare|commit|rollback))\b/i;
 const LITERAL = /[xe]?(?:'(?:[^'\\]|\\.)*')+|"(?:[^"\\]|\\.)*"|0x[\da-f]*|\d+/gi;
 /** An xid of XA has up to three parts: the global id, the branch qualifier and a format. */
@@ -23,6 +24,7 @@ export function branchStepOf(shape: string): Branch['step'] | undefined {
 /** Returns the xid as the statement spells it, if the xid consists only of literals. */
 export const xidIn = (text: string): string | undefined => VERB_AND_XID.exec(text)?.[4];
 
+// The escapes of a string in MySQL, by the character after the backslash.
 const ESCAPED: Readonly<Record<string, string>> = { 0: '\0', b: '\b', n: '\n', r: '\r', t: '\t', Z: '\x1a' };
 const QUOTED = /(x?)((?:'(?:[^'\\]|\\.)*')+)/gis;
 const XA_WITH_STRINGS = new RegExp(`\\bxa\\s+\\w+(?:[\\s,]*(?:_binary\\s*)?${QUOTED.source}){1,2}`, 'gis');
@@ -47,6 +49,7 @@ function bytesOf(literal: string): Buffer {
   return hex === undefined ? Buffer.from(literal.replace(/^e?['"]|['"]$/gi, '')) : Buffer.from(hex, 'hex');
 }
 
+/** Hashes the first `partCount` parts of the xid. */
 function digestOf(xid: string, partCount: number): string {
   const parts = (xid.match(LITERAL) ?? []).slice(0, partCount).map(bytesOf);
   return hash('sha256', Buffer.concat(parts)).slice(0, 16);

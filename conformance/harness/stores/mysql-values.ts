@@ -46,6 +46,7 @@ function lengthEncoded(cursor: Cursor): string | null {
   return cursor.take(length).toString();
 }
 
+/** Returns undefined for a date or a time, whose binary form is not decoded. */
 function binaryValue(cursor: Cursor, { code, isUnsigned }: Type): Value {
   const size = BYTES_OF_INTEGER[code];
   if (size !== undefined) {
@@ -66,6 +67,7 @@ const hasBit = (bitmap: Buffer, bit: number): boolean => ((bitmap[bit >> 3] ?? 0
 export const namesTypes = (execution: Buffer, { parameterCount }: Prepared): boolean =>
   execution[NULL_BITMAP_AT + bitmapSize(parameterCount)] === 1;
 
+/** Behind the bitmap of the NULLs come a flag, then two bytes for the type of each parameter if that flag is set, and then the values. */
 function parametersOf(execution: Buffer, { parameterCount, executionWithTypes }: Prepared): readonly Value[] {
   if (parameterCount === 0 || executionWithTypes === undefined) return [];
   const typesAt = NULL_BITMAP_AT + bitmapSize(parameterCount) + 1;

@@ -99,6 +99,7 @@ export const MYSQL: Engine = {
     const password = acceptsAnyLogin ? '' : secret;
     const [path, first] = [join(folder, 'socket'), join(folder, 'first.sql')];
     const common = ['--no-defaults', `--datadir=${join(folder, 'data')}`, ...SETTINGS];
+    // The server runs this file at its start, which gives `root` its password.
     writeFileSync(first, `alter user root@localhost identified by '${password}';\n`);
     await run('mariadb-install-db', [...common, '--auth-root-authentication-method=normal', '--skip-test-db']);
     const own = [`--socket=${path}`, '--skip-networking', `--init-file=${first}`, '--character-set-server=utf8mb4'];

@@ -39,6 +39,7 @@ const [STRING_TYPES, LIST_TYPES, MAP_TYPE, ATTRIBUTE_TYPE] = ['$=!', '*~>', '%',
 const typeOf = (part: Buffer): string => String.fromCharCode(part[0] ?? 0);
 const countIn = (part: Buffer): number => Number(part.toString('latin1', 1, part.indexOf(0x0a)));
 
+/** Returns the size of the next line, with the string that follows it if there is one. It is undefined while that line is incomplete. */
 function sizeOfPart(bytes: Buffer): number | undefined {
   const line = bytes.indexOf(0x0a) + 1;
   if (line === 0) return undefined;

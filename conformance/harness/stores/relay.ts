@@ -99,6 +99,7 @@ export function onMessages(
   take: (message: Buffer) => void,
 ): void {
   let parts: Buffer[] = [];
+  // `have` counts the buffered bytes, and `need` is the least number of bytes with which the next message can be complete.
   let [have, need] = [0, 1];
   socket.on('data', (part: Buffer) => {
     parts.push(part);

@@ -90,6 +90,7 @@ const BEFORE_VERB = /^(\( |\w+ ?: ?|set statement .*? for )+/;
 /** What may stand between the verb and the kind of object: `create or replace user`, `security label for 'x' on role`. */
 const BEFORE_KIND = /^(or|replace|on|label|for|undo|§\d+)$/;
 
+/** Returns the reach of the first statement in the text that is not allowed, or undefined if all are. */
 export function serverChangeIn(text: string, scope: Scope): string | undefined {
   const sql = sqlCodeOf(text, scope.kind);
   const reach = reachOfParts(sql, ';', scope, 'refuse');

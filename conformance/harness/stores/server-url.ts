@@ -34,6 +34,7 @@ export function serverAt(written: string, variable: string, engine: Engine): Ser
   if (!URL.canParse(text)) throw new CouldNotRun('adapter', `${variable} has no URL of a database server`);
   const url = new URL(text);
   const parameters = new Map(new URLSearchParams(url.search.replaceAll('+', '%2B')));
+  // Returns the first value that one of these parameters has, and removes them all, so that only the unused ones remain.
   const take = (...names: readonly string[]): string | undefined => {
     const value = names.map((name) => parameters.get(name)).find(Boolean);
     for (const name of names) parameters.delete(name);
@@ -57,6 +58,7 @@ export function serverAt(written: string, variable: string, engine: Engine): Ser
   const files = [take('sslrootcert', 'ssl-ca'), take('sslcert', 'ssl-cert'), take('sslkey', 'ssl-key')];
   const tls = (): ConnectionOptions => {
     const [ca, cert, key] = files.map((file) => (file && file !== 'system' ? readFileSync(file, 'utf8') : undefined));
+    // `verify-ca`, or any mode with a CA file, checks the certificate. Only the strictest modes also check the name of the host.
     const checksName = /full|identity|true|1/.test(mode);
     return {
       ...{ host, ca, cert, key, ...(isIP(host) === 0 && { servername: host }) },

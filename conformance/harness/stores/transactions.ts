@@ -22,6 +22,7 @@ export const withoutResponses = (fingerprint: string): string => fingerprint.rep
 
 export const digestOf = (data: string | Buffer): string => hash('sha256', data).slice(0, 16);
 
+/** A statement of the open transaction, with its response once that has come. */
 interface Sent {
   readonly text: string;
   response?: StatementResponse;

@@ -71,6 +71,7 @@ function judgeErrorBehindFence(trial: HooksTrial, clock: HooksClock, fence: Fenc
   if (hasStopped) giveUp(trial, `the hooks need ${fence.refused ?? fence.ignored[0]}, which is outside the test`);
 }
 
+/** Runs the case. `clock.isHeldBack` says that a skip has ended early, since nothing can fence these hooks. */
 export async function judgedBehindFence(trial: HooksTrial, run: () => Promise<void>): Promise<void> {
   const { clock } = trial.driver.fixture;
   if (clock?.fence === undefined) return run();

@@ -49,6 +49,7 @@ async function returnToRealTime(trial: HooksTrial, clock: HooksClock): Promise<v
   if (!isPaid) await sleep(skippedMs);
 }
 
+/** Silences are skipped only if a first payment shows that the books are behind the relays, and the hooks call no other machine. */
 async function runOnMovedClock({ run }: HooksCase, trial: HooksTrial, clock: HooksClock): Promise<void> {
   const { driver } = trial;
   const maySkip = (await areBooksRelayed(driver, postedOrder(trial))) && !trial.findings.callsOtherMachine;
@@ -69,6 +70,7 @@ async function runOnMovedClock({ run }: HooksCase, trial: HooksTrial, clock: Hoo
   if (hasLastingState(trial) && clock.skippedMs > 0) await returnToRealTime(trial, clock);
 }
 
+/** `withdrawnFailure` is the failure of the earlier run on the moved clock, if there was one. A pass now turns it into a warning or a gap. */
 async function runInRealTime({ id, run }: HooksCase, trial: HooksTrial): Promise<void> {
   await run(trial);
   const withdrawn = trial.findings.withdrawnFailure;

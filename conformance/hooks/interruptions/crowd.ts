@@ -69,6 +69,7 @@ async function failByDeadlock(trial: HooksTrial, [hook, order]: Call, place: Ste
   }
 }
 
+/** Pauses all calls at the place until the pool is used up, and resumes them together. It fails the case if they then deadlock. */
 async function sendAtOnce(
   trial: HooksTrial,
   calls: readonly Call[],

@@ -29,6 +29,7 @@ const usesReadReplica = ({ driver }: HooksTrial): boolean =>
 /** One order takes two thirds of the funds of an account, and a second then asks for as much. */
 function lastFundsTaken({ driver }: HooksTrial): readonly MissedWrite[] {
   if (driver.accounts?.hasFree !== true) return [];
+  // The hook that takes the funds is `reserve`, or `post` for post-only hooks. `competitorOf` makes a second order on the same account.
   const [hook, amount] = [fundsTakingHook(driver), driver.accounts.scale.amountFor(USUAL_AMOUNT)];
   const first = driver.furtherOrder({}, { amount, account: newAccount(Math.ceil(1.5 * amount)) });
   const second = competitorOf(driver, first);

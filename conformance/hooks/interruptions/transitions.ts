@@ -14,6 +14,7 @@ import { applicable, REPLY_LOST } from './table.ts';
 
 const USUAL_AMOUNT = 1_900;
 
+/** True if the suite can bring this event about for these hooks. `canReserve` is false for post-only hooks. */
 function canHappen({ driver, canReserve, setup }: HooksTrial, event: Event): boolean {
   /** An invariant may rely on the usual funds of an account. */
   if (event === 'lack of funds') return canReserve && driver.accounts?.hasFree === true && !hasInvariant(setup.books);

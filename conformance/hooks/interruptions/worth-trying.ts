@@ -19,6 +19,7 @@ export type Round = 'only' | 'first' | 'second';
 
 type Route = 'across replicas' | 'at one replica' | 'left out';
 
+/** True if the row's field `before` allows this step. A lasting write is one that does not merely continue a transaction or a file. */
 export function isTriedBefore({ isWrite, continuesWrite, inTransaction }: Step, { before }: Interruption): boolean {
   if (before === undefined) return true;
   if (before === 'each step that leaves no transaction open') return inTransaction === undefined;

@@ -43,6 +43,7 @@ export class Balancer {
     const urls = this.urls();
     const ofCall = sender && this.latestOf.get(sender);
     const before = (sender && this.latestOf.get(sender.order)) ?? this.latest;
+    // The search begins at the replica of the same call, or else behind the replica of the order's last call. The first of the least busy replicas wins.
     const first = ofCall === undefined ? urls.indexOf(before ?? '') + 1 : Math.max(0, urls.indexOf(ofCall));
     const loadOf = (url: string): number => this.open.filter((each) => each === url).length;
     const inTurn = [...urls.slice(first), ...urls.slice(0, first)];

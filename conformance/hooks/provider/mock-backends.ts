@@ -29,7 +29,7 @@ export interface MockedProviders {
 const newBackends = (spec: Spec, ledger: Ledger): readonly Backend[] =>
   spec.services.map((service) => new Backend(service, ledger, AbortSignal.abort()));
 
-/** `nonce` makes the ids unique to the run. `onChange` is told of each change for which a provider sends a webhook. */
+/** `nonce` makes the ids unique to the run. `onChange` is called with each change for which a provider sends a webhook. */
 export const emptyLedger = (nonce: string, onChange?: ConstructorParameters<typeof Ledger>[2]): Ledger =>
   new Ledger(nonce, () => undefined, onChange);
 

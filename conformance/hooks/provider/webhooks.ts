@@ -33,7 +33,7 @@ export interface Receiver {
   /** Returns the time on the clock of the hooks, in ms since 1970. A signature must have that time. */
   now(): number;
   isInCall(): boolean;
-  /** Is told of each delivery, as a sentence. */
+  /** Is called with a sentence about each delivery. */
   delivered(text: string): void;
   neverAcknowledged(text: string): void;
 }

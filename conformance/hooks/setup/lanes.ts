@@ -8,6 +8,7 @@ import { type HooksSetup, hasInvariant, type Lane } from './setup.ts';
 
 export const ONLY_LANE: Lane = { index: 0, count: 1 };
 
+/** `isShared` says that all cases use one store, and `isOfThisProcess` that the harness has started that store. */
 export function canHaveLanes({ program, backends: { vendorService, stores: byName }, books }: HooksSetup): boolean {
   const stores = [...byName.values()];
   const startsAllStores = stores.every(({ isShared, isOfThisProcess }) => !isShared || isOfThisProcess);

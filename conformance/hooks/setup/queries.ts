@@ -94,6 +94,7 @@ async function responseTo(
 const databaseAt = ({ stores }: QuerySite, name?: string): Store | undefined =>
   name === undefined ? [...stores.values()].find(({ rows }) => rows !== undefined) : stores.get(name);
 
+/** Returns the function that runs the query of each invariant. An invariant is broken if its query returns anything. */
 export const auditBy =
   (invariants: readonly SlowInvariant[], site: QuerySite): Audit =>
   async () => {
@@ -133,6 +134,7 @@ export function ledgerBy(queries: LedgerOfQueries, sampleAct: object | undefined
 
 const LIST_BY_ID = '"list" needs the id from a response, which may be lost: let it find the holds of {order}';
 
+/** Returns the function that counts the holds and payments of a key, by the route or the query `list` of an effects file. */
 export function listingBy({ route, binding, missesLostHolds }: ListQuery, site: QuerySite): Listing {
   if (missesLostHolds) return () => Promise.reject(new CouldNotRun('adapter', LIST_BY_ID));
   const itemsOf = async (call: HookCall): Promise<readonly unknown[]> => {

@@ -26,6 +26,7 @@ const largestOf = (all: readonly Lead[]): Lead => ({
 export const leadOf = (stores: readonly StoreOnClock[]): Lead =>
   largestOf(stores.flatMap(({ followers, directUrl }) => (followers && leads.get(followers)?.get(directUrl)) ?? []));
 
+/** Records this lead for each store that has a clock, unless the store has seen a larger one. */
 export function noteLeadOf(stores: readonly StoreOnClock[], lead: Lead): void {
   for (const store of stores) {
     const { followers, directUrl } = store;

@@ -40,6 +40,7 @@ function redisCommandsIn(text: string): readonly (readonly string[])[] {
   return commands.filter(([name = '']) => /^[a-z]{3,20}$/i.test(name));
 }
 
+/** Splits a command into its code, which a report shows as it is, and its values (`{ value }`), which the report may hide. */
 function piecesOfCommand([name = '', ...args]: readonly string[]): readonly Piece[] {
   const command = name.toUpperCase();
   const isCode = (argument: string, index: number): boolean =>
@@ -51,6 +52,7 @@ function piecesOfCommand([name = '', ...args]: readonly string[]): readonly Piec
 
 const beginningOf = (bytes: Buffer): string => bytes.toString('latin1', 0, BYTES_READ);
 
+/** Names a write by its commands, such as `HGET; HINCRBY`, and says whether it only reads, changes a number, or writes. */
 export function describeWrite(bytes: Buffer): Pick<StatementRecord, 'shape' | 'kind'> {
   const text = beginningOf(bytes);
   const ofRedis = redisCommandsIn(text).map(([name = '']) => name.toUpperCase());

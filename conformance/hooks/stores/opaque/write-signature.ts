@@ -36,6 +36,7 @@ export function asStepInJob(bytes: Buffer, names: readonly string[]): StepInJob 
   const text = names.reduce((rest, name) => rest.replaceAll(name, ''), beginningOf(bytes));
   const commands = redisCommandsIn(text);
   if (commands.length > 0 && commands.every((command) => UPKEEP.test(command))) return undefined;
+  // These two bytes begin a data record of TLS, of which only the length can be compared.
   const isEncrypted = text.startsWith('\x17\x03');
   const words = text.split(/[^\w-]+/).filter((word) => WORD.test(word));
   const essence = isEncrypted ? String(bytes.length) : words.slice(0, WORDS_OF_SIGNATURE).join();

@@ -56,6 +56,7 @@ async function openRelays(
   };
 }
 
+/** Opens the relays to this database of a started server, with a read replica for the hooks and for their service. */
 async function behindRelays(server: DatabaseServer, name: string): Promise<ClosableDatabase & RelayedDatabase> {
   const { engine, written } = server;
   const account = await server.account();
