@@ -53,7 +53,7 @@ export interface TrialOptions<Tested extends TargetBase = Target> extends TrialS
   readonly timeoutFactor?: number;
   /** The trial of the same case that has just ended, if there is one. A role can take from it what that trial has seen. */
   readonly previousTrial?: Trial | undefined;
-  /** The set-up that an earlier trial of this case has asked for, by throwing `PlayAgain`. */
+  /** The set-up that an earlier trial of this case has asked for, by throwing `RerunRequest`. */
   readonly play?: object | undefined;
   /** The time at which the trial's clock begins. The default is 0. */
   readonly clockStartMs?: number;
@@ -72,17 +72,17 @@ export interface TrialOptions<Tested extends TargetBase = Target> extends TrialS
  * Ends a trial that needs another set-up, which is called a *play*, and whose fields only the role knows. The runner then makes a trial
  * with that play. If the case has tried the play already, it ends without a verdict, and `why` is its message.
  */
-export class PlayAgain<Play extends object = object> extends NotJudged {
-  readonly play: Play;
+export class RerunRequest<Play extends object = object> extends NotJudged {
+  readonly nextSetup: Play;
   /** The play of the trial that has ended. */
-  readonly endedPlay: Play;
+  readonly endedSetup: Play;
   /** What the trial has found out for all later cases. It counts even if the target has not started. */
   readonly learnt: object;
 
   constructor(why: string, endedPlay: Play, changes: Partial<Play>, learnt: object = {}) {
     super(why);
-    this.play = { ...endedPlay, ...changes };
-    this.endedPlay = endedPlay;
+    this.nextSetup = { ...endedPlay, ...changes };
+    this.endedSetup = endedPlay;
     this.learnt = learnt;
   }
 }

@@ -32,7 +32,8 @@ export async function unlessStalled<Result>(
   const poll = (): void => {
     pollsWithoutProgress = trial.progress === progress ? pollsWithoutProgress + 1 : 0;
     progress = trial.progress;
-    if (pollsWithoutProgress >= POLLS_PER_LIMIT) end.abort(`the case has hung for ${seconds} s, in which no call began or ended`);
+    if (pollsWithoutProgress >= POLLS_PER_LIMIT)
+      end.abort(`the case has hung for ${seconds} s, in which no call began or ended`);
   };
   const timer = setInterval(poll, (1000 * seconds) / POLLS_PER_LIMIT);
   return work(either(end.signal, runSignal)).finally(() => clearInterval(timer));

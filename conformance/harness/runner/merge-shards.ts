@@ -5,7 +5,7 @@ import type { CaseRow, Role } from '../role.ts';
 import { skippedCaseResult } from './case-result.ts';
 import { mergeLegacySearch } from './migrations/search-shards.ts';
 import { searchIn, type TestPlan } from './plan.ts';
-import { type Missing, mergeSearch, type SearchResult } from './search-record.ts';
+import { type Missing, mergeSearch, type ScheduleSearchResult } from './search-record.ts';
 import { candidatesOf } from './selection.ts';
 import {
   casesOfRun,
@@ -68,7 +68,7 @@ function restoreCases(progress: SuiteProgress, journal: WorkJournal): void {
 }
 
 /** Returns undefined if the plan has no search. */
-function restoreSearch(role: Role, plan: TestPlan, journal: WorkJournal): SearchResult | Missing | undefined {
+function restoreSearch(role: Role, plan: TestPlan, journal: WorkJournal): ScheduleSearchResult | Missing | undefined {
   const search = searchIn(plan);
   if (search === undefined) return undefined;
   // Every later release stores the depth of its search.

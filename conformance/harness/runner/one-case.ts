@@ -18,7 +18,7 @@ import { PowerCoverage } from '../power/coverage.ts';
 import { defaultPowerLossFor, powerNotCut } from '../power/run.ts';
 import type { ReplayControl } from '../power/supply.ts';
 import type { CaseContext, CaseSettings, RunnableCase, TrialOutcome } from './one-trial.ts';
-import type { CaseSource } from './plays.ts';
+import type { CaseSource } from './reruns.ts';
 import { type OtherCases, runWithRetries } from './retries.ts';
 import { mergeFacts } from './target-facts.ts';
 

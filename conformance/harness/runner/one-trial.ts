@@ -22,7 +22,7 @@ import type { TargetBase } from '../process/targets/target.ts';
 import { Transcript } from '../process/transcript.ts';
 import type { CaseRow, Role } from '../role.ts';
 import type { Injector } from '../search/injector.ts';
-import { PlayAgain, type Trial, type TrialOptions, type TrialSettings } from '../trial.ts';
+import { RerunRequest, type Trial, type TrialOptions, type TrialSettings } from '../trial.ts';
 import { unlessStalled } from './case-limits.ts';
 import { buildCaseResult } from './case-result.ts';
 import { mergeFacts, type TargetFacts } from './target-facts.ts';
@@ -61,7 +61,7 @@ export interface TrialOutcome {
   /** True if the trial may have gone wrong only for lack of time, so that a retry with longer timeouts could pass. */
   readonly mayBeLate: boolean;
   /** Present if the trial has asked for another set-up. */
-  readonly playAgain: PlayAgain | undefined;
+  readonly rerun: RerunRequest | undefined;
   /** True if the target has left files in a data folder. It is only looked up for a case with `hasDefaultPowerCut`. */
   readonly hasWrittenFiles: boolean;
   /** The record of the trial's power cuts, if its kills were such cuts. */
@@ -95,7 +95,7 @@ export async function runTrial(testCase: RunnableCase, context: CaseContext): Pr
     const ending = await startAndRunUnlessStalled(testCase, trial, context);
     const verdict = 'verdict' in ending ? ending.verdict : judgeError(ending.error, trial, context);
     hasEndedWell = verdict.verdict === 'passed' || verdict.verdict === 'not applicable';
-    const rerun = 'error' in ending && ending.error instanceof PlayAgain ? ending.error : undefined;
+    const rerun = 'error' in ending && ending.error instanceof RerunRequest ? ending.error : undefined;
     const facts = mergeFacts(ending.facts, {
       learnt: rerun?.learnt ?? {},
       hasPassedCase: verdict.verdict === 'passed',
@@ -113,7 +113,7 @@ export async function runTrial(testCase: RunnableCase, context: CaseContext): Pr
       result: power === undefined ? result : unlessInDoubt(result, power),
       facts,
       mayBeLate: couldMoreTimeHelp(trial, verdict, ending),
-      playAgain: verdict.verdict === 'failed' ? undefined : rerun,
+      rerun: verdict.verdict === 'failed' ? undefined : rerun,
       hasWrittenFiles: testCase.hasDefaultPowerCut === true && folders.some(hasFiles),
       power,
     };

@@ -8,7 +8,7 @@ import { CompositeJudge } from '../../../properties/judge.ts';
 import type { MonitorSettings, Property, PropertyId } from '../../../properties/property.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 
-export interface Violation {
+export interface PropertyViolation {
   readonly property: PropertyId;
   readonly composite: string;
   /** The position in the trace of the observation that has completed the violation. */
@@ -19,7 +19,7 @@ export interface Violation {
 }
 
 /** The transaction that an observation is about. `handleId` names the signed permission with which a child was asked to prepare. */
-export interface About {
+export interface ObservationScope {
   readonly compositeId: string;
   readonly childId?: string;
   readonly handleId?: string;
@@ -29,20 +29,29 @@ export interface About {
 
 export class Recorder {
   readonly trace: Observation[] = [];
-  readonly violations: Violation[] = [];
+  readonly violations: PropertyViolation[] = [];
   readonly properties: readonly Property[];
   readonly judgement: MonitorSettings;
   private readonly judges = new Map<string, CompositeJudge>();
-  private readonly report: ((violation: Violation) => void) | undefined;
+  private readonly report: ((violation: PropertyViolation) => void) | undefined;
 
-  constructor(properties: readonly Property[], judgement: MonitorSettings, report?: (violation: Violation) => void) {
+  constructor(
+    properties: readonly Property[],
+    judgement: MonitorSettings,
+    report?: (violation: PropertyViolation) => void,
+  ) {
     this.report = report;
     this.properties = properties;
     this.judgement = judgement;
   }
 
   /** `at` is the time in ms, and `role` is the kind of party in the protocol, such as `child` or `log`. */
-  record(at: number, role: Role, { compositeId, childId, handleId, party }: About, body: ObservationBody): void {
+  record(
+    at: number,
+    role: Role,
+    { compositeId, childId, handleId, party }: ObservationScope,
+    body: ObservationBody,
+  ): void {
     const seq = this.trace.length;
     const composite = compositeId;
     // A schedule has about a hundred observations. One literal for each shape is faster than spreading optional fields.
@@ -64,7 +73,7 @@ export class Recorder {
   }
 
   /** Records a violation. A role calls this directly for a property that it checks on the whole history. */
-  violated(violation: Violation): void {
+  violated(violation: PropertyViolation): void {
     this.violations.push(violation);
     this.report?.(violation);
   }

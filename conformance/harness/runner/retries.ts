@@ -15,7 +15,7 @@ import type { ReadWriteLock } from '../../io/read-write-lock.ts';
 import { TOO_LATE_MS } from '../process/pace.ts';
 import { rulesBrokenIn } from './case-result.ts';
 import type { CaseContext, TrialOutcome } from './one-trial.ts';
-import { type CaseSource, runPlays } from './plays.ts';
+import { type CaseSource, runWithReruns } from './reruns.ts';
 import { mergeFacts, type TargetFacts } from './target-facts.ts';
 
 /** What a case can see of the other cases, which run side by side with it. */
@@ -44,10 +44,10 @@ export async function runWithRetries(
     // `play` is the set-up of the last trial, which the retry keeps.
     const { play } = previous.trial.options;
     const again = { first: source.again(), again: () => source.again() };
-    return runPlays(again, { ...context, settings, facts, previous, hasMoreTime: true, play });
+    return runWithReruns(again, { ...context, settings, facts, previous, hasMoreTime: true, play });
   };
 
-  const first = await lock.shared(() => runPlays(source, { ...context, facts: withFactsOfOthers(context.facts) }));
+  const first = await lock.shared(() => runWithReruns(source, { ...context, facts: withFactsOfOthers(context.facts) }));
   if (others.facts.hasPassedCase && hasBrokenDown(first.result)) return lock.exclusive(() => retryAfter(first));
   if (!first.mayBeLate) return first;
 

@@ -17,7 +17,7 @@ import type { RunCalls } from '../search/walks.ts';
 import type { TrialSettings } from '../trial.ts';
 import { runCase } from './one-case.ts';
 import type { CaseContext, RunnableCase } from './one-trial.ts';
-import { type CaseSource, runPlays } from './plays.ts';
+import { type CaseSource, runWithReruns } from './reruns.ts';
 import type { RunState } from './run-state.ts';
 
 export interface ScheduleOutcome {
@@ -71,7 +71,7 @@ export class ScheduleRunner {
     const { testCase, result, facts, transcript } =
       options.skipsRetries === true
         ? await state.lock.shared(() =>
-            runPlays(source, { ...context, settings: { ...context.settings, isUnreported: true } }),
+            runWithReruns(source, { ...context, settings: { ...context.settings, isUnreported: true } }),
           )
         : await runCase(source, context, state);
 

@@ -8,7 +8,7 @@ import type { RunState } from './run-state.ts';
 import type { ScheduleOutcome } from './schedule-runner.ts';
 import type { SearchPlan } from './search-record.ts';
 
-export interface SearchOptions extends TrialSettings {
+export interface ScheduleSearchOptions extends TrialSettings {
   /** The weakest keyword whose clauses count: MUST, SHOULD or MAY. */
   readonly level: ConformanceLevel;
   /** Stores finished work, so that `--resume` and a merge of shards need not repeat it. */
@@ -32,5 +32,5 @@ export interface SearchContext {
   readonly state: RunState;
   readonly generator: AnyGenerator;
   readonly plan: SearchPlan;
-  readonly options: SearchOptions;
+  readonly options: ScheduleSearchOptions;
 }

@@ -35,7 +35,7 @@ export const SEARCH_DEFAULTS: SearchPlan = {
   isDefault: false,
 };
 
-export interface SearchResult {
+export interface ScheduleSearchResult {
   /** The field `random` of the run's result. It is null if a default search does not apply. */
   readonly random: RandomResult | null;
   readonly isDefault?: boolean;
@@ -86,7 +86,7 @@ interface SearchParts {
   readonly found: readonly FoundScheduleResult[];
 }
 
-export function buildSearchResult(plan: SearchPlan, parts: SearchParts, isShard: boolean): SearchResult {
+export function buildSearchResult(plan: SearchPlan, parts: SearchParts, isShard: boolean): ScheduleSearchResult {
   const { seed, depth, isDefault } = plan;
   const { size, corpus, tally } = parts;
   const isLeftOut = isDefault && size.runs === 0;
@@ -103,7 +103,7 @@ export function buildSearchResult(plan: SearchPlan, parts: SearchParts, isShard:
 }
 
 /** Returns what one machine would have found, from the entries of all shards. */
-export function mergeSearch(plan: SearchPlan, journal: WorkJournal): SearchResult | Missing {
+export function mergeSearch(plan: SearchPlan, journal: WorkJournal): ScheduleSearchResult | Missing {
   const driver = new Driver({ journal });
   const size = driver.recalled(JOURNAL_ENTRIES.size());
   const corpus = plan.corpus.length === 0 ? NO_CORPUS : driver.recalled(JOURNAL_ENTRIES.corpus());

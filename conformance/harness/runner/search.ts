@@ -19,14 +19,14 @@ import { Batches } from './batches.ts';
 import { replayCorpus } from './corpus.ts';
 import { startTarget } from './one-trial.ts';
 import { ScheduleRunner } from './schedule-runner.ts';
-import type { SearchContext, SearchOptions } from './search-options.ts';
+import type { ScheduleSearchOptions, SearchContext } from './search-options.ts';
 import {
   batchSize,
   buildSearchResult,
   type CorpusResult,
   JOURNAL_ENTRIES,
   NO_CORPUS,
-  type SearchResult,
+  type ScheduleSearchResult,
 } from './search-record.ts';
 import { defaultRuns, sizeOfSearch, sizeWithoutTarget } from './search-size.ts';
 
@@ -37,7 +37,7 @@ interface RunningSearch extends SearchContext {
 }
 
 /** `jobs` returns how many schedules may run at once. It is called after the target has started. */
-export async function runSearch(context: SearchContext, jobs: () => number): Promise<SearchResult> {
+export async function runSearch(context: SearchContext, jobs: () => number): Promise<ScheduleSearchResult> {
   const { state, generator, plan, options } = context;
   const { journal, part } = options;
   const startBlocker = await ensureTargetHasStarted(context);
@@ -54,15 +54,19 @@ export async function runSearch(context: SearchContext, jobs: () => number): Pro
   return buildSearchResult(plan, { size, corpus, tally, found }, part !== undefined);
 }
 
-const isAborted = ({ signal }: SearchOptions): boolean => signal?.aborted === true;
-const blockerOfAbort = ({ signal }: SearchOptions): Blocker => ({ fault: 'limit', why: String(signal?.reason) });
+const isAborted = ({ signal }: ScheduleSearchOptions): boolean => signal?.aborted === true;
+const blockerOfAbort = ({ signal }: ScheduleSearchOptions): Blocker => ({
+  fault: 'limit',
+  why: String(signal?.reason),
+});
 const hasVerdict = ({ verdict }: TalliedOutcome): boolean => verdict.verdict !== 'could not run';
 
 /**
  * Work that has no verdict usually stays out of the journal, so that `--resume` tries it again. A shard that was not aborted stores such
  * work all the same, because `runs merge` must know that it was tried.
  */
-const storesUnjudgedWork = (options: SearchOptions): boolean => options.part !== undefined && !isAborted(options);
+const storesUnjudgedWork = (options: ScheduleSearchOptions): boolean =>
+  options.part !== undefined && !isAborted(options);
 
 /** Starts the target once, unless a named case has done so. Returns why no schedule can run, or null if schedules can. */
 async function ensureTargetHasStarted({ state, options }: SearchContext): Promise<Blocker | null> {
@@ -87,7 +91,11 @@ async function ensureTargetHasStarted({ state, options }: SearchContext): Promis
  * Returns the result of a search that could not begin. A merge needs the size, the corpus and the first batch, or it takes the shard for
  * unfinished. So a shard stores all three, as if the target had failed to start in schedule 0.
  */
-async function resultWithoutTarget(context: SearchContext, driver: Driver, blocker: Blocker): Promise<SearchResult> {
+async function resultWithoutTarget(
+  context: SearchContext,
+  driver: Driver,
+  blocker: Blocker,
+): Promise<ScheduleSearchResult> {
   const { plan, options } = context;
   const isShard = options.part !== undefined;
   const size = await driver.once(

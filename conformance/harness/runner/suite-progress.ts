@@ -9,7 +9,7 @@ import { PowerCoverage } from '../power/coverage.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { caseKey, readCaseRecord } from './case-record.ts';
 import { RunState } from './run-state.ts';
-import type { SearchResult } from './search-record.ts';
+import type { ScheduleSearchResult } from './search-record.ts';
 import { candidatesOf, type Selection, staysInRun } from './selection.ts';
 import type { TargetFacts } from './target-facts.ts';
 
@@ -30,7 +30,7 @@ export interface SuiteProgress {
   /** Why the first case has made all further cases pointless, or null if it has not. */
   skipReason: string | null;
   /** It is set once the search of generated schedules has ended. */
-  search?: SearchResult | undefined;
+  search?: ScheduleSearchResult | undefined;
 }
 
 export const initialProgress = (role: Role, request: SuiteRequest): SuiteProgress => ({

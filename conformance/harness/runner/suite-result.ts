@@ -8,7 +8,7 @@ import { MISSING_SYNC, WITHOUT_POWER_LOSS } from '../power/coverage.ts';
 import type { Omissions, Summary } from '../role.ts';
 import { rulesBrokenIn } from './case-result.ts';
 import { clausesOf } from './clause-results.ts';
-import type { SearchResult } from './search-record.ts';
+import type { ScheduleSearchResult } from './search-record.ts';
 import { casesOfRun, type SuiteProgress } from './suite-progress.ts';
 import { sortedRemarks } from './target-facts.ts';
 
@@ -91,7 +91,7 @@ function omissionsOfShortRun(progress: SuiteProgress): Omissions {
  * violation of its own, so that a baseline of accepted failures which excuses the case still excuses the run.
  */
 function withKnownFailuresMarked(
-  { isDefault, random }: SearchResult,
+  { isDefault, random }: ScheduleSearchResult,
   cases: readonly CaseResult[],
 ): RandomResult | null {
   if (random === null || isDefault !== true) return random;

@@ -22,8 +22,8 @@ import { rulesBrokenIn, skippedCaseResult } from './case-result.ts';
 import { runCase } from './one-case.ts';
 import type { RunState } from './run-state.ts';
 import { runSearch } from './search.ts';
-import type { SearchOptions } from './search-options.ts';
-import { SEARCH_DEFAULTS, type SearchPlan, type SearchResult } from './search-record.ts';
+import type { ScheduleSearchOptions } from './search-options.ts';
+import { type ScheduleSearchResult, SEARCH_DEFAULTS, type SearchPlan } from './search-record.ts';
 import { candidatesOf } from './selection.ts';
 import {
   casesOfRun,
@@ -43,7 +43,7 @@ const REAL_TIME_JOBS = 4;
 /** A *lane* is a copy of the target with servers of its own. Its start takes longer than a few cases do. */
 export const LEAST_CASES_FOR_LANES = 8;
 
-export interface SuiteOptions extends SearchOptions, SuiteRequest {
+export interface SuiteOptions extends ScheduleSearchOptions, SuiteRequest {
   readonly probe?: string;
   /** How many cases run at once, if the target can be started several times. The default is 1, and in real time it is at least `REAL_TIME_JOBS`. */
   readonly jobs?: number;
@@ -151,7 +151,7 @@ async function runSearchIfAsked(
   { state, powerCoverage }: SuiteProgress,
   options: SuiteOptions,
   caseResults: readonly CaseResult[],
-): Promise<SearchResult | undefined> {
+): Promise<ScheduleSearchResult | undefined> {
   const { part, journal } = options;
   const { generator: roleGenerator } = state.role;
   if (roleGenerator === undefined || options.search === undefined) return undefined;

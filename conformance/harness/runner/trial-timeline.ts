@@ -21,7 +21,7 @@ import { isPropertyId, property } from '../../../properties/registry.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { timelineOf } from '../../../properties/timeline.ts';
 import type { TrialCheck } from '../trial.ts';
-import type { Recorder, Violation } from './recorder.ts';
+import type { PropertyViolation, Recorder } from './recorder.ts';
 import { nameInComposite, type TraceFormat, withoutTrialName } from './schedule-lines.ts';
 
 /** A participant that waits for a decision may ask the log thousands of times, so only the last events are kept. */
@@ -74,7 +74,7 @@ export function trialTimeline(
  * at the end, reports pairs that contradict each other in any order, and gives each an `otherSeq`. The earliest pair is shown then, since a
  * log that has once changed its value goes on contradicting itself.
  */
-function violationToShow(violations: readonly Violation[]): Violation | undefined {
+function violationToShow(violations: readonly PropertyViolation[]): PropertyViolation | undefined {
   const [first] = violations;
   const isFromHistoryCheck = first?.otherSeq !== undefined;
   if (!isFromHistoryCheck) return first;
@@ -83,7 +83,7 @@ function violationToShow(violations: readonly Violation[]): Violation | undefine
 
 function selectObservations(
   trace: readonly Observation[],
-  violation: Violation | undefined,
+  violation: PropertyViolation | undefined,
   citedSeqs: ReadonlySet<number>,
 ): readonly Observation[] {
   if (violation === undefined) return trace;
@@ -92,7 +92,7 @@ function selectObservations(
 }
 
 /** Returns the observation that completes the violation, after the earlier observation that it contradicts, if there is one. */
-function witnessesOf(violation: Violation, trace: readonly Observation[]): readonly Observation[] {
+function witnessesOf(violation: PropertyViolation, trace: readonly Observation[]): readonly Observation[] {
   const completing = trace[violation.seq];
   if (completing === undefined) return [];
   const earlier = trace.filter(({ seq, composite }) => seq < violation.seq && composite === violation.composite);

@@ -58,25 +58,25 @@ export interface Guard {
 }
 
 /** One connection of the program: `near` leads to it, and `far` to the server. */
-export interface Passage {
+export interface ProxiedConnection {
   readonly near: Socket;
   readonly far: Socket;
   readonly guard?: Guard | undefined;
   /** If set, the program is logged in as this user, who has no password, whichever login the program gives. */
   readonly user?: string | undefined;
   /** Gets the name of the database that the program asks for, and returns the name of the one that the program gets. */
-  enter(asked: string): string;
+  chooseDatabase(asked: string): string;
   /** Is called with the server's id of the connection, once the login has succeeded. */
   loggedInAs?(id: number): void;
   /** Gets each statement, and must send it or inject a fault. The connection's next statement waits until this resolves. */
-  deal(statement: Statement): Promise<unknown>;
+  onStatement(statement: Statement): Promise<unknown>;
 }
 
 /** A connection whose statements nobody watches. */
-export type UnreadPassage = Pick<Passage, 'near' | 'far' | 'chooseDatabase'>;
+export type UnparsedConnection = Pick<ProxiedConnection, 'near' | 'far' | 'chooseDatabase'>;
 
 /** What the harness gives a server that it starts itself. */
-export interface Premises {
+export interface ServerWorkspace {
   /** An empty folder that the server may write to. */
   readonly folder: string;
   readonly password: string;
@@ -95,11 +95,11 @@ interface ServerControl {
   folders(): readonly string[];
   /** Starts an empty server, and returns its administrator's account. With `acceptsAnyLogin`, no account needs a password. */
   start(
-    workspace: Premises,
+    workspace: ServerWorkspace,
     acceptsAnyLogin?: boolean,
   ): Promise<{ readonly server: Process; readonly account: Account }>;
   /** Starts a server with all the data, logins and settings that a running server of the harness has. `original` administers that server. */
-  startCopy?(workspace: Premises, original: Account): ReturnType<ServerControl['start']>;
+  startCopy?(workspace: ServerWorkspace, original: Account): ReturnType<ServerControl['start']>;
   /** A query that has a row if a copy would lack something of the connection's database: some of its rows, or a client such as a worker. */
   readonly lostInCopy?: string;
   /** The signal that ends the server at once, but still lets it give back shared memory and the like. */
@@ -122,7 +122,7 @@ interface Administration {
   /** Marks a login as made by the user's `setup` command, so that the setup of a later run may drop it and make it again. */
   markAsOfSetup(admin: Link, user: string): Promise<void>;
   /** These queries list all that a run must leave as it is. Each name is a phrase for a message, such as `the login app`. */
-  readonly census: readonly string[];
+  readonly inventoryQueries: readonly string[];
   /** Returns the statement by which a connection announces that the databases with this prefix belong to a run that is still alive. */
   claim(prefix: string): string;
   /** Returns a query that has a row while such a connection exists. Without a row, those databases are leftovers, and can be dropped. */
@@ -141,7 +141,7 @@ interface Copying {
   /** Makes the database `name` as a copy of the database `template`, which `account` has filled. */
   copy(admin: Link, template: string, name: string, account: Account): Promise<void>;
   /** Like `copy`, for a database that has connections, on a server of the harness. An engine without this method can use `copy` for that. */
-  copyInUse?(admin: Link, original: string, name: string, account: Account, workspace: Premises): Promise<void>;
+  copyInUse?(admin: Link, original: string, name: string, account: Account, workspace: ServerWorkspace): Promise<void>;
   /** Drops a database, also while it has connections. */
   drop(admin: Link, name: string): Promise<void>;
   /** Returns the quoted names of the tables in the link's database. */
@@ -151,14 +151,14 @@ interface Copying {
   /** Inserts all rows of the table `from` into the table `to`, without the columns that the server computes. */
   copyRows(link: Link, from: string, to: string): Promise<void>;
   /** The statements after which a connection checks no foreign keys, so it can write rows in any order, and waits only a second for a lock. */
-  readonly unguarded: readonly string[];
+  readonly withoutChecks: readonly string[];
   /** The query for the `name` of each function of the program that may write, and for `trigger on TABLE` of each table with a trigger. */
   readonly routines: string;
   /**
    * Saves databases that refer to each other by name, and returns the function that restores them under those names. This works only on a
    * server that the harness has started. An engine without this method can copy each database by itself.
    */
-  saveTogether?(names: readonly string[], account: Account, workspace: Premises): Promise<() => Promise<void>>;
+  saveTogether?(names: readonly string[], account: Account, workspace: ServerWorkspace): Promise<() => Promise<void>>;
 }
 
 /** Looks at the transactions and locks of the program. */
@@ -175,9 +175,9 @@ interface Transactions {
   /** Returns the query for those of these connections that may be waiting for a lock. It needs no right beyond their own login. */
   waitingAmong(ids: readonly number[]): string;
   /** How often in a row that query must find a connection before the connection counts as blocked. */
-  readonly looksUntilBlocked: number;
+  readonly pollsUntilBlocked: number;
   /** Waits for the harness's advisory lock on the link's database, which the link then has until it is closed. */
-  awaitTurn(link: Link): Promise<void>;
+  lockDatabase(link: Link): Promise<void>;
   /** Escapes a text for the place between single quotes in SQL. */
   escaped(text: string): string;
 }
@@ -187,12 +187,12 @@ interface WireProxy {
   /** Asks the server on `far` for TLS, on behalf of the program on `near`. It resolves when the handshake of TLS can begin on `far`. */
   askForTls(near: Socket, far: Socket): Promise<void>;
   /** Relays one connection until it ends, and gives each of its statements to `connection.onStatement`. */
-  pass(connection: Passage): void;
+  pass(connection: ProxiedConnection): void;
   /**
    * Relays one connection without reading its statements, which is cheaper. It works only without TLS, and rejects if the connection ends
    * before the program has named its database.
    */
-  passUnread?(connection: UnreadPassage): Promise<void>;
+  passUnread?(connection: UnparsedConnection): Promise<void>;
 }
 
 export interface Engine extends ServerControl, Administration, Copying, Transactions, WireProxy {

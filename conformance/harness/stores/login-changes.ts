@@ -52,7 +52,7 @@ const leadingListOf = (code: string): string => /^\S*( , \S+)*/.exec(code)?.[0] 
 
 /** For a statement that creates, alters, drops or renames a role or a user. `rest` is its code from the login's name on. */
 export function reachOfLoginDefinition(statement: ScopedStatement, verb: string, rest: string): string | undefined {
-  /** `alter role ann in database shop set …` holds in one database, whose name `trespass.ts` checks. */
+  /** `alter role ann in database shop set …` holds in one database, whose name `reach-beyond-copy.ts` checks. */
   if (verb === 'alter' && /^\S+ in database /.test(rest)) return undefined;
   const isNewLogin = verb === 'create' && !statement.code.startsWith('create or replace');
   if (statement.kind === 'mysql') return isNewLogin ? undefined : reachOfLogins(rest, statement);
@@ -88,7 +88,7 @@ function areRightsInCopy(statement: ScopedStatement, rights: string): boolean {
   const [beforeDot = '', afterDot] = object.split('.');
   /**
    * In PostgreSQL a statement can name only objects of its own database, apart from tablespaces, parameters and databases.
-   * `on database shop` passes here, because `trespass.ts` checks the name of the database.
+   * `on database shop` passes here, because `reach-beyond-copy.ts` checks the name of the database.
    */
   if (statement.kind === 'postgres') return !/^(tablespace|parameter)$/.test(beforeDot);
   /** `grant proxy on ann to bob` lets bob act as ann, so its object is a login. */

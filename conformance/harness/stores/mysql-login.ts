@@ -8,7 +8,7 @@
  *   change of the user    user\0, password hash (with its length), database\0, …
  */
 import type { Socket } from 'node:net';
-import type { Passage } from './engine.ts';
+import type { ProxiedConnection } from './engine.ts';
 import {
   afterInteger,
   afterString,
@@ -58,7 +58,12 @@ export function takeConnectionId(near: Socket): number | undefined {
 }
 
 /** Returns the program's login with the database that `chooseDatabase` returns. With `user`, it logs in as that user, without a password. */
-export function rewriteLogin(chooseDatabase: Passage['chooseDatabase'], login: Buffer, isTls: boolean, user?: string): Buffer {
+export function rewriteLogin(
+  chooseDatabase: ProxiedConnection['chooseDatabase'],
+  login: Buffer,
+  isTls: boolean,
+  user?: string,
+): Buffer {
   // These are the four bytes of the capabilities, the lowest first.
   const [first = 0, second = 0, third = 0, fourth = 0] = login.subarray(BODY_AT, FIXED_FIELDS_AT);
   const hashAt = afterString(login, USER_AT);
@@ -88,7 +93,7 @@ export function rewriteLogin(chooseDatabase: Passage['chooseDatabase'], login: B
 }
 
 /** Returns the program's change of the user, with the database that `chooseDatabase` returns. */
-export function rewriteChangeOfUser(chooseDatabase: Passage['chooseDatabase'], change: Buffer): Buffer {
+export function rewriteChangeOfUser(chooseDatabase: ProxiedConnection['chooseDatabase'], change: Buffer): Buffer {
   const hashAt = afterString(change, PAYLOAD_AT);
   const databaseAt = hashAt + 1 + (change[hashAt] ?? 0);
   const database = chooseDatabase(stringAt(change, databaseAt));

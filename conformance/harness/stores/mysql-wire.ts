@@ -4,7 +4,7 @@
  */
 import type { StatementResponse } from '../events/events.ts';
 import { textWithExactXids } from './branches.ts';
-import type { Passage, Statement } from './engine.ts';
+import type { ProxiedConnection, Statement } from './engine.ts';
 import { acceptGreeting, rewriteChangeOfUser, rewriteLogin, takeConnectionId, userOfLogin } from './mysql-login.ts';
 import {
   COMMAND,
@@ -40,12 +40,12 @@ const COMMITS_IMPLICITLY =
 /** Several statements in one text, or the call of a procedure. */
 const MAY_HAVE_SEVERAL_RESULTS = /;\s*\S|\bcall\b/i;
 
-export function passMysql(proxied: Passage): void {
+export function passMysql(proxied: ProxiedConnection): void {
   new MysqlProxy(proxied).start();
 }
 
 class MysqlProxy {
-  private readonly proxied: Passage;
+  private readonly proxied: ProxiedConnection;
   private readonly relay: Relay;
   private readonly responses = new ResponseReader();
   private readonly prepared = new Map<number, Prepared>();
@@ -64,7 +64,7 @@ class MysqlProxy {
   /** Set while `exchange` waits. It gets each packet of the server, and undefined if the server closes the connection. */
   private responseListener: ((message: Buffer | undefined) => void) | undefined;
 
-  constructor(proxied: Passage) {
+  constructor(proxied: ProxiedConnection) {
     this.proxied = proxied;
     this.relay = new Relay(proxied.near, proxied.far);
     this.isTls = 'encrypted' in proxied.far;
@@ -100,11 +100,13 @@ class MysqlProxy {
   private onProgramPacket(message: Buffer): void {
     const { relay, proxied } = this;
     if (this.hasProgramSentLogin) {
-      relay.inTurn(message.length, () => this.dispatch(message));
+      relay.enqueue(message.length, () => this.dispatch(message));
       return;
     }
     proxied.guard?.loggedIn(userOfLogin(message));
-    relay.inTurn(message.length, () => relay.toServer(rewriteLogin(proxied.chooseDatabase, message, this.isTls, proxied.user)));
+    relay.enqueue(message.length, () =>
+      relay.toServer(rewriteLogin(proxied.chooseDatabase, message, this.isTls, proxied.user)),
+    );
     this.hasProgramSentLogin = true;
   }
 

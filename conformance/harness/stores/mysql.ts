@@ -11,7 +11,7 @@ import type { Engine, Link } from './engine.ts';
 import { copyDatabase, copyRows, quoted, UNCHECKED } from './mysql-copy.ts';
 import { askForTls } from './mysql-login.ts';
 import { passMysql } from './mysql-wire.ts';
-import { START_MS } from './premises.ts';
+import { START_MS } from './server-workspace.ts';
 
 /** The data need not survive a crash of the server, so these settings trade durability for speed. */
 const SETTINGS = ['--innodb-flush-log-at-trx-commit=0', '--innodb-log-file-size=8M', '--innodb-buffer-pool-size=32M'];
@@ -148,7 +148,7 @@ export const MYSQL: Engine = {
       await admin.rows(`grant show view on ${SETUP_MARK}.* to ${grantee}`);
     }
   },
-  census: INVENTORY_QUERIES,
+  inventoryQueries: INVENTORY_QUERIES,
   /** A claim is a named lock, which ends with its connection. A connection to a database with the prefix counts as one too. */
   claim: (prefix) => `select get_lock('${prefix}', 0)`,
   claims: (prefix) => `select 1 from information_schema.processlist
@@ -201,7 +201,7 @@ export const MYSQL: Engine = {
     return new Map(tables.map((table, index) => [table, String(rows[index]?.Checksum)]));
   },
   copyRows,
-  unguarded: [UNCHECKED, 'set innodb_lock_wait_timeout = 1, lock_wait_timeout = 1'],
+  withoutChecks: [UNCHECKED, 'set innodb_lock_wait_timeout = 1, lock_wait_timeout = 1'],
   routines: `select routine_name as name from information_schema.routines where routine_schema = database()
     union select concat('trigger on ', event_object_table) from information_schema.triggers where trigger_schema = database()`,
   async drop(admin, name) {
@@ -220,11 +220,11 @@ export const MYSQL: Engine = {
   },
   /**
    * Without the right PROCESS, a wait for a row looks like work. So this query finds every busy connection, and one that is busy at
-   * `looksUntilBlocked` polls in a row counts as blocked.
+   * `pollsUntilBlocked` polls in a row counts as blocked.
    */
   waitingAmong: (ids) => `select id from information_schema.processlist where id in (${ids}) and command <> 'Sleep'`,
-  looksUntilBlocked: 10,
-  async awaitTurn(link) {
+  pollsUntilBlocked: 10,
+  async lockDatabase(link) {
     const lock = "select get_lock(concat('composite-finality ', crc32(coalesce(database(), ''))), 60) as got";
     /** `get_lock` gives 0 after its 60 seconds, and is then asked again. */
     for (let got = 0; got !== 1;) got = Number((await link.rows(lock))[0]?.got);

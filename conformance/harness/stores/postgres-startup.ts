@@ -3,7 +3,7 @@
  * which asks for encryption, cancels a statement, or is the protocol's version in a StartupMessage.
  */
 import type { Socket } from 'node:net';
-import type { Passage, UnreadPassage } from './engine.ts';
+import type { ProxiedConnection, UnparsedConnection } from './engine.ts';
 import { BODY_AT, framed, SERVER } from './postgres-messages.ts';
 import { nextBytes } from './relay.ts';
 
@@ -37,7 +37,7 @@ export const withoutChannelBinding = (offer: Buffer): Buffer =>
 /** The program's StartupMessage, with the database that `chooseDatabase` chooses. Its body is `name\0value\0name\0value\0\0`. */
 export function rewriteStartup(
   startup: Buffer,
-  { chooseDatabase, guard, user }: Pick<Passage, 'chooseDatabase' | 'guard' | 'user'>,
+  { chooseDatabase, guard, user }: Pick<ProxiedConnection, 'chooseDatabase' | 'guard' | 'user'>,
 ): Buffer {
   const strings = startup.toString('utf8', UNTYPED_HEADER_BYTES, startup.length - 2).split('\0');
   const parameter = (name: string) => strings.findLast((_, index) => index % 2 === 1 && strings[index - 1] === name);
@@ -59,7 +59,7 @@ async function nextUntypedMessage(near: Socket): Promise<Buffer> {
 }
 
 /** Reads only the program's first message, which names the database. All further bytes pass as they come. */
-export async function passPostgresUnread(connection: UnreadPassage): Promise<void> {
+export async function passPostgresUnread(connection: UnparsedConnection): Promise<void> {
   const { near, far } = connection;
   far.on('close', () => near.destroySoon());
   let first = await nextUntypedMessage(near);

@@ -10,7 +10,7 @@
 import type { Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StatementResponse } from '../events/events.ts';
-import type { Guard, Passage, Statement } from './engine.ts';
+import type { Guard, ProxiedConnection, Statement } from './engine.ts';
 import {
   BODY_AT,
   CLIENT,
@@ -168,7 +168,7 @@ class CopyData {
     }
     this.early.add(message);
     /** If the server never asks, as when the COPY fails, the message is sent at its place in the queue. */
-    this.relay().inTurn(0, () => this.early.has(message) && this.send(message));
+    this.relay().enqueue(0, () => this.early.has(message) && this.send(message));
   }
 
   private send(message: Buffer): void {
@@ -178,12 +178,12 @@ class CopyData {
   }
 }
 
-export function passPostgres(proxied: Passage): void {
+export function passPostgres(proxied: ProxiedConnection): void {
   new PostgresProxy(proxied).start();
 }
 
 class PostgresProxy {
-  private readonly proxied: Passage;
+  private readonly proxied: ProxiedConnection;
   private readonly relay: Relay;
   /** Each prepared statement and each portal (a statement with its parameters), by name. */
   private readonly prepared = new Map<string, Prepared>();
@@ -205,7 +205,7 @@ class PostgresProxy {
   private pending: PendingResponse | undefined;
   private readonly copy = new CopyData(() => this.relay);
 
-  constructor(proxied: Passage) {
+  constructor(proxied: ProxiedConnection) {
     this.proxied = proxied;
     this.relay = new Relay(proxied.near, proxied.far, () => this.copy.isAwaitingProgram);
   }
@@ -275,7 +275,7 @@ class PostgresProxy {
       return;
     }
     this.hasStartedUp = true;
-    if (code === CANCEL_REQUEST) this.relay.inTurn(0, () => cancelAfterStatement(far, message));
+    if (code === CANCEL_REQUEST) this.relay.enqueue(0, () => cancelAfterStatement(far, message));
     else far.write(rewriteStartup(message, this.proxied));
   }
 
@@ -310,7 +310,7 @@ class PostgresProxy {
         this.endBatch(message);
         break;
       default:
-        this.relay.inTurn(message.length, () => this.relay.toServer(message));
+        this.relay.enqueue(message.length, () => this.relay.toServer(message));
     }
   }
 
@@ -336,7 +336,7 @@ class PostgresProxy {
     this.collectedPortal = undefined;
     const batch = { messages, ending, prepared: portal?.prepared ?? this.lastNamed };
     const size = messages.reduce((sum, { length }) => sum + length, ending.length);
-    this.relay.inTurn(size, () => this.dispatch(batch, portal));
+    this.relay.enqueue(size, () => this.dispatch(batch, portal));
   }
 
   /** `portal` is the batch's statement, if it has one. The next batch waits until this resolves. */

@@ -4,10 +4,10 @@ import { Socket } from 'node:net';
 import { dirname, extname, join } from 'node:path';
 import { attempt } from '../../io/launch/tree.ts';
 import { jsonIn } from '../../io/values.ts';
-import type { Account, Engine, Link, Premises } from './engine.ts';
+import type { Account, Engine, Link, ServerWorkspace } from './engine.ts';
 import { askForTls, passPostgresUnread } from './postgres-startup.ts';
 import { passPostgres } from './postgres-wire.ts';
-import { START_MS } from './premises.ts';
+import { START_MS } from './server-workspace.ts';
 
 const DEBIAN = '/usr/lib/postgresql';
 const PORT = 5432;
@@ -103,16 +103,22 @@ async function runEach(admin: Link, query: string): Promise<void> {
   for (const { sql } of await admin.rows(query)) if (sql !== null) await admin.rows(String(sql));
 }
 
-const dataIn = ({ folder }: Premises): string => join(folder, 'data');
+const dataIn = ({ folder }: ServerWorkspace): string => join(folder, 'data');
 
 function loginVariables({ address, user, password }: Account): object {
   return { PGHOST: 'path' in address ? dirname(address.path) : address.host, PGUSER: user, PGPASSWORD: password };
 }
 
 /** Starts the server on the data that the workspace has by now. */
-function serve(workspace: Premises, password: string): Awaited<ReturnType<Engine['start']>> {
+function serve(workspace: ServerWorkspace, password: string): Awaited<ReturnType<Engine['start']>> {
   const { folder, start } = workspace;
-  const server = start('postgres', ['-D', dataIn(workspace), '-k', folder, ...SETTINGS.flatMap((each) => ['-c', each])]);
+  const server = start('postgres', [
+    '-D',
+    dataIn(workspace),
+    '-k',
+    folder,
+    ...SETTINGS.flatMap((each) => ['-c', each]),
+  ]);
   return { server, account: { address: { path: POSTGRES.socketAt(folder, PORT) }, user: 'postgres', password } };
 }
 
@@ -177,7 +183,7 @@ export const POSTGRES: Engine = {
       `select format('comment on role %I is %L', rolname, '${SETUP_MARK}') as sql from pg_roles
         where rolname = '${POSTGRES.escaped(user)}' and shobj_description(oid, 'pg_authid') is null`,
     ),
-  census: INVENTORY_QUERIES,
+  inventoryQueries: INVENTORY_QUERIES,
   claim: (prefix) => `set application_name = ${prefix}`,
   claims: (prefix) => `select from pg_stat_activity
     where application_name = '${prefix}' or (datname like '${prefix}%' and usename is not null)`,
@@ -220,7 +226,7 @@ export const POSTGRES: Engine = {
       where attrelid = '${POSTGRES.escaped(to)}'::regclass and attnum > 0 and not attisdropped and attgenerated = ''`);
     await link.rows(`insert into ${to} (${stored}) overriding system value select ${stored} from ${from}`);
   },
-  unguarded: ["set session_replication_role = replica; set lock_timeout = '1s'"],
+  withoutChecks: ["set session_replication_role = replica; set lock_timeout = '1s'"],
   routines: `select proname::text as name from pg_proc join pg_namespace n on n.oid = pronamespace
     where provolatile = 'v' and nspname !~ '^(pg_|information_schema$)'
     union select 'trigger on ' || relname from pg_class c
@@ -234,8 +240,8 @@ export const POSTGRES: Engine = {
   },
   waitingAmong: (ids) => `select pid from unnest(array[${ids}]) pid where cardinality(pg_blocking_pids(pid)) > 0`,
   /** The server says exactly who waits for a lock, so one poll is enough. */
-  looksUntilBlocked: 1,
-  async awaitTurn(link) {
+  pollsUntilBlocked: 1,
+  async lockDatabase(link) {
     await link.rows('set statement_timeout = 0; set lock_timeout = 0');
     await link.rows("select pg_advisory_lock(hashtextextended('composite-finality', 0))");
   },

@@ -4,8 +4,8 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
-import { lastWords, premisesIn, START_MS } from './premises.ts';
-import { encoded, type Words } from './redis-wire.ts';
+import { encodeRedisCommand, type Words } from './redis-wire.ts';
+import { createServerWorkspace, lastErrorLines, START_MS } from './server-workspace.ts';
 
 interface RedisSetting {
   /** An empty string means that the server demands no password. */
@@ -19,10 +19,10 @@ interface RedisSetting {
 }
 
 /** Sends the command, and returns whether the server at this socket responds with OK. */
-export async function redisCarriesOut(path: string, password: string | undefined, words: Words): Promise<boolean> {
+export async function sendRedisCommand(path: string, password: string | undefined, words: Words): Promise<boolean> {
   const socket = connect(path);
   const succeeds = async (command: Words): Promise<boolean> => {
-    socket.write(encoded(command));
+    socket.write(encodeRedisCommand(command));
     const [answer] = await once(socket, 'data').catch(() => []);
     return String(answer).startsWith('+OK');
   };
@@ -37,9 +37,12 @@ export async function startRedis(
   parent: string,
   { password, settings, processes, clock }: RedisSetting,
 ): Promise<string> {
-  const { folder, start } = premisesIn(parent, [], processes, clock);
+  const { folder, start } = createServerWorkspace(parent, [], processes, clock);
   const path = join(folder, 'socket');
   const server = start('redis-server', ['--unixsocket', path, '--requirepass', password, '--save', '', ...settings]);
-  if (await server.ready(() => redisCarriesOut(path, password, ['SELECT', '0']), START_MS)) return path;
-  throw new CouldNotRun('harness', `Redis, which must be of version 7 or later, did not start: ${lastWords(server)}`);
+  if (await server.ready(() => sendRedisCommand(path, password, ['SELECT', '0']), START_MS)) return path;
+  throw new CouldNotRun(
+    'harness',
+    `Redis, which must be of version 7 or later, did not start: ${lastErrorLines(server)}`,
+  );
 }

@@ -9,7 +9,7 @@ import { onMessages, Relay } from './relay.ts';
 /** A command and its arguments. The command is in capitals. */
 export type Words = readonly string[];
 
-export interface Request {
+export interface RedisRequest {
   /** One command, or all from MULTI to EXEC. */
   readonly commands: readonly Words[];
   /** Resolves with the first line of the response. The program gets the response only if it `isDelivered`. */
@@ -25,10 +25,10 @@ export interface Request {
 }
 
 /** One connection of the program: `near` leads to the program, and `far` to the server. */
-export interface RedisPassage {
+export interface ProxiedRedisConnection {
   readonly near: Socket;
   readonly far: Socket;
-  deal(request: Request): Promise<void>;
+  onRequest(request: RedisRequest): Promise<void>;
   /** Is called with each command as it arrives. */
   arrived(words: Words): void;
 }
@@ -69,7 +69,7 @@ export function wordsIn([head = Buffer.alloc(0), ...strings]: readonly Buffer[])
   return [command.toUpperCase(), ...rest];
 }
 
-export const encoded = (words: Words): Buffer =>
+export const encodeRedisCommand = (words: Words): Buffer =>
   Buffer.from(`*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`, 'latin1');
 
 const SUBSCRIBES = /^[PS]?(UN)?SUBSCRIBE$/;
@@ -82,7 +82,7 @@ const READ_ONLY = "READONLY You can't write against a read only replica.";
 
 const ENDS_TRANSACTION = /^(EXEC|DISCARD|RESET)$/;
 
-export function passRedis(proxied: RedisPassage): void {
+export function passRedis(proxied: ProxiedRedisConnection): void {
   new RedisProxy(proxied).start();
 }
 
@@ -94,7 +94,7 @@ interface PendingResponse {
 }
 
 class RedisProxy {
-  private readonly proxied: RedisPassage;
+  private readonly proxied: ProxiedRedisConnection;
   private readonly relay: Relay;
   /** The server has responded to the last HELLO with a map, which only RESP3 has. */
   private isResp3 = false;
@@ -113,7 +113,7 @@ class RedisProxy {
   /** The parts so far of the command that the program is sending. */
   private commandParts: Buffer[] = [];
 
-  constructor(proxied: RedisPassage) {
+  constructor(proxied: ProxiedRedisConnection) {
     this.proxied = proxied;
     /** A blocked command must not take an item for a program that has left, so the relay then ends the server's socket at once. */
     const isBlocked = () => this.mayBlock && this.pending !== undefined;
@@ -146,7 +146,7 @@ class RedisProxy {
     this.commandParts = [];
     this.proxied.arrived(words);
     const number = ++this.lastArrived;
-    this.relay.inTurn(message.length, () => this.dispatch(message, words, number));
+    this.relay.enqueue(message.length, () => this.dispatch(message, words, number));
   }
 
   /** The next command waits until this resolves. */
@@ -168,7 +168,7 @@ class RedisProxy {
   }
 
   /** `message` is the last of the `commands`, and the only one that the server has not got yet. */
-  private requestOf(message: Buffer, commands: readonly Words[], number: number): Request {
+  private requestOf(message: Buffer, commands: readonly Words[], number: number): RedisRequest {
     return {
       commands,
       send: (isDelivered) => this.exchange(message, isDelivered),
@@ -177,12 +177,12 @@ class RedisProxy {
         this.lastAtReplica = this.lastArrived;
       },
       isAtReplica: number <= this.lastAtReplica,
-      ask: (words) => this.exchange(encoded(words), false),
+      ask: (words) => this.exchange(encodeRedisCommand(words), false),
     };
   }
 
   private async refuse(isTransaction: boolean, isDelivered: boolean): Promise<string> {
-    if (isTransaction) await this.exchange(encoded(['DISCARD']), false);
+    if (isTransaction) await this.exchange(encodeRedisCommand(['DISCARD']), false);
     const error = isTransaction ? `EXECABORT Transaction discarded because of: ${READ_ONLY}` : READ_ONLY;
     if (isDelivered) this.relay.toProgram(Buffer.from(`-${error}\r\n`));
     return `-${error}`;

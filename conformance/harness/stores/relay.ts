@@ -33,7 +33,7 @@ export class Relay {
     [this.near, this.far, this.isServerAwaitingProgram] = [near, far, isServerAwaitingProgram];
     const leave = () => {
       this.hasProgramLeft = true;
-      this.inTurn(0, () => far.end());
+      this.enqueue(0, () => far.end());
     };
     near.on('end', leave).on('close', leave).on('drain', this.regulateFlow);
     far.on('close', () => near.destroySoon()).on('drain', this.regulateFlow);
@@ -45,7 +45,7 @@ export class Relay {
    * Queues `work`, which handles `bytes` of the program. It runs when all earlier work has resolved, and is skipped if the server
    * is gone by then. If it throws, the connection is destroyed, and the error is not reported.
    */
-  inTurn(bytes: number, work: () => unknown): void {
+  enqueue(bytes: number, work: () => unknown): void {
     this.backlog += bytes;
     this.regulateFlow();
     this.queue = this.queue
@@ -132,7 +132,7 @@ export function nextBytes(socket: Socket, count: number): Promise<Buffer> {
 }
 
 /** Returns the socket to the server, with TLS if the account asks for it. */
-export async function secured(engine: Engine, { tls }: Account, near: Socket, socket: Socket): Promise<Socket> {
+export async function withTlsIfNeeded(engine: Engine, { tls }: Account, near: Socket, socket: Socket): Promise<Socket> {
   if (tls === undefined) return socket;
   await engine.askForTls(near, socket);
   const far = connectSecurely({ ...tls, socket }).on('error', () => {});

@@ -34,7 +34,7 @@ const LOCAL_VERBS =
   leave listen load lock loop merge move notify open optimize prepare refresh reindex release repair repeat replace resignal return
   rollback savepoint select set show signal start table truncate unlisten unlock until update use vacuum values when while with xa`);
 
-/** Kinds of objects that lie in one database. `database` itself is here because `trespass.ts` checks its name. */
+/** Kinds of objects that lie in one database. `database` itself is here because `reach-beyond-copy.ts` checks its name. */
 const LOCAL_KINDS =
   setOf(`access aggregate cast collation column constraint conversion database domain event extension foreign
   function index language large operator package policy prepare privileges procedure publication routine rule schema sequence

@@ -9,11 +9,11 @@ import type { Process } from '../../io/launch/process.ts';
 import { realProcess } from '../../io/real-process.ts';
 import { isObject } from '../../io/values.ts';
 import type { DatabaseKind, WrittenDatabase } from '../effects-file/flow-schema.ts';
-import type { Account, Engine, Link, Premises } from './engine.ts';
+import type { Account, Engine, Link, ServerWorkspace } from './engine.ts';
 import { MYSQL } from './mysql.ts';
 import { POSTGRES } from './postgres.ts';
-import { lastWords, premisesIn, START_MS } from './premises.ts';
 import { serverAt } from './server-url.ts';
+import { createServerWorkspace, lastErrorLines, START_MS } from './server-workspace.ts';
 import { prefixOf, Tenancy } from './tenancy.ts';
 
 export const ENGINES: Readonly<Record<DatabaseKind, Engine>> = { postgres: POSTGRES, mysql: MYSQL };
@@ -63,7 +63,7 @@ export class DatabaseServer {
   /** Resolves with the name of the template, once the setup has filled it. */
   private filled: Promise<string> | undefined;
   private saved: Saved | undefined;
-  private workspace: Premises | undefined;
+  private workspace: ServerWorkspace | undefined;
   /** The databases that a server of the harness had before the setup. */
   private builtIn: readonly string[] = [];
   /** Ends with the latest work on the admin connection. */
@@ -273,7 +273,7 @@ export class DatabaseServer {
 
   private async startOwnServer(): Promise<Connection> {
     const { engine } = this;
-    this.workspace = premisesIn(this.parent, engine.folders(), this.processes, this.clock);
+    this.workspace = createServerWorkspace(this.parent, engine.folders(), this.processes, this.clock);
     const copy = this.original && engine.startCopy?.(this.workspace, await this.original.account());
     const { server, account } = await (copy ?? engine.start(this.workspace, this.acceptsAnyLogin));
     if (this.acceptsAnyLogin) this.userForEveryLogin = account.user;
@@ -282,7 +282,7 @@ export class DatabaseServer {
       admin = await engine.connect(account, undefined).catch(() => undefined);
       return admin !== undefined;
     }, START_MS);
-    if (admin === undefined) throw new CouldNotRun('harness', `the database did not start: ${lastWords(server)}`);
+    if (admin === undefined) throw new CouldNotRun('harness', `the database did not start: ${lastErrorLines(server)}`);
     return { account, admin };
   }
 }

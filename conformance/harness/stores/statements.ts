@@ -151,7 +151,7 @@ const firesTrigger = (shape: string, routines: Routines): boolean =>
 export const staysInTransaction = (shape: string): boolean =>
   partsOf(shape).every((part) => /^\(*(insert|replace|update|delete|select|with|set|savepoint|release)\b/i.test(part));
 
-export interface Tables {
+export interface StatementTables {
   readonly isRead: boolean;
   /** Of a write, those that it writes; none if its text does not show them, as in the call of a function. */
   readonly names: string[];
@@ -178,7 +178,7 @@ const LOCKING = /\bfor (no key |key )?(update|share)\b|\block in share mode\b/i;
  * A read that takes a lock counts as a write. `names` may have too many, as `b` for `select * from t order by a, b`. That is the safe
  * side: a needless name only keeps the search from skipping a fault.
  */
-export function tablesOf(shape: string, kind: 'read' | 'write'): Tables {
+export function tablesOf(shape: string, kind: 'read' | 'write'): StatementTables {
   /** The commas before `from` separate columns. A read without `from` leaves only its last character, and so has no tables. */
   const text = kind === 'read' ? shape.slice(shape.search(/ from /i)) : shape;
   const joined = [...shape.matchAll(JOINED)].map(([, updated, deleted]) => `from ${updated ?? deleted}`).join(' ');

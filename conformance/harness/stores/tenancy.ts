@@ -11,11 +11,11 @@ import { excerpt } from '../../../model/excerpt.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { isObject } from '../../io/values.ts';
 import type { DatabaseKind, WrittenDatabase } from '../effects-file/flow-schema.ts';
-import { type Census, censusOf, changesBetween } from './census.ts';
 import type { Account, Engine, Guard, Link } from './engine.ts';
 import type { Scope } from './login-changes.ts';
+import { reachBeyondCopy, SYSTEM_DATABASE } from './reach-beyond-copy.ts';
+import { changesBetween, readInventory, type ServerInventory } from './server-inventory.ts';
 import { shapeOf } from './statements.ts';
-import { SYSTEM_DATABASE, trespassIn } from './trespass.ts';
 
 /** The start of the names of one tenancy. It ends with a checksum, so that nobody else's name is taken for one of the harness. */
 export const prefixOf = (random: string): string =>
@@ -59,7 +59,7 @@ export class Tenancy {
   private protectedLogins: Scope['protectedLogins'] = 'all';
   /** The statements that were let through and may have made a login, in small letters. */
   private readonly makingLogins = new Set<string>();
-  private inventory: Census = new Map();
+  private inventory: ServerInventory = new Map();
   /** The other databases that even the restricted login may change, such as MariaDB's `test`. */
   private publicDatabases: readonly string[] = [];
 
@@ -73,7 +73,7 @@ export class Tenancy {
     this.otherDatabases = await namesBy(admin, engine.databases);
     await this.removeLeftovers(admin);
     this.protectedLogins = await this.loginsToKeep(admin).catch(() => 'all' as const);
-    this.inventory = await censusOf(admin, engine.census);
+    this.inventory = await readInventory(admin, engine.inventoryQueries);
     if (this.usesServerLogin) this.warnings.add(WEAKER_GUARD);
     else await this.addRestrictedLogin(admin, account);
   }
@@ -99,7 +99,7 @@ export class Tenancy {
   /** Returns a sentence about all that has changed on the server since the last call, if anything has. */
   async takeChanges(admin: Link): Promise<string | undefined> {
     const before = this.inventory;
-    this.inventory = await censusOf(admin, this.engine.census);
+    this.inventory = await readInventory(admin, this.engine.inventoryQueries);
     const changes = changesBetween(before, this.inventory);
     return changes.length === 0 ? undefined : `your server changed during the run, and stays so: ${changes.join(', ')}`;
   }
@@ -147,7 +147,7 @@ export class Tenancy {
         /** The server itself keeps the restricted login out of all databases but the public ones. */
         if (isRestricted && !this.publicDatabases.some((name) => text.includes(name))) return undefined;
         const reachable = isRestricted ? this.publicDatabases : this.otherDatabases;
-        const reached = trespassIn(text, this.kind, copy, reachable, this.protectedLogins);
+        const reached = reachBeyondCopy(text, this.kind, copy, reachable, this.protectedLogins);
         if (reached === undefined && MAKES_LOGIN.test(text)) this.makingLogins.add(text.toLowerCase());
         return reached && refuse(reached);
       },
@@ -166,7 +166,7 @@ export class Tenancy {
    * Otherwise the statement only needs more rights in the copy.
    */
   private reachOfDenial(copy: string, text: string, message: string): string | undefined {
-    const reachOfText = trespassIn(text, this.kind, copy, this.otherDatabases, this.protectedLogins);
+    const reachOfText = reachBeyondCopy(text, this.kind, copy, this.otherDatabases, this.protectedLogins);
     if (reachOfText !== undefined) return reachOfText;
     const [, database = copy] = DENIED_DATABASE.exec(message) ?? [];
     const isReadOfSystemDatabase = SYSTEM_DATABASE.test(database) && message.startsWith('SELECT');

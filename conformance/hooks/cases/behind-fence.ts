@@ -11,11 +11,11 @@
  */
 import type { Fence } from '../../harness/fence/fence.ts';
 import { hasInterfered, ignoredText, violationBehindFence } from '../../harness/fence/verdicts.ts';
-import { PlayAgain } from '../../harness/trial.ts';
+import { RerunRequest } from '../../harness/trial.ts';
 import { CannotStart, NotApplicable } from '../../io/could-not-run.ts';
 import type { Failure } from '../record/counterexample.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
-import { playAgainOnOneProcess } from '../trial/one-process.ts';
+import { rerunOnOneProcess } from '../trial/one-process.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { NO_DEFINITE_RESPONSE } from './skipped-silence.ts';
 import { LIFT_THE_FENCE, noteGap, unfencedGap } from './time-skips.ts';
@@ -38,8 +38,8 @@ function noteInterference(trial: HooksTrial, fence: Fence, hasStopped: boolean):
 /** Ends the case without a verdict. A case that had a clock only to shorten its waits is rerun in real time. */
 function giveUp(trial: HooksTrial, why: string): never {
   trial.driver.accounts?.forgetFailure();
-  if (trial.play.isClockForJobs)
-    trial.playAgain(why, { clock: 'real', isClockForJobs: false, resumesTime: false }, { isClockUnusable: true });
+  if (trial.runSetup.isClockForJobs)
+    trial.rerun(why, { clock: 'real', isClockForJobs: false, resumesTime: false }, { isClockUnusable: true });
   trial.withdrawFailures();
   throw new NotApplicable(why);
 }
@@ -47,7 +47,7 @@ function giveUp(trial: HooksTrial, why: string): never {
 /** Call this if the hooks have broken a rule. It returns if the case gets a retry with more time first. */
 function warnOfViolation(trial: HooksTrial, fence: Fence, failure: Failure, error: unknown): void {
   if (failure.mayBeLate && trial.timeoutFactor === 1) return;
-  playAgainOnOneProcess(trial, error);
+  rerunOnOneProcess(trial, error);
   /** What has gone wrong on the replicas has come again. */
   trial.findings.troubleOnReplicas = undefined;
   trial.remarks.push(violationBehindFence(fence, `${trial.caseId}: ${failure.violation.saw}`, REMEDY));
@@ -62,7 +62,7 @@ function judgeErrorBehindFence(trial: HooksTrial, clock: HooksClock, fence: Fenc
     noteGap(trial, unfencedGap(fence));
     giveUp(trial, `no more time can be skipped, since ${fence.whyNot}`);
   }
-  if (!hasInterfered(fence) || (failure === undefined && error instanceof PlayAgain)) return;
+  if (!hasInterfered(fence) || (failure === undefined && error instanceof RerunRequest)) return;
   const isOnlySilent = failure === undefined || NO_DEFINITE_RESPONSE.includes(failure.violation.code);
   const hasStopped =
     (fence.refused !== undefined && isOnlySilent) || (failure === undefined && error instanceof CannotStart);

@@ -10,7 +10,7 @@ import type { Call, Order } from '../record/facts.ts';
 import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { DELAYED_WRITES } from './races.ts';
-import { goOn } from './repeats.ts';
+import { callAndEnd } from './repeats.ts';
 
 /** A race is hit only by chance, so each is tried so often. */
 const ROUNDS = 4;
@@ -64,7 +64,7 @@ async function releaseBeforeReserve(trial: HooksTrial, beforeReserve?: () => unk
       await untilIdle(POLLS_UNTIL_IDLE, trial.driver.fixture.watchProcesses());
     }
     await beforeReserve?.();
-    await goOn(trial, order, transitionIn('overtaken', 'reserve'));
+    await callAndEnd(trial, order, transitionIn('overtaken', 'reserve'));
   }
 }
 

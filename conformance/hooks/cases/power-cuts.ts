@@ -7,11 +7,11 @@
  */
 
 import { NotApplicable } from '../../io/could-not-run.ts';
-import { follow, possible } from '../interruptions/transitions.ts';
+import { applyEvents, possibleTransitions } from '../interruptions/transitions.ts';
 import { transitionIn } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { goOn } from './repeats.ts';
+import { callAndEnd } from './repeats.ts';
 
 /** A payment must still be found, and a released key must stay closed. */
 const AFTER_END = [
@@ -48,14 +48,16 @@ export async function cutPowerAfterEachWrite(trial: HooksTrial): Promise<void> {
   const { driver, money } = trial;
   if (sharesFolderWithService(trial) && !trial.mayKillService)
     throw new NotApplicable('the service may keep its files in the data folder too, and must not be killed');
-  const orders = new Map(possible(trial, AFTER_END).map((transition) => [driver.furtherOrder(), transition]));
+  const orders = new Map(
+    possibleTransitions(trial, AFTER_END).map((transition) => [driver.furtherOrder(), transition]),
+  );
   await openAccounts(trial, [...orders.keys()][0] as Order);
   await money.withoutComparing(async () => {
     for (const [order, transition] of orders) {
       driver.beginTrace();
-      for (const event of transition.path) await follow(trial, order, [event]).then(() => cutPower(trial));
+      for (const event of transition.path) await applyEvents(trial, order, [event]).then(() => cutPower(trial));
       await trial.calls.untilDefinite('lookUp', order);
-      await goOn(trial, order, transition);
+      await callAndEnd(trial, order, transition);
     }
   });
 }

@@ -4,8 +4,8 @@
  */
 
 import { sleep } from '../../io/clock.ts';
-import { follow, lastHookOf, orderFor, orderIn, possible } from '../interruptions/transitions.ts';
-import { type State, type Transition, transitionsIn, usualTransitionOf } from '../order/machine.ts';
+import { applyEvents, lastHookOf, orderFor, orderIn, possibleTransitions } from '../interruptions/transitions.ts';
+import { type OrderMachineState, type Transition, transitionsIn, usualTransitionOf } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import { endOrder, expectReleased, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -23,7 +23,7 @@ export async function plainOrders(trial: HooksTrial): Promise<void> {
   if (trial.canReserve) await trial.calls.once('reserve', order);
   for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.calls.untilDefinite(hook, order);
   await trial.calls.checkBooks(order);
-  if (trial.canReserve) await goOn(trial, await heldOrder(trial), usualTransitionOf('release'));
+  if (trial.canReserve) await callAndEnd(trial, await heldOrder(trial), usualTransitionOf('release'));
 }
 
 /** `hooks-hold-lasts`: a hold must still be there for its post after some seconds. They pass in real time unless all clocks can move. */
@@ -39,7 +39,11 @@ export async function holdLasts(trial: HooksTrial): Promise<void> {
 }
 
 /** Makes the call of the transition, ends the order, and expects it to be paid once or to be released permanently. */
-export async function goOn(trial: HooksTrial, order: Order, { call, state, isDuplicate }: Transition): Promise<void> {
+export async function callAndEnd(
+  trial: HooksTrial,
+  order: Order,
+  { call, state, isDuplicate }: Transition,
+): Promise<void> {
   /** The kit repeats a release until that is definite. */
   await (isDuplicate && call !== 'release' ? trial.calls.once(call, order) : trial.calls.untilDefinite(call, order));
   if (lastHookOf(order, 'post') === 'release') {
@@ -52,13 +56,13 @@ export async function goOn(trial: HooksTrial, order: Order, { call, state, isDup
   else if (state === 'posted') await trial.verdict.blaming(REOPENED, lookUp);
 }
 
-const transitionsOf = (trial: HooksTrial, ...states: readonly State[]): readonly Transition[] =>
-  possible(trial, states.flatMap(transitionsIn));
+const transitionsOf = (trial: HooksTrial, ...states: readonly OrderMachineState[]): readonly Transition[] =>
+  possibleTransitions(trial, states.flatMap(transitionsIn));
 
 /** `hooks-repeats`: an order in each state gets each duplicate. */
 export async function repeatEveryCall(trial: HooksTrial): Promise<void> {
   for (const transition of transitionsOf(trial, 'held', 'posted', 'released'))
-    if (transition.isDuplicate) await goOn(trial, await orderIn(trial, transition), transition);
+    if (transition.isDuplicate) await callAndEnd(trial, await orderIn(trial, transition), transition);
 }
 
 export const serviceNotKilled = (why: string): string =>
@@ -69,13 +73,13 @@ async function restartService(trial: HooksTrial, stop: 'killed' | 'stopped by SI
   const waiting = new Map<Transition, Order>();
   const paid = await postedOrder(trial);
   for (const each of transitionsOf(trial, 'held', 'released', 'overtaken', 'posted'))
-    waiting.set(each, await follow(trial, orderFor(trial, each.path), each.path));
+    waiting.set(each, await applyEvents(trial, orderFor(trial, each.path), each.path));
   if (stop !== 'killed') await trial.driver.terminateService();
   await trial.driver.killService();
   /** A client of the hooks may need some tries until it has connected again. */
   await trial.calls.untilDefinite('lookUp', paid);
   await trial.money.compareAll(undefined, `After the service was ${stop} and started again`);
-  for (const [transition, order] of waiting) await goOn(trial, order, transition);
+  for (const [transition, order] of waiting) await callAndEnd(trial, order, transition);
 }
 
 /** `hooks-restarts`: the hooks are killed in each state, before each call. Then their service is killed, and stopped, if it may be. */
@@ -86,7 +90,7 @@ export async function repeatAfterRestarts(trial: HooksTrial): Promise<void> {
   for (const transition of all.toSorted((one, other) => Number(other.isDuplicate) - Number(one.isDuplicate))) {
     const order = await orderIn(trial, transition);
     await trial.driver.kill();
-    await goOn(trial, order, transition);
+    await callAndEnd(trial, order, transition);
   }
   const whyNot = trial.findings.whyServiceIsNotKilled;
   if (trial.mayKillService)

@@ -6,7 +6,7 @@
  * counts on the moved clock. After any other end, the runner reruns the case in real time.
  */
 
-import { PlayAgain } from '../../harness/trial.ts';
+import { RerunRequest } from '../../harness/trial.ts';
 import { sleep } from '../../io/clock.ts';
 import type { Code } from '../record/violation.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
@@ -58,14 +58,14 @@ async function runOnMovedClock({ run }: HooksCase, trial: HooksTrial, clock: Hoo
     await run(trial);
     await trial.money.compareAll();
   } catch (error) {
-    if (error instanceof PlayAgain) throw error;
+    if (error instanceof RerunRequest) throw error;
     if (clock.skippedMs === 0 || driver.fixture.problem !== undefined || (await areBooksBroken(trial))) throw error;
     const { failure } = trial;
     const saw = failure?.violation.saw ?? driver.fixture.withoutSecrets(String(error));
     const isHarmful =
       failure !== undefined && !failure.mayBeLate && !NO_DEFINITE_RESPONSE.includes(failure.violation.code);
     trial.findings.withdrawnFailure = { saw, isHarmful };
-    trial.playAgain(NEEDS_REAL_TIME, { clock: 'real' });
+    trial.rerun(NEEDS_REAL_TIME, { clock: 'real' });
   }
   if (hasLastingState(trial) && clock.skippedMs > 0) await returnToRealTime(trial, clock);
 }

@@ -52,7 +52,7 @@ export async function learnHost(trial: HooksTrial): Promise<boolean> {
 }
 
 /** Call this once the relay has changed its `Host`. The verdict of the trial is then withdrawn. */
-export const playAgainWithOwnHost = (trial: HooksTrial): never => trial.playAgain(NEEDS_OWN_HOST, { ownHost: true });
+export const rerunWithOwnHost = (trial: HooksTrial): never => trial.rerun(NEEDS_OWN_HOST, { ownHost: true });
 
 /** Call this once the trial has ended. If the service has served no order of the run, `Host` may be the reason. */
 export async function ruleOutHost(trial: HooksTrial): Promise<void> {
@@ -60,5 +60,5 @@ export async function ruleOutHost(trial: HooksTrial): Promise<void> {
   const host = setup.backends.vendorService?.host;
   if (host === undefined || !hasSentRequests || host.known === 'of the hooks') return;
   if (history.calls.some(isServed)) host.keepHostOfHooks();
-  else if (await learnHost(trial)) playAgainWithOwnHost(trial);
+  else if (await learnHost(trial)) rerunWithOwnHost(trial);
 }

@@ -15,7 +15,7 @@ import type { CallRecord } from '../record/facts.ts';
 import { markedLineOf, type Repeat, tracedSourcesOf } from '../record/sources.ts';
 import { isStatement, type Step, type StepList, stepListOf } from '../record/step-list.ts';
 import { type TraceEvent, traceSince } from '../record/trace.ts';
-import { mayEnterService } from '../trial/first-play.ts';
+import { mayEnterService } from '../trial/first-run-setup.ts';
 import type { HooksTrial, ShownFailure } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
 

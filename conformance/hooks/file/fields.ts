@@ -9,7 +9,7 @@
 import { pointerInSource, VERBS } from '../../harness/effects-file/spec.ts';
 import { isInstalled, isOwn } from '../../harness/effects-file/system-schema.ts';
 import { isObject } from '../../io/values.ts';
-import { OBEYED_QUIRKS } from '../provider/quirks.ts';
+import { OBEYED_PROVIDER_FAULTS } from '../provider/provider-faults.ts';
 import type { HooksFile } from './file.ts';
 
 // biome-ignore format: each row is a list of names
@@ -51,7 +51,7 @@ function ignoredInService(file: HooksFile, name: string, written: object): reado
   if (file.provided === undefined) return fieldsBeyond(OBEYED_FIELDS.upstream, place, written);
   const { has = [] } = file.spec.services.find((each) => each.name === name) ?? {};
   /** `has` lists the faults that only this provider has, such as a capture that stays pending. */
-  const otherFaults = has.filter((fault) => !OBEYED_QUIRKS.some((each) => each === fault));
+  const otherFaults = has.filter((fault) => !OBEYED_PROVIDER_FAULTS.some((each) => each === fault));
   return [
     ...fieldsBeyond(OBEYED_FIELDS.mock, place, written),
     ...otherFaults.map((fault) => `${fault} in ${place}/has`),

@@ -13,7 +13,7 @@ import type { Call, CallRecord, CompletedCall } from '../record/facts.ts';
 import { endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { StepWithPlace } from './loop.ts';
-import { follow, orderFor } from './transitions.ts';
+import { applyEvents, orderFor } from './transitions.ts';
 
 /** The usual pools have 5 to 30 connections. */
 const CALLS = 32;
@@ -77,7 +77,7 @@ async function sendAtOnce(
 ): Promise<readonly CompletedCall[]> {
   const { driver } = trial;
   const { label, usualMs } = place.point;
-  const crowd = place.source.holdCrowd?.(place.point) as Crowd;
+  const crowd = place.source.pauseCrowd?.(place.point) as Crowd;
   const ended: CompletedCall[] = [];
   const send = async (call: Call): Promise<CompletedCall> => {
     const called = await driver.call(...call);
@@ -117,7 +117,7 @@ export async function tryCrowd(
   places: readonly StepWithPlace[],
 ): Promise<boolean> {
   const { driver } = trial;
-  const statements = places.filter(({ source }) => source.holdCrowd !== undefined);
+  const statements = places.filter(({ source }) => source.pauseCrowd !== undefined);
   const place = statements.find(({ inTransaction }) => inTransaction !== undefined) ?? statements[0];
   /** A call with one statement needs one connection. And without a ledger, the orders would come out of the vendor's stock. */
   if (place === undefined || statements.length === 1 || driver.accounts === undefined) return false;
@@ -125,7 +125,7 @@ export async function tryCrowd(
   driver.beginTrace();
   const calls: Call[] = [];
   while (calls.length < CALLS)
-    calls.push([call, await follow(trial, orderFor(trial, path, { isHelper: calls.length > 0 }), path)]);
+    calls.push([call, await applyEvents(trial, orderFor(trial, path, { isHelper: calls.length > 0 }), path)]);
   await driver.prepare();
   const send = () => trial.calls.together(calls, () => sendAtOnce(trial, calls, place));
   for (const { order, outcome } of await driver.fixture.routed('first', send)) {

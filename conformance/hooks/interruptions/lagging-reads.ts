@@ -10,10 +10,10 @@ import { newAccount } from '../money/accounts.ts';
 import { isCall, type Transition } from '../order/machine.ts';
 import { isDefinite } from '../record/calls.ts';
 import type { Call, CompletedCall } from '../record/facts.ts';
-import type { Snapshot } from '../stores/store.ts';
+import type { StoreSnapshot } from '../stores/store.ts';
 import { competitorOf, fundsTakingHook } from '../trial/competitor.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { follow, orderFor } from './transitions.ts';
+import { applyEvents, orderFor } from './transitions.ts';
 
 /** A client may need a try or two to notice that its connections were cut. */
 const TRIES = 3;
@@ -42,14 +42,14 @@ async function writesToMiss(trial: HooksTrial, transitions: readonly Transition[
   for (const { call, path } of transitions) {
     const last = path.findLastIndex((event) => isCall(event) && event !== 'lookUp');
     if (last === -1) continue;
-    const order = await follow(trial, orderFor(trial, path), path.slice(0, last));
-    writes.push(async () => [call, await follow(trial, order, path.slice(last))]);
+    const order = await applyEvents(trial, orderFor(trial, path), path.slice(0, last));
+    writes.push(async () => [call, await applyEvents(trial, order, path.slice(last))]);
   }
   return writes;
 }
 
-async function takeSnapshots({ driver, findings }: HooksTrial): Promise<readonly Snapshot[]> {
-  const snapshots: Snapshot[] = [];
+async function takeSnapshots({ driver, findings }: HooksTrial): Promise<readonly StoreSnapshot[]> {
+  const snapshots: StoreSnapshot[] = [];
   for (const replica of new Set(driver.fixture.stores.map(({ readReplica }) => readReplica))) {
     if (replica?.isUsed !== true) continue;
     await replica.takeSnapshot().then(

@@ -5,7 +5,7 @@
  */
 import type { HookName } from '../../kit/sink/hooks.ts';
 import { newAccount } from '../money/accounts.ts';
-import { type Event, isCall, type Transition } from '../order/machine.ts';
+import { isCall, type OrderEvent, type Transition } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import { hasInvariant } from '../setup/setup.ts';
 import { reversalOf } from '../trial/steps.ts';
@@ -15,7 +15,7 @@ import { applicable, REPLY_LOST } from './table.ts';
 const USUAL_AMOUNT = 1_900;
 
 /** True if the suite can bring this event about for these hooks. `canReserve` is false for post-only hooks. */
-function canHappen({ driver, canReserve, setup }: HooksTrial, event: Event): boolean {
+function canHappen({ driver, canReserve, setup }: HooksTrial, event: OrderEvent): boolean {
   /** An invariant may rely on the usual funds of an account. */
   if (event === 'lack of funds') return canReserve && driver.accounts?.hasFree === true && !hasInvariant(setup.books);
   /** Only `hooks-time` lets holds expire. */
@@ -24,7 +24,7 @@ function canHappen({ driver, canReserve, setup }: HooksTrial, event: Event): boo
 }
 
 /** Leaves out what cannot happen to these hooks. Orders that come out of the vendor's stock are too scarce for the states after a lookup. */
-export function possible(trial: HooksTrial, transitions: readonly Transition[]): readonly Transition[] {
+export function possibleTransitions(trial: HooksTrial, transitions: readonly Transition[]): readonly Transition[] {
   const usesStock = trial.driver.accounts === undefined && !trial.driver.hasProviderRecords;
   const hasHook = (call: HookName): boolean => trial.canReserve || call === 'post' || call === 'lookUp';
   return transitions
@@ -40,7 +40,7 @@ async function withLostReply(trial: HooksTrial, hook: HookName, order: Order): P
 }
 
 /** Returns a further order of the current trace that can take this path. */
-export function orderFor({ driver }: HooksTrial, path: readonly Event[], kind?: Pick<Order, 'isHelper'>): Order {
+export function orderFor({ driver }: HooksTrial, path: readonly OrderEvent[], kind?: Pick<Order, 'isHelper'>): Order {
   const amount = path.includes('lack of funds') ? driver.accounts?.scale.amountFor(USUAL_AMOUNT) : undefined;
   if (amount === undefined) return driver.furtherOrder({}, undefined, kind);
   const order = driver.furtherOrder({}, { amount, account: newAccount(Math.floor(amount / 2)) }, kind);
@@ -52,7 +52,7 @@ export function orderFor({ driver }: HooksTrial, path: readonly Event[], kind?: 
  * Applies the events, and returns the order or its reversal. An order that lacks funds may get "not now" forever, and one of post-only hooks begins as if it
  * were held.
  */
-export async function follow(trial: HooksTrial, first: Order, path: readonly Event[]): Promise<Order> {
+export async function applyEvents(trial: HooksTrial, first: Order, path: readonly OrderEvent[]): Promise<Order> {
   let order = first;
   for (const event of path) {
     if (event === 'reserve' && !trial.canReserve) continue;
@@ -68,7 +68,7 @@ export async function follow(trial: HooksTrial, first: Order, path: readonly Eve
 /** Begins a new trace with an order in the state of this transition. */
 export function orderIn(trial: HooksTrial, { path }: Pick<Transition, 'path'>): Promise<Order> {
   trial.driver.beginTrace();
-  return follow(trial, orderFor(trial, path), path);
+  return applyEvents(trial, orderFor(trial, path), path);
 }
 
 /** Returns the only call that can still end the order, or `preferred` if both can. */

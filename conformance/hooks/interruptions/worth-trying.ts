@@ -11,7 +11,7 @@
  * | a lost reply                  |                |                | both            |
  * | a kill of the service         |                |                | across replicas |
  */
-import type { Step } from '../pause-points/pause-points.ts';
+import type { CallStep } from '../pause-points/pause-points.ts';
 import type { Interruption } from './table.ts';
 
 /** The first of two rounds has each row at each step, and the second has the other route where that can show more. */
@@ -20,7 +20,7 @@ export type Round = 'only' | 'first' | 'second';
 type Route = 'across replicas' | 'at one replica' | 'left out';
 
 /** True if the row's field `before` allows this step. A lasting write is one that does not merely continue a transaction or a file. */
-export function isTriedBefore({ isWrite, continuesWrite, inTransaction }: Step, { before }: Interruption): boolean {
+export function isTriedBefore({ isWrite, continuesWrite, inTransaction }: CallStep, { before }: Interruption): boolean {
   if (before === undefined) return true;
   if (before === 'each step that leaves no transaction open') return inTransaction === undefined;
   return isWrite && !(before.startsWith('each lasting write') && continuesWrite);
@@ -31,10 +31,10 @@ export function isTriedBefore({ isWrite, continuesWrite, inTransaction }: Step, 
  * the same books as one at its commit, so only the error handler of that statement remains to be tried. One replica meets whatever that
  * handler leaves, except for a lock of the session, which the same connection may take again. Only the fault at the commit shows such a lock.
  */
-const isAllAboutMemory = ({ inTransaction }: Step, { kind }: Interruption): boolean =>
+const isAllAboutMemory = ({ inTransaction }: CallStep, { kind }: Interruption): boolean =>
   kind === 'concurrent call' ? inTransaction === 'begins it' : inTransaction !== undefined;
 
-export function routeOf(round: Round, step: Step, row: Interruption): Route {
+export function routeOf(round: Round, step: CallStep, row: Interruption): Route {
   if (round === 'only') return 'across replicas';
   /** A kill leaves nothing in memory. */
   if (row.kind === 'kill') return round === 'first' ? 'across replicas' : 'left out';

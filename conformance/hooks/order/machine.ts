@@ -43,17 +43,17 @@ const STATES = {
   reversed: { post: 'reversed', lookUp: 'reversed', job: 'reversed' },
 } as const;
 
-export type State = keyof typeof STATES;
-export type Event = { [Name in State]: keyof (typeof STATES)[Name] }[State];
+export type OrderMachineState = keyof typeof STATES;
+export type OrderEvent = { [Name in OrderMachineState]: keyof (typeof STATES)[Name] }[OrderMachineState];
 
 /** The state in which each hook does its main work. */
 const USUAL = { reserve: 'new', post: 'held', release: 'held', lookUp: 'maybe posted', reverse: 'reversing' } as const;
 /** A call mostly runs the same code in these states as in its usual one. */
-const RARE: readonly State[] = ['absent', 'poor', 'refused', 'reversal absent'];
+const RARE: readonly OrderMachineState[] = ['absent', 'poor', 'refused', 'reversal absent'];
 
 /** XState serves only to find the shortest paths. The first step of each path is the start of the machine, which is no event. */
 const machine = createMachine({
-  types: {} as { events: { type: Event } },
+  types: {} as { events: { type: OrderEvent } },
   initial: 'new',
   states: Object.fromEntries(Object.entries(STATES).map(([name, on]) => [name, { on }])),
 });
@@ -63,19 +63,20 @@ const PATHS = new Map(
 );
 
 /** Returns the fewest events that bring a new order into this state. */
-export const pathTo = (state: State): readonly Event[] => PATHS.get(state) ?? [];
+export const pathTo = (state: OrderMachineState): readonly OrderEvent[] => PATHS.get(state) ?? [];
 
 const HOOKS: readonly string[] = ['reserve', 'post', 'release', 'lookUp'];
 export const isCall = (event: string): event is HookName => HOOKS.includes(event);
 
-const nextStates = (state: State): Readonly<Partial<Record<Event, State>>> => STATES[state];
-const callsIn = (state: State): readonly HookName[] => Object.keys(STATES[state]).filter(isCall);
+const nextStates = (state: OrderMachineState): Readonly<Partial<Record<OrderEvent, OrderMachineState>>> =>
+  STATES[state];
+const callsIn = (state: OrderMachineState): readonly HookName[] => Object.keys(STATES[state]).filter(isCall);
 
 export interface Transition {
-  readonly state: State;
-  readonly next: State;
+  readonly state: OrderMachineState;
+  readonly next: OrderMachineState;
   /** The events that bring a new order into `state`. */
-  readonly path: readonly Event[];
+  readonly path: readonly OrderEvent[];
   readonly call: HookName;
   /** The hook that gets the call. */
   readonly hook: keyof Hooks;
@@ -87,7 +88,7 @@ export interface Transition {
   readonly isRare: boolean;
 }
 
-export function transitionIn(state: State, call: HookName): Transition {
+export function transitionIn(state: OrderMachineState, call: HookName): Transition {
   const [path, next] = [pathTo(state), nextStates(state)[call] ?? state];
   const hook = call === 'post' && path.includes('reversal') ? 'reverse' : call;
   const isDuplicate = next === state && call !== 'lookUp';
@@ -97,7 +98,7 @@ export function transitionIn(state: State, call: HookName): Transition {
   return { state, next, path, call, hook, rivals, isDuplicate, isRare: isDuplicate || RARE.includes(state) };
 }
 
-export const transitionsIn = (state: State): readonly Transition[] =>
+export const transitionsIn = (state: OrderMachineState): readonly Transition[] =>
   callsIn(state).map((call) => transitionIn(state, call));
 
 export const usualTransitionOf = (hook: keyof Hooks): Transition =>
@@ -105,10 +106,13 @@ export const usualTransitionOf = (hook: keyof Hooks): Transition =>
 
 /** Returns the transitions by this hook, with the usual one first. Those of a reversal count only for `reverse`. */
 export function transitionsBy(hook: keyof Hooks): readonly Transition[] {
-  const others = (Object.keys(STATES) as State[]).filter((state) => state !== USUAL[hook]).flatMap(transitionsIn);
+  const others = (Object.keys(STATES) as OrderMachineState[])
+    .filter((state) => state !== USUAL[hook])
+    .flatMap(transitionsIn);
   const isByHook = (each: Transition) => each.hook === hook && each.path.includes('reversal') === (hook === 'reverse');
   return [usualTransitionOf(hook), ...others.filter(isByHook)];
 }
 
 /** Returns the calls that can meet the job which runs for an order in this state. */
-export const rivalsOfJobIn = (state: State): readonly HookName[] => ('job' in STATES[state] ? callsIn(state) : []);
+export const rivalsOfJobIn = (state: OrderMachineState): readonly HookName[] =>
+  'job' in STATES[state] ? callsIn(state) : [];

@@ -4,19 +4,19 @@
  * fault. A barrier serves one request for a pause at a time.
  */
 import type { Fault } from '../record/fault.ts';
-import type { Point, Step, StepFault } from './pause-points.ts';
+import type { CallStep, Point, StepFault } from './pause-points.ts';
 
 /** A loop of retries mostly gives up after three to five tries. One that never does gets through afterwards. */
 const MOST_FAULTY_RETRIES = 5;
 /** Every transaction has these statements, so a further one is not known to be a retry. */
 const OF_ALL_TRANSACTIONS = /^(begin|start transaction|commit)\b/i;
 
-export interface HeldStep<RelayStep> {
+export interface PausedStep<RelayStep> {
   readonly step: RelayStep;
   resume(stepFault?: StepFault): void;
 }
 
-export class Barrier<RelayStep extends Step = Step> {
+export class Barrier<RelayStep extends CallStep = CallStep> {
   private readonly listeners = new Set<(step: RelayStep) => void>();
   private pauseIfWanted: ((step: RelayStep) => Promise<StepFault | undefined> | undefined) | undefined;
   private faultOfRetry: ((step: RelayStep) => Fault | undefined) | undefined;
@@ -38,22 +38,22 @@ export class Barrier<RelayStep extends Step = Step> {
   }
 
   /** Returns the labels that pass during each of two waits. A job that an earlier order has left runs only once, and may share its statements with a call. */
-  async recurringLabels(wait: () => Promise<unknown>): Promise<ReadonlySet<Step['label']>> {
+  async recurringLabels(wait: () => Promise<unknown>): Promise<ReadonlySet<CallStep['label']>> {
     const labelsOfWait = async () => new Set((await this.stepsDuring(wait)).map(({ label }) => label));
     return (await labelsOfWait()).intersection(await labelsOfWait());
   }
 
   /** Pauses the step at the point, counted from now on. Resolves with undefined if the work ends before that step. */
-  holdAt({ nth, label }: Point, work: Promise<unknown>): Promise<HeldStep<RelayStep> | undefined> {
+  pauseAt({ nth, label }: Point, work: Promise<unknown>): Promise<PausedStep<RelayStep> | undefined> {
     let count = 0;
     const isCounted = (step: RelayStep): boolean =>
       step.isOfJob !== true && (label === undefined || label === step.label);
-    return this.holdFirst((step) => isCounted(step) && ++count === nth, work);
+    return this.pauseFirst((step) => isCounted(step) && ++count === nth, work);
   }
 
   /** Lists the repeats of a failed step until the work ends, and lets the first of them meet the fault, if there is one. The result grows meanwhile. */
-  failRetries({ label = '' }: Step, fault: Fault | undefined, work: Promise<unknown>): readonly Step[] {
-    const retries: Step[] = [];
+  failRetries({ label = '' }: CallStep, fault: Fault | undefined, work: Promise<unknown>): readonly CallStep[] {
+    const retries: CallStep[] = [];
     this.faultOfRetry = (step) => {
       if (step.label !== label || step.isOfJob === true || OF_ALL_TRANSACTIONS.test(label)) return undefined;
       return retries.push(step) <= MOST_FAULTY_RETRIES ? fault : undefined;
@@ -66,7 +66,7 @@ export class Barrier<RelayStep extends Step = Step> {
   }
 
   /** Pauses every step with this label, until `resume` is called. `paused` grows meanwhile. */
-  holdAll(label: Point['label']): { readonly paused: readonly unknown[]; resume(): void } {
+  pauseAll(label: Point['label']): { readonly paused: readonly unknown[]; resume(): void } {
     const paused: RelayStep[] = [];
     const { promise, resolve } = Promise.withResolvers<undefined>();
     this.pauseIfWanted = (step) => {
@@ -82,8 +82,11 @@ export class Barrier<RelayStep extends Step = Step> {
   }
 
   /** Pauses the first step that is wanted, which may be that of a job. Resolves with undefined if the work ends before such a step. */
-  holdFirst(isWanted: (step: RelayStep) => boolean, work: Promise<unknown>): Promise<HeldStep<RelayStep> | undefined> {
-    const paused = new Promise<HeldStep<RelayStep>>((announce) => {
+  pauseFirst(
+    isWanted: (step: RelayStep) => boolean,
+    work: Promise<unknown>,
+  ): Promise<PausedStep<RelayStep> | undefined> {
+    const paused = new Promise<PausedStep<RelayStep>>((announce) => {
       this.pauseIfWanted = (step) => (isWanted(step) ? new Promise((resume) => announce({ step, resume })) : undefined);
     });
     return Promise.race([paused, work.then(() => undefined)]).finally(() => {

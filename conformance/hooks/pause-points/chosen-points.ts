@@ -2,7 +2,7 @@
  * Chooses a sample of the steps of a call as pause points. Each pause uses up an order, so a call with many steps is paused only before some of them. For
  * example, of ten steps that begin a write, `chosenPoints(steps, 2)` returns 3 and 8.
  */
-import type { Step } from './pause-points.ts';
+import type { CallStep } from './pause-points.ts';
 
 /** Returns at most `most` of the points, at even distances. */
 function spread(points: readonly number[], most: number): readonly number[] {
@@ -15,7 +15,7 @@ function spread(points: readonly number[], most: number): readonly number[] {
  * Returns the numbers of at most `most` changes, counted from 1. A write that continues another is chosen last, since a database makes
  * many of those within one transaction.
  */
-export function chosenPoints(changes: readonly Pick<Step, 'continuesWrite'>[], most: number): readonly number[] {
+export function chosenPoints(changes: readonly Pick<CallStep, 'continuesWrite'>[], most: number): readonly number[] {
   const points = changes.map((_, index) => index + 1);
   const continues = (point: number): boolean => changes[point - 1]?.continuesWrite === true;
   const beginnings = points.filter((point) => !continues(point));

@@ -3,11 +3,11 @@
  * comes at the start of the nth part. Nothing pauses the call there, so a short window is hit only by luck.
  */
 import { sleep, yieldToEventLoop } from '../../io/clock.ts';
-import type { PausePoints, Step } from './pause-points.ts';
+import type { CallStep, PausePoints } from './pause-points.ts';
 
 /** The number of moments in one call. */
 const COUNT = 12;
-const STEPS: readonly Step[] = Array.from({ length: COUNT }, () => ({ isWrite: true, continuesWrite: false }));
+const STEPS: readonly CallStep[] = Array.from({ length: COUNT }, () => ({ isWrite: true, continuesWrite: false }));
 
 export const MOMENTS: PausePoints = {
   kind: 'moment',

@@ -52,7 +52,7 @@ function eventOf(backend: Backend, call: MockCall, fault: ProviderFault | 'refus
 }
 
 /** Most providers can leave a payment pending, so that is assumed unless a preset knows better. */
-export const defaultQuirksOf = ({ preset }: Service): readonly ProviderFault[] =>
+export const defaultProviderFaultsOf = ({ preset }: Service): readonly ProviderFault[] =>
   preset === undefined ? ['pending', 'pending-fails'] : [];
 
 /** A `reply` of the file without the state looks the same for a pending payment, so no hooks could tell. */
@@ -89,7 +89,7 @@ export class Mocks implements Books {
     return this.backends.main.some((backend) => {
       const call = callOf(backend.service, request);
       if (call === undefined) return false;
-      const further = showsState(call.route) ? defaultQuirksOf(backend.service) : [];
+      const further = showsState(call.route) ? defaultProviderFaultsOf(backend.service) : [];
       return providerFaultsAt(call, backend, this.providers.spec, further).includes(providerFault);
     });
   }

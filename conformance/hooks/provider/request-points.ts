@@ -17,7 +17,7 @@ export function requestPoints(
     kind,
     stepsOf: (call) => barrier.stepsDuring(() => call),
     async pause(point, call) {
-      const paused = await barrier.holdAt(point, call);
+      const paused = await barrier.pauseAt(point, call);
       if (paused === undefined) return undefined;
       const { route, called } = paused.step;
       return {

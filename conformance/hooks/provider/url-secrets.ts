@@ -11,14 +11,14 @@ const TOKEN_START = 8;
 export const escapedForRegExp = (text: string): string => text.replace(/[^\w]/g, (sign) => `\\${sign}`);
 
 /** True if a part is long, or has eight characters with a digit or a capital. A plain word, such as "payments", is hidden only as a part of the URL. */
-const looksLikeToken = (part: string): boolean => part.length >= 2 * TOKEN_START || /^(?=.*[\dA-Z]).{8}/.test(part);
+const looksLikeToken = (part: string): boolean => part.length >= 2 * TOKEN_START || /^(?=.*[dA-Z]).{8}/.test(part);
 
 const spellingsOf = (part: string): readonly string[] => [...new Set([part, decoded(part), encodeURIComponent(part)])];
 
 /** Returns a function that hides those parts of this URL in any text. */
 export function secretsHider(url: string): (text: string) => string {
   const { username, password, pathname, search, searchParams } = new URL(url);
-  const path = pathname.replace(/\/$/, '');
+  const path = pathname.replace(//$/, '');
   const parts = [username, password, ...path.split('/'), ...searchParams.values()];
   const login = password === '' ? username : `${username}:${password}`;
   const sections = [login && `${login}@`, path, search].filter((section) => section !== '').flatMap(spellingsOf);

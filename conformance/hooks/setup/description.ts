@@ -17,7 +17,7 @@ import { type HooksOptions, UNNAMED } from '../../harness/hooks-options.ts';
 import type { HooksSource } from '../../kit/hooks/source.ts';
 import type { ServiceDescription } from '../provider/vendor-service.ts';
 import type { StoreDescription } from '../stores/store.ts';
-import type { Advice, BackendsSetup, BooksSetup, ProgramSetup, RunLimits } from './setup.ts';
+import type { BackendsSetup, BooksSetup, ProgramSetup, RunLimits, SetupAdvice } from './setup.ts';
 
 type Books = Partial<Pick<BooksSetup, 'ledger' | 'always' | 'slowInvariants' | 'list'>>;
 
@@ -30,7 +30,7 @@ export interface Description extends Books, Pick<HooksOptions, 'replicas' | 'lon
   /** The default is the test provider, with all faults. */
   readonly simulation?: Simulation;
   /** The default speaks of the options of a test. */
-  readonly advice?: Partial<Advice>;
+  readonly advice?: Partial<SetupAdvice>;
 }
 
 export type HooksProgram = HooksSource &

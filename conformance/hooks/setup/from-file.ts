@@ -20,7 +20,7 @@ import { type HooksSource, withFile } from '../../kit/hooks/source.ts';
 import { boundText } from '../file/binding-text.ts';
 import { ignoredFields } from '../file/fields.ts';
 import { environmentOf, type HooksFile, hooksOfFile } from '../file/file.ts';
-import { defaultQuirksOf, Mocks } from '../provider/mocks.ts';
+import { defaultProviderFaultsOf, Mocks } from '../provider/mocks.ts';
 import { TestProvider } from '../provider/test-provider.ts';
 import type { ServiceDescription } from '../provider/vendor-service.ts';
 import { Webhooks } from '../provider/webhooks.ts';
@@ -28,7 +28,7 @@ import type { Records } from '../record/count.ts';
 import type { StoreDescription } from '../stores/store.ts';
 import { type Description, type Simulation, variablesOfStore } from './description.ts';
 import type { ListQuery } from './queries.ts';
-import type { Advice } from './setup.ts';
+import type { SetupAdvice } from './setup.ts';
 
 /** `named` has the parts of the target's name, such as `post-only:` and the path of the file. */
 export function describedByFile(named: HooksSource, file: HooksFile): Description {
@@ -108,7 +108,7 @@ function simulationOf(file: HooksFile): Simulation {
     allowsFault: (name) => allowed([name], spec, provided).length > 0,
     providerHas: (fault) =>
       provided !== undefined &&
-      spec.services.some((each) => mayHaveProviderFault(each, fault) || defaultQuirksOf(each).includes(fault)),
+      spec.services.some((each) => mayHaveProviderFault(each, fault) || defaultProviderFaultsOf(each).includes(fault)),
     createProvider(nonce) {
       const webhooks = new Webhooks(spec, nonce);
       return { books: provided ? new Mocks(spec, provided, nonce, webhooks) : new TestProvider(), webhooks };
@@ -116,7 +116,7 @@ function simulationOf(file: HooksFile): Simulation {
   };
 }
 
-function adviceFor(file: HooksFile): Partial<Advice> {
+function adviceFor(file: HooksFile): Partial<SetupAdvice> {
   const { spec, binding } = file;
   const ignored = ignoredFields(file).join(', ');
   const hasWebhooks = spec.services.some(({ webhook }) => webhook !== undefined);

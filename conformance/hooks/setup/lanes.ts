@@ -4,9 +4,9 @@
  *
  * This file says which set-ups allow that. `../cases/lanes.ts` then makes an experiment, which must show that the lanes share no data.
  */
-import { type HooksSetup, hasInvariant, type Lane } from './setup.ts';
+import { type HooksSetup, hasInvariant, type SuiteLane } from './setup.ts';
 
-export const ONLY_LANE: Lane = { index: 0, count: 1 };
+export const ONLY_LANE: SuiteLane = { index: 0, count: 1 };
 
 /** `isShared` says that all cases use one store, and `isOfThisProcess` that the harness has started that store. */
 export function canHaveLanes({ program, backends: { vendorService, stores: byName }, books }: HooksSetup): boolean {

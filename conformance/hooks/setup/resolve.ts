@@ -24,7 +24,7 @@ import type { Description, HooksProgram, Simulation } from './description.ts';
 import { canHaveLanes, ONLY_LANE } from './lanes.ts';
 import { effortOfReplicas, howToSetReplicas, replicasOf } from './replicas.ts';
 import { describedByOptions } from './schema.ts';
-import type { BackendsSetup, DescribedStore, HooksSetup, HooksTarget, Lane } from './setup.ts';
+import type { BackendsSetup, DescribedStore, HooksSetup, HooksTarget, SuiteLane } from './setup.ts';
 import type { NamedHooks } from './target.ts';
 
 type Sources = Pick<BackendsSetup, 'stores' | 'vendorService'>;
@@ -54,7 +54,7 @@ export function resolveSetup(named: NamedHooks, options: TargetExtras, lane = ON
   );
 }
 
-function sourcesOf({ database = [], provider }: Description, { index }: Lane): Parsed<Sources> {
+function sourcesOf({ database = [], provider }: Description, { index }: SuiteLane): Parsed<Sources> {
   const stores = new Map<string, DescribedStore>();
   for (const store of database) {
     const source = sourceOfStore(store, index);
@@ -73,7 +73,7 @@ const TEST_PROVIDER: Simulation = {
   providerHas: () => false,
 };
 
-function setupOf(description: Description, sources: Sources, options: TargetExtras, lane: Lane): HooksSetup {
+function setupOf(description: Description, sources: Sources, options: TargetExtras, lane: SuiteLane): HooksSetup {
   const { hooks, provider, ledger, always, slowInvariants = [], list, simulation = TEST_PROVIDER } = description;
   const { createProvider, records, webhookSecrets, allowsFault, providerHas } = simulation;
   const replicas = replicasOf(description, sources.vendorService);

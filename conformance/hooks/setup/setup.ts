@@ -26,11 +26,11 @@ import type { LedgerOfQueries, ListQuery, SlowInvariant } from './queries.ts';
 export interface HooksTarget extends TargetBase {
   readonly setup: HooksSetup;
   /** Returns the same hooks with the service and the stores of this lane. It is absent if the set-up allows only one lane. */
-  inLane?(lane: Lane): Parsed<HooksTarget>;
+  inLane?(lane: SuiteLane): Parsed<HooksTarget>;
 }
 
 /** One of `count` copies of the service and the stores (`lanes.ts`). */
-export interface Lane {
+export interface SuiteLane {
   readonly index: number;
   readonly count: number;
 }
@@ -42,7 +42,7 @@ export interface HooksSetup {
   readonly replicas: { readonly usual: Replicas; readonly asked: Replicas };
   readonly books: BooksSetup;
   readonly limits: RunLimits;
-  readonly advice: Advice;
+  readonly advice: SetupAdvice;
 }
 
 /** How many processes run at once. */
@@ -122,7 +122,7 @@ export interface RunLimits {
 }
 
 /** The parts of reports that depend on how the user has written the set-up. */
-export interface Advice {
+export interface SetupAdvice {
   /** For `doctor`: each route by its verb, with the source of each value in its request. */
   readonly bindings: readonly (readonly [verb: string, text: string])[];
   /** Lines under `Not tested` for settings that this suite does not obey. */

@@ -5,7 +5,7 @@
 
 import type { StartedDatabase } from '../../harness/hooks-options.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import { remembered } from './store.ts';
+import { cachedOrCreate } from './store.ts';
 
 /** No test file has this many migrations. But a `setup` that is written inside a property test is a new function in each run. */
 const MOST_SETUPS = 50;
@@ -21,6 +21,6 @@ export class StartedStores<Started> {
       );
     const byName = this.bySetup.get(setup) ?? new Map<string, Promise<Started>>();
     this.bySetup.set(setup, byName);
-    return remembered(byName, name, start);
+    return cachedOrCreate(byName, name, start);
   }
 }

@@ -1,24 +1,24 @@
-/** Carries out the plays of `further-plays.ts`, and gives the warnings in which they may end. */
-import { PlayAgain, type Trial } from '../../harness/trial.ts';
+/** Carries out the plays of `rerun-setups.ts`, and gives the warnings in which they may end. */
+import { RerunRequest, type Trial } from '../../harness/trial.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
-import type { AttemptId, Play } from '../fixture/play.ts';
+import type { AttemptId, CaseRunSetup } from '../fixture/case-run-setup.ts';
 import type { Failure } from '../record/counterexample.ts';
 import { RULE_OF } from '../record/violation.ts';
 import type { HooksSetup } from '../setup/setup.ts';
 import type { HooksDriver } from './driver.ts';
 import type { Findings } from './findings.ts';
-import { playAfterPass, playAfterTrouble, playAt } from './further-plays.ts';
+import { runSetupAfterPass, runSetupAfterTrouble, runSetupAt } from './rerun-setups.ts';
 
 /** The parts of a trial that this file uses. */
 interface TrialOnReplicas extends Pick<Trial, 'timeoutFactor' | 'remark'> {
   readonly caseId: string;
   readonly setup: HooksSetup;
-  readonly play: Play;
+  readonly runSetup: CaseRunSetup;
   readonly driver: HooksDriver;
   readonly failure: Failure | undefined;
   readonly findings: Findings;
   readonly openAttempt: AttemptId | undefined;
-  playAgain(why: string, changes: Partial<Play>): never;
+  rerun(why: string, changes: Partial<CaseRunSetup>): never;
 }
 
 function hasDefaultReplicas({ driver, setup }: TrialOnReplicas): boolean {
@@ -34,9 +34,9 @@ function hasBrokenInvariantAlone({ failure }: TrialOnReplicas): boolean {
 }
 
 /** Call this with the error that has ended a trial. It returns if the replicas cannot be the reason. */
-export function playAgainOnOneProcess(trial: TrialOnReplicas, error: unknown, { isOfStart = false } = {}): void {
+export function rerunOnOneProcess(trial: TrialOnReplicas, error: unknown, { isOfStart = false } = {}): void {
   const { failure } = trial;
-  const isPlannedEnd = failure === undefined && (error instanceof PlayAgain || error instanceof NotApplicable);
+  const isPlannedEnd = failure === undefined && (error instanceof RerunRequest || error instanceof NotApplicable);
   if (isPlannedEnd || !hasDefaultReplicas(trial) || hasBrokenInvariantAlone(trial)) return;
   /** What a busy machine may have caused gets its retry on the replicas first. */
   const mayBeLate = failure === undefined ? error instanceof NotReached : failure.mayBeLate;
@@ -44,17 +44,17 @@ export function playAgainOnOneProcess(trial: TrialOnReplicas, error: unknown, { 
   const message = error instanceof Error ? error.message : String(error);
   const saw = failure?.violation.saw ?? trial.driver.fixture.withoutSecrets(message);
   trial.findings.troubleOnReplicas = { saw, isOfStart, rule: failure && RULE_OF[failure.violation.hook] };
-  trial.playAgain(saw, isOfStart ? playAt('last', undefined) : playAfterTrouble(trial.play, trial.openAttempt));
+  trial.rerun(saw, isOfStart ? runSetupAt('last', undefined) : runSetupAfterTrouble(trial.runSetup, trial.openAttempt));
 }
 
 /** Call this if a trial has ended without a failure. It returns if that is the verdict of the case. */
-export function playOnUnlessSettled(trial: TrialOnReplicas): void {
-  const changes = playAfterPass(trial.play);
+export function rerunUnlessSettled(trial: TrialOnReplicas): void {
+  const changes = runSetupAfterPass(trial.runSetup);
   warnOfReplicas(trial);
   if (changes === undefined) return;
   /** What this play has left out is no gap of the case. */
-  if (trial.play.onlyAttempt !== undefined) trial.findings.gaps.clear();
-  trial.playAgain('the failure of an earlier play has not come again', changes);
+  if (trial.runSetup.onlyAttempt !== undefined) trial.findings.gaps.clear();
+  trial.rerun('the failure of an earlier play has not come again', changes);
 }
 
 /** Call this once a trial has got past the point at which an earlier one may have gone wrong on the replicas. */
@@ -62,11 +62,11 @@ export function warnOfReplicas(trial: TrialOnReplicas): void {
   const { findings, caseId, setup } = trial;
   const trouble = findings.troubleOnReplicas;
   if (trouble === undefined) return;
-  if (trial.play.replicaStage === 'all again' && trouble.rule !== undefined) {
+  if (trial.runSetup.replicaStage === 'all again' && trouble.rule !== undefined) {
     const text = `${caseId} failed once, and passed when it was repeated with one process and with two: ${trouble.saw}`;
     trial.remark('violated-once', text, { subject: trouble.rule, rules: [trouble.rule] });
   }
-  if (trial.play.replicaStage !== 'last') return;
+  if (trial.runSetup.replicaStage !== 'last') return;
   findings.needsOneProcess = true;
   const what = trouble.isOfStart
     ? 'one process starts, and two do not'

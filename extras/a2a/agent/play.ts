@@ -3,7 +3,7 @@
  * `StepRunner` takes the steps of one `TaskSequence`. `drawn` is set only for a generated schedule, and a *crowd* is a case's many further tasks.
  */
 
-import { PlayAgain } from '../../../conformance/harness/trial.ts';
+import { RerunRequest } from '../../../conformance/harness/trial.ts';
 import { sleep } from '../../../conformance/io/clock.ts';
 import { NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { property } from '../../../properties/registry.ts';
@@ -189,7 +189,7 @@ async function repeatIfMistimed({ timing, trial }: TaskSequence): Promise<void> 
   if (missed === undefined) return;
   const why = `it missed its moment in every try, since ${missed}: ${TIMING_REMEDY}`;
   const play = { number: 1, ...trial.options.play };
-  throw play.number < PLAYS ? new PlayAgain(why, play, { number: play.number + 1 }) : new NotReached(why);
+  throw play.number < PLAYS ? new RerunRequest(why, play, { number: play.number + 1 }) : new NotReached(why);
 }
 
 /** Injects the schedule's fault, if it has one here, as an extra request before the step's own. The step's request then is the retry. */

@@ -6,7 +6,7 @@
 import { delimiter } from 'node:path';
 import { whyLibraryCannotReach } from '../../../conformance/harness/clock/executables.ts';
 import { doesLauncherWork } from '../../../conformance/harness/clock/launcher-trial.ts';
-import { installedPath } from '../../../conformance/harness/stores/premises.ts';
+import { installedPath } from '../../../conformance/harness/stores/server-workspace.ts';
 import { attempt } from '../../../conformance/io/launch/tree.ts';
 import { NatsAdmin } from './nats-admin.ts';
 import { NatsTraffic } from './nats-traffic.ts';

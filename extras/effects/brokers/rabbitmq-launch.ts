@@ -2,7 +2,7 @@
 import { realpathSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { DAY } from '../../../conformance/harness/effects-file/lengths.ts';
-import { installedPath } from '../../../conformance/harness/stores/premises.ts';
+import { installedPath } from '../../../conformance/harness/stores/server-workspace.ts';
 import type { Login } from './amqp-wire.ts';
 import type { BrokerSetting } from './broker.ts';
 import { awaitStart, type BrokerWorkspace } from './workspace.ts';

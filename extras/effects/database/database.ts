@@ -11,9 +11,9 @@ import type { Socket } from 'node:net';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
 import { branchStepOf, xidIn } from '../../../conformance/harness/stores/branches.ts';
 import type { Guard, Link, Statement } from '../../../conformance/harness/stores/engine.ts';
-import { secured } from '../../../conformance/harness/stores/relay.ts';
+import { withTlsIfNeeded } from '../../../conformance/harness/stores/relay.ts';
 import type { DatabaseServer } from '../../../conformance/harness/stores/server.ts';
-import type { Tables } from '../../../conformance/harness/stores/statements.ts';
+import type { StatementTables } from '../../../conformance/harness/stores/statements.ts';
 import { Transaction } from '../../../conformance/harness/stores/transactions.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { asText, filledText, type Values } from '../../../conformance/io/values.ts';
@@ -64,7 +64,7 @@ export class Database extends Store {
   }
 
   /** The tables of each statement that was a fault point, by the statement's name. */
-  get tables(): ReadonlyMap<string, Tables> {
+  get tables(): ReadonlyMap<string, StatementTables> {
     return this.names.tables;
   }
 
@@ -192,15 +192,15 @@ export class Database extends Store {
     await this.noticeNewDatabases();
     engine.pass({
       near,
-      far: await secured(engine, await this.server.account(), near, plain),
+      far: await withTlsIfNeeded(engine, await this.server.account(), near, plain),
       guard: this.guard(),
       user: this.server.userForEveryLogin,
-      enter: (asked) => {
+      chooseDatabase: (asked) => {
         this.refuseMergedNames(asked);
         database = this.further.includes(asked) ? asked : this.first;
         return database;
       },
-      deal: async (statement) => {
+      onStatement: async (statement) => {
         if (this.isSettingUp && CHANGES_DATABASES.test(statement.text))
           return statement.send(true).then(() => this.noticeNewDatabases());
         const copy = this.copies.find(({ name }) => name === database);

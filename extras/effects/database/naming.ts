@@ -13,9 +13,9 @@ import {
   kindOf,
   nameOf,
   type Routines,
+  type StatementTables,
   shapeOf,
   staysInTransaction,
-  type Tables,
   tablesOf,
 } from '../../../conformance/harness/stores/statements.ts';
 import type { Transaction } from '../../../conformance/harness/stores/transactions.ts';
@@ -36,7 +36,7 @@ interface Connection {
 
 export class StatementNames {
   /** The tables of each read and write so far, by its label. */
-  readonly tables = new Map<string, Tables>();
+  readonly tables = new Map<string, StatementTables>();
   private readonly dialect: DatabaseKind;
   /** By the id of a branch, the fingerprint of the transaction that has prepared it. */
   private readonly preparedBy = new Map<string, string>();

@@ -10,8 +10,8 @@ import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent, StatementResponse } from '../../../conformance/harness/events/events.ts';
-import { redisCarriesOut, startRedis } from '../../../conformance/harness/stores/redis-server.ts';
-import { passRedis, type Request, type Words } from '../../../conformance/harness/stores/redis-wire.ts';
+import { sendRedisCommand, startRedis } from '../../../conformance/harness/stores/redis-server.ts';
+import { passRedis, type RedisRequest, type Words } from '../../../conformance/harness/stores/redis-wire.ts';
 import { nameOf } from '../../../conformance/harness/stores/statements.ts';
 import { removeFolder } from '../../../conformance/io/launch/janitor.ts';
 import type { Process } from '../../../conformance/io/launch/process.ts';
@@ -90,7 +90,7 @@ export class Redis extends Store {
       const arrived = (words: Words) => {
         if (this.busy.has(near) && kindOfCommands([words]) !== 'upkeep') this.busy.set(near, true);
       };
-      passRedis({ near, far, arrived, deal: (request) => this.passRequest(request, near) });
+      passRedis({ near, far, arrived, onRequest: (request) => this.passRequest(request, near) });
     });
     const login = password === '' ? '' : `:${encodeURIComponent(password)}@`;
     const url = `redis://${login}${entrance.host}:${entrance.port}`;
@@ -98,10 +98,10 @@ export class Redis extends Store {
   }
 
   private carriesOut(words: Words): Promise<boolean> {
-    return redisCarriesOut(this.path, this.service.password, words);
+    return sendRedisCommand(this.path, this.service.password, words);
   }
 
-  private async passRequest(request: Request, near: Socket): Promise<void> {
+  private async passRequest(request: RedisRequest, near: Socket): Promise<void> {
     const { commands, send, refuse, ask } = request;
     const kind = this.scripts.lacks(commands[0] ?? []) ? 'upkeep' : kindOfCommands(commands);
     const scriptCalls = commands.flatMap((words) => this.scripts.callsOf(words));
@@ -203,7 +203,7 @@ export class Redis extends Store {
    * Notes who holds a lock. A lock whose holder is gone refuses one try. The harness then deletes it as if it had expired, so that the next try
    * shows what follows. The event's `lock` is `lasts` for a key without an expiry, and `lapses` for such a deleted one.
    */
-  private async watchLock(key: string, event: CallEvent, near: Socket, ask: Request['ask']): Promise<void> {
+  private async watchLock(key: string, event: CallEvent, near: Socket, ask: RedisRequest['ask']): Promise<void> {
     const caller = this.host?.deployment.callerOf(near);
     if (event.fault !== null || event.response?.kind === 'ok')
       return void this.holders.set(

@@ -17,7 +17,7 @@ export class RowSnapshot {
   async take(): Promise<void> {
     const { engine, link } = this;
     /** These settings switch off foreign keys and long waits for locks, which would get in the way of a restore. */
-    for (const setting of engine.unguarded) await link.rows(setting);
+    for (const setting of engine.withoutChecks) await link.rows(setting);
     this.checksums = await engine.checksums(link);
     for (const table of this.checksums.keys())
       await link.rows(`create temporary table ${this.copyOf(table)} as select * from ${table}`);

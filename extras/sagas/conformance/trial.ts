@@ -6,7 +6,7 @@
 
 import { AdapterTrial } from '../../../conformance/harness/adapter-trial.ts';
 import type { Incarnations } from '../../../conformance/harness/process/incarnations.ts';
-import type { Violation } from '../../../conformance/harness/runner/recorder.ts';
+import type { PropertyViolation } from '../../../conformance/harness/runner/recorder.ts';
 import { trialTimeline } from '../../../conformance/harness/runner/trial-timeline.ts';
 import type { Identity, TrialCheck, TrialOptions } from '../../../conformance/harness/trial.ts';
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
@@ -153,7 +153,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
    * The monitors' violations with their clauses. SAGA-43 is left to the services, which know whether an inverse's failure can have reached the
    * orchestrator.
    */
-  get violations(): readonly (Violation & { readonly broken: ClauseId })[] {
+  get violations(): readonly (PropertyViolation & { readonly broken: ClauseId })[] {
     const { violations, trace } = this.recorder;
     for (const each of violations.slice(this.violationsWithClause.length))
       this.violationsWithClause.push({ ...each, broken: clauseBroken(each.property, trace, each.seq) });

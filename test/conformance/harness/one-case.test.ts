@@ -5,7 +5,7 @@ import { inProcessTarget } from '../../../conformance/harness/process/targets/in
 import { defineRole } from '../../../conformance/harness/role.ts';
 import { runCase } from '../../../conformance/harness/runner/one-case.ts';
 import { RunState } from '../../../conformance/harness/runner/run-state.ts';
-import { PlayAgain, type TrialCheck } from '../../../conformance/harness/trial.ts';
+import { RerunRequest, type TrialCheck } from '../../../conformance/harness/trial.ts';
 import { CouldNotRun, NotApplicable, NotJudged, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { EmptyTrial, TOY } from './empty-trial.ts';
 
@@ -123,7 +123,8 @@ test('a violation that lateness does not explain is a warning, although the retr
   expect(facts.remarks).toMatchObject([{ id: 'violated-once:SAFETY', kind: 'warning', rules: ['RULE', 'SAFETY'] }]);
 });
 
-const asksFor = (from: string, to: string) => new PlayAgain(`it needs the clock ${to}`, { clock: from }, { clock: to });
+const asksFor = (from: string, to: string) =>
+  new RerunRequest(`it needs the clock ${to}`, { clock: from }, { clock: to });
 
 test('a trial that asks for another set-up gets it, under a new name and with the same timeouts', async () => {
   const { verdict, trial, facts } = await verdictOf(asksFor('real', 'hooks'), asksFor('hooks', 'all'), true);

@@ -2,7 +2,7 @@
 import { Socket } from 'node:net';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { encoded, onParts, wordsIn } from '../../../conformance/harness/stores/redis-wire.ts';
+import { encodeRedisCommand, onParts, wordsIn } from '../../../conformance/harness/stores/redis-wire.ts';
 import { kindOfCommands, redisResponseOf, shapeOfCommand } from '../../../extras/effects/database/commands.ts';
 import { seedOr } from '../../search.ts';
 
@@ -20,7 +20,7 @@ function messagesIn(...pieces: readonly Buffer[]): readonly Buffer[][] {
 it('a command is read back as it was written, and no part of it is taken for a whole one', async () => {
   const word = fc.uint8Array({ maxLength: 20 }).map((bytes) => Buffer.from(bytes).toString('latin1'));
   const law = fc.property(fc.array(fc.oneof(word, fc.constant('\r\n*1\r\n'))), fc.nat(), (words, cut) => {
-    const bytes = encoded(['SET', ...words]);
+    const bytes = encodeRedisCommand(['SET', ...words]);
     const [head, tail] = [bytes.subarray(0, cut % bytes.length), bytes.subarray(cut % bytes.length)];
     expect(messagesIn(head, Buffer.concat([tail, bytes])).map(wordsIn)).toEqual(Array(2).fill(['SET', ...words]));
     expect(messagesIn(head)).toEqual([]);

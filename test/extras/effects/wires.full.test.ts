@@ -32,7 +32,7 @@ function ports(kind: DatabaseKind) {
         seen.push(`${statement.isInTransaction ? 'in' : 'out'}: ${statement.text}`);
         return deal(statement, link);
       };
-      server.engine.pass({ near, far, enter: () => database, deal: noted });
+      server.engine.pass({ near, far, chooseDatabase: () => database, onStatement: noted });
     });
     await once(listener.listen(0, '127.0.0.1'), 'listening');
     onTestFinished(async () => {

@@ -11,7 +11,7 @@ import type { Role } from '../../role.ts';
 import type { Version1 } from '../../search/generator.ts';
 import { scheduleId } from '../../search/saved.ts';
 import type { Blocker } from '../../search/tally.ts';
-import type { Missing, SearchPlan, SearchResult } from '../search-record.ts';
+import type { Missing, ScheduleSearchResult, SearchPlan } from '../search-record.ts';
 
 const RUNS_PER_CHUNK = 50;
 
@@ -47,7 +47,7 @@ export function mergeLegacySearch(
   format: Version1<unknown, unknown>,
   plan: SearchPlan,
   journal: WorkJournal,
-): SearchResult | Missing {
+): ScheduleSearchResult | Missing {
   const chunkSchema = chunkSchemaOf(format);
   const readChunk = (key: string): Chunk | undefined => chunkSchema.safeParse(journal.recalled(key)).data;
 

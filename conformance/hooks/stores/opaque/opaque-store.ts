@@ -5,7 +5,7 @@
 import type { Followers } from '../../../harness/clock/followers.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { type JobWait, POLL_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
-import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
+import type { CallStep, Pause, Point } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../record/fault.ts';
 import type { Store, StoreUser } from '../store.ts';
 import { RetryWatch } from './retry-watch.ts';
@@ -101,14 +101,14 @@ export class OpaqueStore implements Store {
     return reply === 'none' && (effect !== 'late' || this.noun === 'service');
   }
 
-  async stepsOf(call: Promise<unknown>): Promise<readonly Step[]> {
+  async stepsOf(call: Promise<unknown>): Promise<readonly CallStep[]> {
     const steps = await this.relay.barrier.stepsDuring(() => this.withLaterWrites(call));
     return steps.filter(({ isOfJob }) => isOfJob !== true);
   }
 
   async pause(point: Point, call: Promise<unknown>): Promise<Pause | undefined> {
     const { relay, user } = this;
-    const paused = await relay.barrier.holdAt(point, this.withLaterWrites(call));
+    const paused = await relay.barrier.pauseAt(point, this.withLaterWrites(call));
     if (paused === undefined) return undefined;
     const line = user.lineOfLastWrite(paused.step.port);
     const write = this.isInService ? `write ${point.nth} of the service` : `its write ${point.nth}`;

@@ -16,7 +16,7 @@ import type { Process } from '../../../io/launch/process.ts';
 import { realProcess } from '../../../io/real-process.ts';
 import { ServerSite } from '../server-site.ts';
 import { StartedStores } from '../started-stores.ts';
-import { remembered, type StoreRequest, type StoreSource } from '../store.ts';
+import { cachedOrCreate, type StoreRequest, type StoreSource } from '../store.ts';
 import { OpaqueStore, type RelayedStore, unreachable } from './opaque-store.ts';
 import { WriteRelay } from './write-relay.ts';
 
@@ -42,7 +42,7 @@ export function onVendorsStore(directUrl: string, address: TcpAddress): StoreSou
     lockName: `${remoteHost ?? 'localhost'}:${address.port}`,
     async open({ user }) {
       if (!(await isListening(address, CONNECT_MS))) throw unreachable(directUrl);
-      const relays = await remembered(relaysToVendors, directUrl, () => relaysTo(address));
+      const relays = await cachedOrCreate(relaysToVendors, directUrl, () => relaysTo(address));
       return new OpaqueStore({ ...relays, directUrl }, user);
     },
   };

@@ -3,7 +3,7 @@
  * lag, the database is copied, and the URL leads to that copy for a while. The copy lacks all later writes.
  */
 import type { DatabaseServer } from '../../../harness/stores/server.ts';
-import type { ReadReplica, Snapshot } from '../store.ts';
+import type { ReadReplica, StoreSnapshot } from '../store.ts';
 import { DatabaseRelay } from './relay.ts';
 import type { StatementWatch } from './statement-watch.ts';
 
@@ -33,7 +33,7 @@ export class SqlReadReplica implements ReadReplica {
     return relay.urlOf(this.primary);
   }
 
-  async takeSnapshot(): Promise<Snapshot> {
+  async takeSnapshot(): Promise<StoreSnapshot> {
     const copy = await this.server.snapshotOf(this.primary);
     return {
       show: () => this.leadTo(copy),

@@ -4,8 +4,8 @@
  */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import type { Account, Engine, Passage } from '../../../harness/stores/engine.ts';
-import { secured } from '../../../harness/stores/relay.ts';
+import type { Account, Engine, ProxiedConnection } from '../../../harness/stores/engine.ts';
+import { withTlsIfNeeded } from '../../../harness/stores/relay.ts';
 import type { StatementWatch } from './statement-watch.ts';
 
 export interface Destination {
@@ -14,11 +14,11 @@ export interface Destination {
   /** The address and the login of the server. */
   readonly account: Account;
   /** Maps the name of the database that a client asks for to the one that it gets. */
-  readonly enter: Passage['chooseDatabase'];
+  readonly chooseDatabase: ProxiedConnection['chooseDatabase'];
 }
 
 /** `onStatement` gets each statement. This one sends it on, and lets the reply through. */
-const UNWATCHED: Pick<Passage, 'onStatement'> = { onStatement: (statement) => statement.send(true) };
+const UNWATCHED: Pick<ProxiedConnection, 'onStatement'> = { onStatement: (statement) => statement.send(true) };
 
 export class DatabaseRelay {
   private readonly listener = createServer({ allowHalfOpen: true }).unref();
@@ -74,7 +74,7 @@ export class DatabaseRelay {
     }
     this.watch?.noteConnecting(toServer);
     once(toServer, 'connect')
-      .then(() => secured(engine, account, near, toServer))
+      .then(() => withTlsIfNeeded(engine, account, near, toServer))
       .then((far) => {
         const mayPassUnread = this.watch === undefined && account.tls === undefined;
         if (mayPassUnread && engine.passUnread !== undefined) return engine.passUnread({ near, far, chooseDatabase });

@@ -12,9 +12,9 @@
 import type { DatabaseKind, WrittenDatabase } from '../../../harness/effects-file/flow-schema.ts';
 import type { StartedDatabase } from '../../../harness/hooks-options.ts';
 import type { Account, Engine } from '../../../harness/stores/engine.ts';
-import { START_MS } from '../../../harness/stores/premises.ts';
 import { DatabaseServer, ENGINES } from '../../../harness/stores/server.ts';
 import { type ServerUrl, serverAt } from '../../../harness/stores/server-url.ts';
+import { START_MS } from '../../../harness/stores/server-workspace.ts';
 import { remoteHostOf } from '../../../io/address.ts';
 import { waitUntil, within } from '../../../io/clock.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
@@ -22,7 +22,7 @@ import { thrownOf } from '../../../io/thrown.ts';
 import { TimerWatch } from '../../../io/timer-watch.ts';
 import { ServerSite } from '../server-site.ts';
 import { StartedStores } from '../started-stores.ts';
-import { remembered, type StoreRequest, type StoreSource } from '../store.ts';
+import { cachedOrCreate, type StoreRequest, type StoreSource } from '../store.ts';
 import { type RelayedDatabase, SqlStore } from './database.ts';
 import { SqlReadReplica } from './read-replica.ts';
 import { DatabaseRelay, type Destination } from './relay.ts';
@@ -60,7 +60,9 @@ async function openRelays(
 async function behindRelays(server: DatabaseServer, name: string): Promise<ClosableDatabase & RelayedDatabase> {
   const { engine, written } = server;
   const account = await server.account();
-  const relays = await openRelays({ engine, account, chooseDatabase: () => name }, written, (relay) => relay.urlOf(name));
+  const relays = await openRelays({ engine, account, chooseDatabase: () => name }, written, (relay) =>
+    relay.urlOf(name),
+  );
   const readReplica = new SqlReadReplica(server, name);
   return {
     ...relays,
@@ -148,7 +150,11 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
     const scheme = url.slice(0, url.indexOf(':'));
     const urlAt = (relay: DatabaseRelay): string =>
       `${relay.urlOf(server.database ?? '', scheme)}${queryForDriver(wholeUrl, server.unused)}`;
-    const { close: _, ...relays } = await openRelays({ engine, account, chooseDatabase: (asked) => asked }, written, urlAt);
+    const { close: _, ...relays } = await openRelays(
+      { engine, account, chooseDatabase: (asked) => asked },
+      written,
+      urlAt,
+    );
     /** The user's functions get the URL as the user has written it. */
     const urls = { directUrl: url, commandUrl: relays.directUrl };
     return { ...relays, ...urls, connect: () => engine.connect(account, server.database) };
@@ -158,7 +164,7 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
     address,
     remoteHost: server.accounts.map(({ address }) => remoteHostOf(address))[0],
     async open({ user, locks }) {
-      const database = await remembered(onVendorsServers, JSON.stringify([wholeUrl, written.ignore]), open);
+      const database = await cachedOrCreate(onVendorsServers, JSON.stringify([wholeUrl, written.ignore]), open);
       return new SqlStore(database, user).acquireLock(lock, locks);
     },
   };
@@ -259,7 +265,9 @@ export function onStartedServer(
   const isCopied = lane > 0 && typeof setup === 'function';
   let copy: Promise<Copy> | undefined;
   async function database(setUp: StoreRequest['setUp']): Promise<RelayedDatabase> {
-    const server = await remembered(serversOfTests, `${kind} ${isCopied ? 0 : lane}`, () => startServerOfTests(kind));
+    const server = await cachedOrCreate(serversOfTests, `${kind} ${isCopied ? 0 : lane}`, () =>
+      startServerOfTests(kind),
+    );
     const original = await server.databases.of(setup, name, () => migrated(server, setUp));
     if (!isCopied) return original;
     /** The experiment of `../../cases/lanes.ts` fails with this error, and the cases then stay in the first lane. */

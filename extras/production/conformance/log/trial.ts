@@ -5,7 +5,7 @@
 
 import { AdapterTrial } from '../../../../conformance/harness/adapter-trial.ts';
 import type { Server } from '../../../../conformance/harness/process/targets/target.ts';
-import type { About } from '../../../../conformance/harness/runner/recorder.ts';
+import type { ObservationScope } from '../../../../conformance/harness/runner/recorder.ts';
 import type { Identity, TrialOptions } from '../../../../conformance/harness/trial.ts';
 import { preciseTime, sleep, within } from '../../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
@@ -243,5 +243,5 @@ export class LogTrial extends AdapterTrial<LogMethods> {
 
 const registerName = ({ compositeId, compositeDigest }: Register): string => `${compositeId}\n${compositeDigest}`;
 
-const aboutOf = ({ name, role }: Writer, { compositeId }: Register): About =>
+const aboutOf = ({ name, role }: Writer, { compositeId }: Register): ObservationScope =>
   role === 'child' ? { compositeId, childId: name } : { compositeId, party: name };

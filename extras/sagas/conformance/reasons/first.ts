@@ -3,7 +3,7 @@
  * of the contract, each with the length of the trace when it was found (`after`), and `violations` come from the monitors.
  */
 
-import type { Violation } from '../../../../conformance/harness/runner/recorder.ts';
+import type { PropertyViolation } from '../../../../conformance/harness/runner/recorder.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import { stoppedReason } from './ends.ts';
 import type { DiagnosedSaga } from './history.ts';
@@ -16,17 +16,17 @@ interface Found {
 
 export function firstReason(
   findings: readonly Found[],
-  violations: readonly Violation[],
+  violations: readonly PropertyViolation[],
   sagas: readonly DiagnosedSaga[],
 ): Reason | undefined {
-  const reasonOf = (violation: Violation | undefined): Reason | undefined => {
+  const reasonOf = (violation: PropertyViolation | undefined): Reason | undefined => {
     const saga = sagas.find(({ label }) => label === violation?.composite);
     if (violation === undefined || saga === undefined) return undefined;
     return violation.property === 'SAGA-CLOSE' ? stoppedReason(saga, sagas) : violationReason(violation, saga);
   };
   const [violation] = violations;
   /** If another saga lacks calls, they have gone to this saga by mistake, and that is the real cause. */
-  const lacksCalls = (each: Violation) =>
+  const lacksCalls = (each: PropertyViolation) =>
     each.composite !== violation?.composite &&
     ['saga/step-not-called', 'saga/no-call-arrived'].includes(reasonOf(each)?.code ?? '');
   if (violation?.property !== 'SAGA-SUCCESS' && violations.some(lacksCalls)) return reason('saga/no-call-arrived', {});

@@ -4,14 +4,14 @@
  * a verdict. `completing` is the observation that completes the violation, and a code with `left` means that a step was left unsettled or not undone.
  */
 
-import type { Violation } from '../../../../conformance/harness/runner/recorder.ts';
+import type { PropertyViolation } from '../../../../conformance/harness/runner/recorder.ts';
 import { childOf, type Observation } from '../../../../model/observation.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { StepLedger } from '../ledger.ts';
 import { callOf, type DiagnosedSaga, isNote, isUnclear, outcomeIn, SagaTraceHistory, seqsOf } from './history.ts';
 
 export function violationReason(
-  violation: Violation,
+  violation: PropertyViolation,
   { history: fullHistory, ledger }: DiagnosedSaga,
 ): Reason | undefined {
   const place = fullHistory.lines.findIndex(({ seq }) => seq === violation.seq);

@@ -327,7 +327,7 @@ test('while a call is held inside the service, only the replies to later request
   await sendUnanswered();
   await sendUnanswered();
   const awaited = [provider.isAwaitingReply];
-  await provider.whileHeldInService(async () => {
+  await provider.whilePausedInService(async () => {
     awaited.push(provider.isAwaitingReply);
     await sendUnanswered();
     awaited.push(provider.isAwaitingReply);

@@ -17,7 +17,7 @@ beforeAll(async () => {
   const { server } = started;
   const account = await server.account();
   database = await server.emptyDatabase();
-  relay = await DatabaseRelay.open({ engine: server.engine, account, enter: () => database });
+  relay = await DatabaseRelay.open({ engine: server.engine, account, chooseDatabase: () => database });
 });
 afterAll(async () => {
   relay.close();

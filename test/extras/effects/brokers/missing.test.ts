@@ -1,6 +1,6 @@
 /** A server that is not installed is named with the line that installs it. */
 import { expect, test } from 'vitest';
-import { installedPath } from '../../../../conformance/harness/stores/premises.ts';
+import { installedPath } from '../../../../conformance/harness/stores/server-workspace.ts';
 
 test.each([
   ['initdb', 'PostgreSQL', 'postgresql'],

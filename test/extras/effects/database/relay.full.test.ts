@@ -12,7 +12,7 @@ import { createConnection } from 'mysql2/promise';
 import pg from 'pg';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { DatabaseKind } from '../../../../conformance/harness/effects-file/flow-schema.ts';
-import { encoded } from '../../../../conformance/harness/stores/redis-wire.ts';
+import { encodeRedisCommand } from '../../../../conformance/harness/stores/redis-wire.ts';
 import { DatabaseServer } from '../../../../conformance/harness/stores/server.ts';
 import { Database } from '../../../../extras/effects/database/database.ts';
 import { Redis } from '../../../../extras/effects/database/redis.ts';
@@ -188,7 +188,7 @@ describe('Redis', () => {
   async function session(address: NetConnectOpts, lines: readonly string[]): Promise<string> {
     const socket = connect(address);
     await new Promise((done) =>
-      socket.write(Buffer.concat([...lines, 'RESET', 'QUIT'].map((line) => encoded(line.split(' ')))), done),
+      socket.write(Buffer.concat([...lines, 'RESET', 'QUIT'].map((line) => encodeRedisCommand(line.split(' ')))), done),
     );
     return (await text(socket)).replace(/id\r\n:\d+/g, 'id');
   }

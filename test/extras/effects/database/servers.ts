@@ -8,7 +8,7 @@ import type { DatabaseKind } from '../../../../conformance/harness/effects-file/
 import type { Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { MYSQL } from '../../../../conformance/harness/stores/mysql.ts';
 import { POSTGRES } from '../../../../conformance/harness/stores/postgres.ts';
-import { premisesIn, START_MS } from '../../../../conformance/harness/stores/premises.ts';
+import { createServerWorkspace, START_MS } from '../../../../conformance/harness/stores/server-workspace.ts';
 import type { Process } from '../../../../conformance/io/launch/process.ts';
 import type { StoreContext } from '../../../../extras/effects/database/context.ts';
 import type { Store } from '../../../../extras/effects/database/store.ts';
@@ -26,7 +26,7 @@ export async function usersServer(kind: DatabaseKind) {
     await processes.at(-1)?.exited;
     rmSync(parent, { recursive: true, force: true });
   });
-  const premises = premisesIn(parent, engine.folders(), processes);
+  const premises = createServerWorkspace(parent, engine.folders(), processes);
   const { folder } = premises;
   const [certificate, key] = [join(folder, 'cert.pem'), join(folder, 'key.pem')];
   const request = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost'.split(' ');

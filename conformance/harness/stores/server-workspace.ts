@@ -10,7 +10,7 @@ import { CouldNotRun } from '../../io/could-not-run.ts';
 import { announceTag } from '../../io/launch/janitor.ts';
 import { Process } from '../../io/launch/process.ts';
 import { shellWord } from '../../io/launch/shell.ts';
-import type { Premises } from './engine.ts';
+import type { ServerWorkspace } from './engine.ts';
 
 /** The id of the user `nobody`. A harness that is root runs its servers as that user, since PostgreSQL refuses to run as root. */
 const NOBODY = 65_534;
@@ -55,12 +55,12 @@ function missingText(program: string): string {
  * Creates a workspace inside `parent`. The programs are looked up in the PATH and in `further`, and get the variables of the virtual clock from `clock`. Each
  * started process is added to `processes`. If the harness dies, the janitor process of `parent` ends the server.
  */
-export function premisesIn(
+export function createServerWorkspace(
   parent: string,
   further: readonly string[],
   processes: Process[],
   clock: object = {},
-): Premises {
+): ServerWorkspace {
   const workspaceDir = mkdtempSync(join(parent, 'site-'));
   const folder = join(workspaceDir, 'db');
   const user = process.getuid?.() === 0 ? NOBODY : undefined;
@@ -85,13 +85,13 @@ export function premisesIn(
     processes.push(started);
     return started;
   };
-  const run: Premises['run'] = async (program, words, variables = {}) => {
+  const run: ServerWorkspace['run'] = async (program, words, variables = {}) => {
     const started = start(program, words, variables);
     if ((await within(started.exited, START_MS))?.code !== 0)
-      throw new CouldNotRun('harness', `${program} failed: ${lastWords(started)}`);
+      throw new CouldNotRun('harness', `${program} failed: ${lastErrorLines(started)}`);
   };
   return { folder, password: randomBytes(12).toString('hex'), start, run };
 }
 
 /** Returns the last two lines that the process has written to stderr. */
-export const lastWords = ({ output }: Process): string => output.stderr.trim().split('\n').slice(-2).join(' | ');
+export const lastErrorLines = ({ output }: Process): string => output.stderr.trim().split('\n').slice(-2).join(' | ');

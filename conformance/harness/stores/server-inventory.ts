@@ -5,12 +5,12 @@
 import type { Link } from './engine.ts';
 
 /** Maps each query to its rows as JSON, grouped by their column `name`. A query that the server does not allow is missing. */
-export type Census = ReadonlyMap<string, ReadonlyMap<string, string>>;
+export type ServerInventory = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 /** Matches the names of what the harness itself makes, in this run or another one. */
 const OF_THE_HARNESS = /\bfinality\\?_([\da-f]{20}|setup)/;
 
-export async function censusOf(admin: Link, queries: readonly string[]): Promise<Census> {
+export async function readInventory(admin: Link, queries: readonly string[]): Promise<ServerInventory> {
   const inventory = new Map<string, ReadonlyMap<string, string>>();
   for (const query of queries) {
     const rows = await admin.rows(query).catch(() => undefined);
@@ -26,7 +26,7 @@ export async function censusOf(admin: Link, queries: readonly string[]): Promise
 }
 
 /** Returns phrases such as `the login app was changed`. They show no value, since a value may be a secret. */
-export function changesBetween(before: Census, after: Census): readonly string[] {
+export function changesBetween(before: ServerInventory, after: ServerInventory): readonly string[] {
   const changes = new Map<string, string>();
   for (const [query, earlier] of before) {
     const later = after.get(query) ?? earlier;

@@ -1,18 +1,20 @@
 /** The replicas are blamed only if a case fails twice with two processes, and passes twice with one. */
 import { expect, test } from 'vitest';
-import { PLAIN_PLAY, type Play } from '../../../../conformance/hooks/fixture/play.ts';
-import { playAfterPass, playAfterTrouble } from '../../../../conformance/hooks/trial/further-plays.ts';
+import { type CaseRunSetup, PLAIN_RUN_SETUP } from '../../../../conformance/hooks/fixture/case-run-setup.ts';
+import { runSetupAfterPass, runSetupAfterTrouble } from '../../../../conformance/hooks/trial/rerun-setups.ts';
 
 const ATTEMPT = { hook: 'post', rows: ['rival-copy'], kind: 'statement', label: 'COMMIT', nth: 1 } as const;
 
 /** `fails` has the outcome of each play. Returns the plays, as "2 all" for two processes and all attempts. */
-function playsOf(fails: (play: Play, number: number) => boolean): readonly string[] {
+function playsOf(fails: (play: CaseRunSetup, number: number) => boolean): readonly string[] {
   const plays: string[] = [];
-  for (let play: Play | undefined = { ...PLAIN_PLAY, isOneProcess: false }; play !== undefined;) {
+  for (let play: CaseRunSetup | undefined = { ...PLAIN_RUN_SETUP, isOneProcess: false }; play !== undefined;) {
     plays.push(`${play.isOneProcess ? 1 : 2} ${play.onlyAttempt === undefined ? 'all' : 'one'}`);
     const hasFailed = fails(play, plays.length);
     if (hasFailed && play.isOneProcess) break;
-    const changes: Partial<Play> | undefined = hasFailed ? playAfterTrouble(play, ATTEMPT) : playAfterPass(play);
+    const changes: Partial<CaseRunSetup> | undefined = hasFailed
+      ? runSetupAfterTrouble(play, ATTEMPT)
+      : runSetupAfterPass(play);
     play = changes && { ...play, ...changes };
   }
   return plays;

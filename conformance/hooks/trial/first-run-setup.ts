@@ -1,6 +1,6 @@
 /** Chooses the play with which a case begins, from what the case demands and what the earlier cases of the run have found out. */
 import type { TrialOptions } from '../../harness/trial.ts';
-import type { Play } from '../fixture/play.ts';
+import type { CaseRunSetup } from '../fixture/case-run-setup.ts';
 import type { Learnt } from '../record/learnt.ts';
 import type { HooksSetup, HooksTarget } from '../setup/setup.ts';
 import { whyNoClockIn } from './may-skip.ts';
@@ -49,12 +49,12 @@ const wouldKeepOthersWaiting = (setup: HooksSetup): boolean =>
   mayEnterService(setup) &&
   [...setup.backends.stores.values()].every(({ isOfThisProcess }) => isOfThisProcess === true);
 
-function relaysServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands): Play['relaysService'] {
+function relaysServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands): CaseRunSetup['relaysService'] {
   if (demands.holdsService !== true || !mayEnterService(setup) || learnt.whyServiceIsDirect !== null) return 'no';
   return learnt.holdsService ? 'yes' : 'if it works';
 }
 
-function killsServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands): Play['killsService'] {
+function killsServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands): CaseRunSetup['killsService'] {
   const service = setup.backends.vendorService;
   const hasUseForKills = demands.killsService === true || (demands.holdsService === true && mayEnterService(setup));
   if (!hasUseForKills || service?.isStarted !== true || service.kills === false) return 'no';
@@ -62,7 +62,11 @@ function killsServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands
   return learnt.whyServiceIsNotKilled === null ? 'if it works' : 'no';
 }
 
-export function firstPlayOf(options: TrialOptions<HooksTarget>, learnt: Learnt, demands: StartDemands): Play {
+export function firstRunSetupOf(
+  options: TrialOptions<HooksTarget>,
+  learnt: Learnt,
+  demands: StartDemands,
+): CaseRunSetup {
   const { setup } = options.target;
   const mayHaveClock = whyNoClockIn(options) === undefined;
   const wantsClockForJobs = demands.clockForJobs === 'from the start' && (learnt.hasJobs || learnt.hasWaitingWorker);

@@ -11,16 +11,22 @@ export interface CaseSource {
   again(): RunnableCase;
 }
 
-export async function runPlays(source: CaseSource, context: CaseContext): Promise<TrialOutcome> {
+export async function runWithReruns(source: CaseSource, context: CaseContext): Promise<TrialOutcome> {
   const { reuse, ...settings } = context.settings;
   let outcome = await runTrial(source.first, context);
   const tried: object[] = [];
-  while (outcome.playAgain !== undefined) {
-    const { nextSetup, endedSetup } = outcome.playAgain;
+  while (outcome.rerun !== undefined) {
+    const { nextSetup, endedSetup } = outcome.rerun;
     tried.push(endedSetup);
     if (tried.some((each) => isDeepStrictEqual(each, nextSetup))) break;
     await reuse?.end();
-    outcome = await runTrial(source.again(), { ...context, settings, facts: outcome.facts, previous: outcome, play: nextSetup });
+    outcome = await runTrial(source.again(), {
+      ...context,
+      settings,
+      facts: outcome.facts,
+      previous: outcome,
+      play: nextSetup,
+    });
   }
   return outcome;
 }

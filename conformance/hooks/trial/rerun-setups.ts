@@ -14,23 +14,25 @@
  * | `all again` | two | all | `last` | the warning `violated-once` |
  * | `last` | one | all | the case fails | the warning `needs-one-replica`, and later cases have one process |
  */
-import type { AttemptId, Play } from '../fixture/play.ts';
+import type { AttemptId, CaseRunSetup } from '../fixture/case-run-setup.ts';
 
-type Stage = NonNullable<Play['replicaStage']>;
+type Stage = NonNullable<CaseRunSetup['replicaStage']>;
 
-export function playAt(replicaStage: Stage, failedAttempt: AttemptId | undefined): Partial<Play> {
+export function runSetupAt(replicaStage: Stage, failedAttempt: AttemptId | undefined): Partial<CaseRunSetup> {
   const isOneProcess = replicaStage === 'alone' || replicaStage === 'last';
   const hasAllAttempts = replicaStage === 'all again' || replicaStage === 'last';
   return { replicaStage, isOneProcess, onlyAttempt: hasAllAttempts ? undefined : failedAttempt };
 }
 
 /** Returns the play that follows one which has gone wrong on the default replicas. */
-export const playAfterTrouble = ({ replicaStage }: Play, failedAttempt: AttemptId | undefined): Partial<Play> =>
-  playAt(replicaStage === undefined ? 'alone' : 'last', failedAttempt);
+export const runSetupAfterTrouble = (
+  { replicaStage }: CaseRunSetup,
+  failedAttempt: AttemptId | undefined,
+): Partial<CaseRunSetup> => runSetupAt(replicaStage === undefined ? 'alone' : 'last', failedAttempt);
 
 /** Returns the play that follows one which has passed, or undefined if that pass is the verdict of the case. */
-export function playAfterPass({ replicaStage, onlyAttempt }: Play): Partial<Play> | undefined {
-  if (replicaStage === 'alone') return playAt('again', onlyAttempt);
-  if (replicaStage === 'again') return playAt('all again', onlyAttempt);
+export function runSetupAfterPass({ replicaStage, onlyAttempt }: CaseRunSetup): Partial<CaseRunSetup> | undefined {
+  if (replicaStage === 'alone') return runSetupAt('again', onlyAttempt);
+  if (replicaStage === 'again') return runSetupAt('all again', onlyAttempt);
   return onlyAttempt === undefined ? undefined : { onlyAttempt: undefined };
 }

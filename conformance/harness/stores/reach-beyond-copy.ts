@@ -76,7 +76,7 @@ function namesObjectOf(database: string, statement: string): boolean {
 }
 
 /** Returns the reach of the text, such as `the database shop`, or undefined if the text stays in `copy`. */
-export function trespassIn(
+export function reachBeyondCopy(
   text: string,
   kind: DatabaseKind,
   copy: string,

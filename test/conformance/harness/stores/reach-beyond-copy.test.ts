@@ -1,6 +1,6 @@
 /** The weaker guard, on a server that has the databases `shop` and `mysql` beside `copy`. */
 import { expect, it } from 'vitest';
-import { trespassIn } from '../../../../conformance/harness/stores/trespass.ts';
+import { reachBeyondCopy } from '../../../../conformance/harness/stores/reach-beyond-copy.ts';
 
 const REFUSED = {
   mysql: [
@@ -143,6 +143,6 @@ const PASSED = {
 
 it.each(['mysql', 'postgres'] as const)('in %s it refuses what reaches beyond the copy, and only that', (kind) => {
   const isRefused = (sql: string) =>
-    trespassIn(sql, kind, 'copy', ['shop', 'mysql'], ['app', 'boss', 'the clerk']) !== undefined;
+    reachBeyondCopy(sql, kind, 'copy', ['shop', 'mysql'], ['app', 'boss', 'the clerk']) !== undefined;
   expect([...REFUSED[kind], ...PASSED[kind]].filter(isRefused)).toEqual(REFUSED[kind]);
 });
