@@ -1,6 +1,6 @@
 /**
  * Hides the secrets of a service's URL in the text of a report. The login, the path and the query may hold a credential, and HTTP clients quote URLs in their
- * errors. For example, with the URL `https://pay.example/t/s3cr3tT0ken`, the text `POST /t/s3cr3tT0ken/charges` becomes `POST /***/charges`.
+ * errors. For example, with the URL `https://pay.example/t/s3cr3tT0ken`, the text `POST /t/s3cr3tT0ken` becomes `POST /***`.
  */
 import { decoded } from '../../../model/lenient.ts';
 
@@ -11,14 +11,14 @@ const TOKEN_START = 8;
 export const escapedForRegExp = (text: string): string => text.replace(/[^\w]/g, (sign) => `\\${sign}`);
 
 /** True if a part is long, or has eight characters with a digit or a capital. A plain word, such as "payments", is hidden only as a part of the URL. */
-const looksLikeToken = (part: string): boolean => part.length >= 2 * TOKEN_START || /^(?=.*[dA-Z]).{8}/.test(part);
+const looksLikeToken = (part: string): boolean => part.length >= 2 * TOKEN_START || /^(?=.*[\dA-Z]).{8}/.test(part);
 
 const spellingsOf = (part: string): readonly string[] => [...new Set([part, decoded(part), encodeURIComponent(part)])];
 
 /** Returns a function that hides those parts of this URL in any text. */
 export function secretsHider(url: string): (text: string) => string {
   const { username, password, pathname, search, searchParams } = new URL(url);
-  const path = pathname.replace(//$/, '');
+  const path = pathname.replace(/\/$/, '');
   const parts = [username, password, ...path.split('/'), ...searchParams.values()];
   const login = password === '' ? username : `${username}:${password}`;
   const sections = [login && `${login}@`, path, search].filter((section) => section !== '').flatMap(spellingsOf);

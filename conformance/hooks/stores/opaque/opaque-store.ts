@@ -110,7 +110,6 @@ export class OpaqueStore implements Store {
     const { relay, user } = this;
     const paused = await relay.barrier.pauseAt(point, this.withLaterWrites(call));
     if (paused === undefined) return undefined;
-    const line = user.lineOfLastWrite(paused.step.port);
     const write = this.isInService ? `write ${point.nth} of the service` : `its write ${point.nth}`;
     /** After a fault, this watches whether the client sends the same write again by itself. */
     let retries: RetryWatch | undefined;
