@@ -61,8 +61,8 @@ const COMMAND = trusted(hooksNamed('hooks:./hooks'));
 
 /** `resolveSetup` only reads the URL. */
 test.each([
-  'postgres://db.invalid/shop',
-  'postgres://localhost/shop?host=db.invalid',
+  'postgres://db.invalid/shop?sslmode=disable',
+  'postgres://localhost/shop?host=db.invalid&sslmode=disable',
   'mysql://127.0.0.1.invalid/shop',
   'redis://cache.invalid:6379',
   { books: 'redis://localhost', cache: 'redis://cache.invalid:6379' },
