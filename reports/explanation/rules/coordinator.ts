@@ -163,7 +163,7 @@ export const COORDINATOR_ADVICE: readonly Advice[] = [
     'write a composite before you accept it, and at a start load every record, also those that have ended'),
   because('coordinator/lost-in-later-restart', 'the composite outlived one restart and is unknown after a later one, so a start, or the first write after it, destroys records',
     'when you rewrite or empty the store after a start, carry over every record that was read'),
-  because('coordinator/not-resumed', 'after the restart it made no call for this composite, whose receipt says {state}: it counts as finished, or the recovery passes over it',
+  because('coordinator/not-resumed', 'after the restart it made no call for this composite, except perhaps a read of its known decision, and its receipt says {state}: it counts as finished, or the recovery passes over it',
     'whatever its state, go on with a composite at a start as long as a call is owed; here that is {call}'),
   because('coordinator/not-resumed-again', 'it went on with the composite after one restart, and made no call after a later one, so the first recovery left a mark that stops the next',
     'let no claim, flag or count of recoveries keep a composite from being resumed; {call} is owed'),
