@@ -72,7 +72,8 @@ export const serviceNotKilled = (why: string): string =>
 async function restartService(trial: HooksTrial, stop: 'killed' | 'stopped by SIGTERM'): Promise<void> {
   const waiting = new Map<Transition, Order>();
   const paid = await postedOrder(trial);
-  for (const each of transitionsOf(trial, 'held', 'released', 'overtaken', 'posted'))
+  /** A baseline names a bug by the first violation. A lost record of a release is the bug of `release`, so the overtaken key comes first. */
+  for (const each of transitionsOf(trial, 'held', 'overtaken', 'released', 'posted'))
     waiting.set(each, await applyEvents(trial, orderFor(trial, each.path), each.path));
   if (stop !== 'killed') await trial.driver.terminateService();
   await trial.driver.killService();
