@@ -4,6 +4,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { extname, resolve } from 'node:path';
 import { decoded } from '../../../model/lenient.ts';
 import { attempt } from '../../io/launch/tree.ts';
+import { withoutCredentials } from './credentials.ts';
 import type { Frame } from './entries.ts';
 
 const LARGEST_FILE = 1_000_000;
@@ -23,12 +24,13 @@ function codeIn(file: string): string | undefined {
   return isCode ? attempt(() => readFileSync(file, 'utf8')) : undefined;
 }
 
-/** Returns the lines around this one, unless its file has no such line. */
+/** Returns the lines around this one without their credentials, unless its file has no such line. */
 export function linesAround({ file, line }: Frame): { firstLine: number; lines: readonly string[] } | undefined {
   const all = codeIn(file)?.split(/\r?\n/) ?? [];
   const firstLine = Math.max(1, line - LINES_AROUND);
   const lines = all.slice(firstLine - 1, line + LINES_AROUND);
-  return line > all.length || lines.some(({ length }) => length > LONGEST_LINE) ? undefined : { firstLine, lines };
+  if (line > all.length || lines.some(({ length }) => length > LONGEST_LINE)) return undefined;
+  return { firstLine, lines: lines.map((text, offset) => withoutCredentials(text, all[firstLine - 2 + offset])) };
 }
 
 export class SourceFiles {

@@ -54,3 +54,19 @@ test('a function names the line of each request', async () => {
     text,
   ).toEqual([false, true]);
 });
+
+test('the code frame of a request shows no credential', async () => {
+  const createHooks: CreateHooks = ({ providerUrl }) => ({
+    async post({ act }) {
+      const body = new URLSearchParams({ amount: String(act.amount), currency: 'EUR', account: String(act.account) });
+      const password = process.env.PASSWORD_OF_NOBODY ?? 'swordfish';
+      const headers = { 'x-login': btoa(password), 'x-merchant': '7f3a9c1e5b2d48f6a0c4e8b1' };
+      await fetch(`${providerUrl}/charges`, { method: 'POST', body, headers });
+      return 'done';
+    },
+    lookup: () => 'absent',
+  });
+  const run = await runConformance('hooks', createHooks, { cases: ['hooks-plain'] });
+  expect(quotedLineOf(run)).toContain("method: 'POST'");
+  expect(run.text + JSON.stringify(run.result)).not.toMatch(/swordfish|7f3a9c1e/);
+});
