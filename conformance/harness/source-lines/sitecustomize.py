@@ -15,11 +15,22 @@ import sysconfig
 FOLDER = os.path.dirname(__file__)
 MOST_FRAMES = 4
 NOT_THE_USERS = (FOLDER + os.sep, sysconfig.get_path("stdlib") + os.sep, "<")
-log = os.open(os.path.join(FOLDER, "log"), os.O_WRONLY | os.O_APPEND)
+# These functions serve all callers, so the line that has started one of them has not sent anything.
+LOOPS = ("_run_once", "serve_forever")
 
 
 def add(entry):
-    os.write(log, json.dumps(entry).encode() + b"\n")
+    """A daemon closes the descriptors that it has at its start, and reuses their numbers. So the log is not kept open."""
+    log = os.open(os.path.join(FOLDER, "log"), os.O_WRONLY | os.O_APPEND)
+    try:
+        os.write(log, json.dumps(entry).encode() + b"\n")
+    finally:
+        os.close(log)
+
+
+def is_of_user(file):
+    """A script without the extension, such as that of gunicorn, only starts a library."""
+    return file.endswith(".py") and not file.startswith(NOT_THE_USERS) and "-packages" + os.sep not in file
 
 
 def frames_of_user():
@@ -29,10 +40,9 @@ def frames_of_user():
     greenlet = sys.modules["greenlet"].getcurrent() if "greenlet" in sys.modules else None
     while frame is not None and len(frames) < MOST_FRAMES:
         file = frame.f_code.co_filename
-        # The loop runs callbacks for all tasks, so the line that has started it has not sent anything.
-        if frame.f_code.co_name == "_run_once":
+        if frame.f_code.co_name in LOOPS:
             break
-        if not file.startswith(NOT_THE_USERS) and "-packages" + os.sep not in file and frame.f_lineno:
+        if is_of_user(file) and frame.f_lineno:
             frames.append({"file": os.path.abspath(file), "line": frame.f_lineno})
         frame = frame.f_back
         if frame is None and greenlet is not None and greenlet.parent is not None:
@@ -41,15 +51,21 @@ def frames_of_user():
     return frames
 
 
+def port_of(descriptor):
+    """Under `socket.setdefaulttimeout`, a new socket object makes its descriptor non-blocking, which this undoes."""
+    was_blocking = os.get_blocking(descriptor)
+    connection = socket.socket(fileno=descriptor)
+    try:
+        return connection.getsockname()[1]
+    finally:
+        connection.detach()
+        os.set_blocking(descriptor, was_blocking)
+
+
 def note(descriptor_of, sender):
     """No failure of this script may reach the program, as that of a closed connection would."""
     try:
-        connection = socket.socket(fileno=descriptor_of(sender))
-        try:
-            port = connection.getsockname()[1]
-        finally:
-            connection.detach()
-        add({"type": "send", "port": port, "frames": frames_of_user(), "lasts": True})
+        add({"type": "send", "port": port_of(descriptor_of(sender)), "frames": frames_of_user(), "lasts": True})
     except Exception:
         pass
 
@@ -78,11 +94,15 @@ def traced_cursor(base):
 
 @functools.lru_cache(maxsize=None)
 def traced_connection(base):
-    def cursor(self, name=None, cursor_factory=None, *given, **named):
-        if cursor_factory is None:
+    def cursor(self, *given, **named):
+        """The connections of psycopg2.extras take the class of a cursor only by its name."""
+        named.update(zip(("name", "cursor_factory", "withhold", "scrollable"), given))
+        factory = named.get("cursor_factory")
+        if factory is None:
             with base.cursor(self) as usual:
-                cursor_factory = type(usual)
-        return base.cursor(self, name, traced_cursor(cursor_factory), *given, **named)
+                factory = type(usual)
+        named["cursor_factory"] = traced_cursor(factory) if isinstance(factory, type) else factory
+        return base.cursor(self, **named)
 
     connection = type(base.__name__, (base,), {"cursor": cursor})
     wrap(connection, ["commit", "rollback"], lambda self: self.fileno())
@@ -137,14 +157,17 @@ class DriverFinder:
 
 
 def run_hidden_script():
-    """The installation may have a script of this name too."""
+    """The user or the installation may have a script of this name too, which takes the place of this one."""
     sys.path[:] = [path for path in sys.path if path != FOLDER]
     spec = importlib.machinery.PathFinder.find_spec("sitecustomize")
     if spec is not None:
-        spec.loader.exec_module(importlib.util.module_from_spec(spec))
+        sys.modules["sitecustomize"] = importlib.util.module_from_spec(spec)
+        spec.loader.exec_module(sys.modules["sitecustomize"])
 
 
-add({"type": "start"})
-wrap(socket.socket, ["send", "sendall", "sendmsg"], lambda self: self.fileno())
-sys.meta_path.insert(0, DriverFinder())
-run_hidden_script()
+try:
+    add({"type": "start"})
+    wrap(socket.socket, ["send", "sendall", "sendmsg"], lambda self: self.fileno())
+    sys.meta_path.insert(0, DriverFinder())
+finally:
+    run_hidden_script()
