@@ -5,7 +5,7 @@
  * So a control run only makes a hold, restarts, and reads the balance. If the hold is gone, the report shows that simpler run.
  */
 
-import { hasKilledService } from '../record/circumstances.ts';
+import { hasKilledService, interruptedBy } from '../record/circumstances.ts';
 import { type Counterexample, type Failure, withSimplerRun } from '../record/counterexample.ts';
 import type { Code, Suspect } from '../record/violation.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -20,6 +20,14 @@ function isHoldRefusedAfterKill({ violation, trace, order }: Counterexample): bo
   const isRefusal = OF_REFUSED_CALL.includes(violation.code) && last?.outcome === 'refused';
   const hasKill = trace.events.some((event) => event.type === 'note' && event.kind === 'crash');
   return isRefusal && hasKill && (last.phaseBefore === 'held' || last.phaseBefore === 'posting');
+}
+
+/** The balance of the control run was right until its restart. */
+function withRestartBlamed(failure: Failure, lostHold: Counterexample): Failure {
+  const simpler = withSimplerRun(failure, lostHold);
+  const { foundAs } = simpler.circumstances;
+  const restart = interruptedBy(lostHold.trace, ENDS_EARLY.hook, lostHold.order);
+  return { ...simpler, circumstances: { ...restart, ...(foundAs !== undefined && { foundAs }) } };
 }
 
 export async function explainByRestart(trial: HooksTrial, failure: Failure): Promise<Failure> {
@@ -37,7 +45,7 @@ export async function explainByRestart(trial: HooksTrial, failure: Failure): Pro
     await trial.money.compareAll(ENDS_EARLY, 'After a restart');
   });
   const lostHold = counterexamples.find(({ violation }) => violation.code === ENDS_EARLY.code);
-  const explained = lostHold === undefined ? failure : withSimplerRun(failure, lostHold);
+  const explained = lostHold === undefined ? failure : withRestartBlamed(failure, lostHold);
   await twins.releaseHolds();
   return explained;
 }

@@ -42,7 +42,8 @@ function interruptionOf(facts: Facts): string | undefined {
     'top-up': `the account is topped up during ${victim}`,
     'lagging reads': `the read replica lacks the last write during ${victim}`,
     kill: `${killed} killed during ${victim}`,
-    restart: `${killed} killed and started again between two calls`,
+    /** The service may have got SIGTERM, and the steps say so. */
+    restart: `${killed} ${facts.killed === 'service' ? 'ended' : 'killed'} and started again between two calls`,
     'lost request': `${step} is lost on its way`,
     'late request': `${step} arrives only after later calls`,
     'lost reply': `${step} takes effect, and its reply is lost`,
@@ -75,7 +76,10 @@ function findingOf(facts: Facts): string | undefined {
     case 'crowd':
       return 'it fails if many calls come to one process at once. One such call has passed alone';
     case 'wait':
-      return control === 'passed' ? 'it fails once time has passed. The same calls pass without the wait' : undefined;
+      /** The control run leaves out the faults and kills of the trace too. */
+      return control === 'passed'
+        ? 'it fails once time has passed. The same calls pass without a wait, a fault or a kill'
+        : undefined;
     case 'many orders':
       return control === 'passed'
         ? 'it fails on an account with many orders. The calls of that order pass on a new account'

@@ -43,6 +43,8 @@ test.each(['hotel/sweep-by-date', 'fuel/zoneless-journal'])(
     const { result, text } = await testProgram(name, { cases: ['hooks-restart-between-tries', 'hooks-restarts'] });
     const codes = result.cases.map(({ reasons }) => reasons?.[0]?.code);
     expect(codes, text).toEqual(['hooks/hold-ends-early', 'hooks/hold-ends-early']);
+    const interruptions = result.cases.map(({ reasons }) => reasons?.[0]?.facts.after);
+    expect(interruptions, text).toEqual(['restart', 'restart']);
   },
 );
 

@@ -37,7 +37,14 @@ test.each<[Circumstances, string | null]>([
     { after: 'lost reply', at: 'provider', interrupted: 'post', job: 'not interrupted' },
     'it fails if a request of post takes effect, and its reply is lost. The same calls pass without that',
   ],
-  [{ after: 'wait', control: 'passed' }, 'it fails once time has passed. The same calls pass without the wait'],
+  [
+    { after: 'wait', control: 'passed' },
+    'it fails once time has passed. The same calls pass without a wait, a fault or a kill',
+  ],
+  [
+    { after: 'restart', killed: 'service' },
+    'it fails if the service is ended and started again between two calls. The same calls pass without that',
+  ],
   [{ after: 'unknown', needs: 'another replica' }, 'it fails with two processes of the service, and passes with one'],
   [{ after: 'open transaction' }, 'post has responded while its transaction was open, without COMMIT or ROLLBACK'],
   [{ after: 'wait' }, null],
