@@ -37,7 +37,9 @@ function hasBrokenInvariantAlone({ failure }: TrialOnReplicas): boolean {
 export function rerunOnOneProcess(trial: TrialOnReplicas, error: unknown, { isOfStart = false } = {}): void {
   const { failure } = trial;
   const isPlannedEnd = failure === undefined && (error instanceof RerunRequest || error instanceof NotApplicable);
-  if (isPlannedEnd || !hasDefaultReplicas(trial) || hasBrokenInvariantAlone(trial)) return;
+  /** A case whose other attempts are left out may end by an error that says nothing about the replicas. */
+  const isErrorOfPartialRun = failure === undefined && !isOfStart && trial.runSetup.onlyAttempt !== undefined;
+  if (isPlannedEnd || isErrorOfPartialRun || !hasDefaultReplicas(trial) || hasBrokenInvariantAlone(trial)) return;
   /** What a busy machine may have caused gets its retry on the replicas first. */
   const mayBeLate = failure === undefined ? error instanceof NotReached : failure.mayBeLate;
   if (mayBeLate && trial.timeoutFactor === 1) return;
@@ -50,8 +52,10 @@ export function rerunOnOneProcess(trial: TrialOnReplicas, error: unknown, { isOf
 /** Call this if a trial has ended without a failure. It returns if that is the verdict of the case. */
 export function rerunUnlessSettled(trial: TrialOnReplicas): void {
   const changes = runSetupAfterPass(trial.runSetup);
-  warnOfReplicas(trial);
-  if (changes === undefined) return;
+  if (changes === undefined) {
+    warnOfReplicas(trial);
+    return;
+  }
   /** What this play has left out is no gap of the case. */
   if (trial.runSetup.onlyAttempt !== undefined) trial.findings.gaps.clear();
   trial.rerun('the failure of an earlier play has not come again', changes);
