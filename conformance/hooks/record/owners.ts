@@ -8,12 +8,14 @@
  *     SELECT … WHERE key = 'key-1'                   release, since reserve was held when this transaction began
  *     UPDATE accounts … WHERE name = 'account-1'     reserve, since its transaction began before the release
  *
- * A statement without any name belongs to no order, whenever it has come.
+ * A statement without any name belongs to no order, whenever it has come. A job may run while a call is open, so a transaction belongs to no
+ * call if a job is known to send the same statements. And a lookup asks for a key, so it gets no transaction that has only an account.
  */
 import type { Value } from '../../harness/stores/values.ts';
+import { isDefinite } from './calls.ts';
 import type { CallRecord, Order } from './facts.ts';
 import type { Names } from './names.ts';
-import type { Contents, StatementRecord } from './statements.ts';
+import { type Contents, isWrite, type StatementRecord } from './statements.ts';
 
 export interface OwnedStatement {
   readonly statement: StatementRecord;
@@ -23,7 +25,7 @@ export interface OwnedStatement {
   readonly namedBy: 'key' | 'account' | undefined;
   /** The statement itself has a key, so it is about the record of an order, and not about the whole account. */
   readonly hasOwnKey: boolean;
-  /** It is undefined if no call for the orders was at work, or if several were. */
+  /** It is undefined if no call for the orders was at work, if several were, or if a job may have sent the statement. */
   readonly called: CallRecord | undefined;
   /** Some call for its orders was open. For a statement without a name, any call counts. */
   readonly isDuringCall: boolean;
@@ -55,14 +57,41 @@ function withOrders(transaction: readonly StatementRecord[], names: Names): read
   });
 }
 
+/** True for a transaction that writes, and has begun when all earlier calls for its orders had their definite response. */
+function isOfJob(transaction: readonly Named[], calls: readonly CallRecord[]): boolean {
+  if (!transaction.some(({ statement }) => isWrite(statement))) return false;
+  const beganAt = transaction[0]?.statement.beganAt ?? 0;
+  const orders = transaction.flatMap((each) => each.orders);
+  const earlier = calls.filter((called) => orders.includes(called.order) && called.beganAt <= beganAt);
+  const hadEnded = (called: CallRecord): boolean =>
+    !wasOpenAt(called, beganAt) && isDefinite(called.outcome ?? 'unknown');
+  /** A trace lacks the calls for helper orders. */
+  return earlier.length > 0 && earlier.every(hadEnded) && !orders.some(({ isHelper }) => isHelper);
+}
+
+/** Returns the statements of all transactions that are like one of a job. */
+function likeThoseOfJobs(
+  transactions: readonly (readonly Named[])[],
+  calls: readonly CallRecord[],
+): ReadonlySet<Named> {
+  const alike = Map.groupBy(transactions, (transaction) => transaction.map(({ statement }) => statement.shape).join());
+  return new Set([...alike.values()].filter((group) => group.some((each) => isOfJob(each, calls))).flat(2));
+}
+
 /** `held` has the statements so far that were held at a pause point. */
-function senderOf({ statement, orders }: Named, calls: readonly CallRecord[], held: readonly OwnedStatement[]) {
+function senderOf(
+  { statement, orders, namedBy }: Named,
+  calls: readonly CallRecord[],
+  held: readonly OwnedStatement[],
+) {
   const { beganAt: transactionBeganAt } = statement.transaction;
   const wasHeldThen = (called: CallRecord): boolean =>
     held.some(({ called: owner, statement: { beganAt, sentAt = Infinity } }) => {
       return owner === called && beganAt < transactionBeganAt && transactionBeganAt < sentAt;
     });
-  const ofOrders = calls.filter((called) => orders.includes(called.order) && !wasHeldThen(called));
+  const mayHaveSent = (called: CallRecord): boolean =>
+    !wasHeldThen(called) && (called.hook !== 'lookUp' || namedBy === 'key');
+  const ofOrders = calls.filter((called) => orders.includes(called.order) && mayHaveSent(called));
   const open = ofOrders.filter((called) => wasOpenAt(called, statement.beganAt));
   const openAtBegin = ofOrders.filter((called) => wasOpenAt(called, transactionBeganAt));
   /** A call may join a transaction that another has left open, and a COMMIT may come after the response of its call. */
@@ -77,15 +106,18 @@ export function withOwners(
   calls: readonly CallRecord[],
   names: Names,
 ): readonly OwnedStatement[] {
-  const named = [...Map.groupBy(statements, ({ transaction }) => transaction).values()]
-    .flatMap((transaction) => withOrders(transaction, names))
-    .sort((one, other) => one.statement.beganAt - other.statement.beganAt);
+  const transactions = [...Map.groupBy(statements, ({ transaction }) => transaction).values()].map((transaction) =>
+    withOrders(transaction, names),
+  );
+  const mayBeOfJob = likeThoseOfJobs(transactions, calls);
+  const named = transactions.flat().sort((one, other) => one.statement.beganAt - other.statement.beganAt);
   const held: OwnedStatement[] = [];
   return named.map((each) => {
     const { statement, orders, namedBy } = each;
     const concerns = (called: CallRecord): boolean => namedBy === undefined || orders.includes(called.order);
     const isDuringCall = calls.some((called) => wasOpenAt(called, statement.beganAt) && concerns(called));
-    const owned = { ...each, isDuringCall, called: namedBy && senderOf(each, calls, held) };
+    const called = namedBy === undefined || mayBeOfJob.has(each) ? undefined : senderOf(each, calls, held);
+    const owned = { ...each, isDuringCall, called };
     if (statement.wasHeld === true) held.push(owned);
     return owned;
   });

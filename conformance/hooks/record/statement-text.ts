@@ -68,7 +68,9 @@ export function codeOf(pieces: readonly Piece[], { names, isVerbose }: Style): s
 /** A row leaves out the columns that would show nothing. An ORM may put its alias of the table before each name, as in `Account_free`. */
 function rowText(row: readonly Column[], { names, isVerbose }: Style): string {
   const prefix = /^\w+?_/.exec(row[0]?.name ?? '')?.[0] ?? '';
-  const hasPrefix = row.length > 1 && row.every(({ name }) => name.startsWith(prefix));
+  /** The rest of `anon_1` would be no name. */
+  const hasPrefix =
+    row.length > 1 && row.every(({ name }) => name.startsWith(prefix) && /^[a-z]/i.test(name.slice(prefix.length)));
   const columns = row
     .map(({ name, value }) => ({
       name: name.slice(hasPrefix ? prefix.length : 0),

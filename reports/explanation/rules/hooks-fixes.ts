@@ -77,7 +77,7 @@ const ROWS: readonly (readonly [symptoms: readonly Symptom[], when: When, fix: s
   [['hold-ends-early'], { timer: ['overflows'] },
     'store the time at which the hold ends, and let a sweep compare the clock with it: `setTimeout` takes more than 24.8 days (2^31 ms) for 1 ms. Or let reserve refuse so many `seconds`'],
   [['hold-ends-early', 'hold-not-posted'], { after: ['wait'] },
-    'let each timer, sweeper and TTL wait for at least `seconds`, and check the unit in which that time is passed on. If a hold cannot last so long, let reserve refuse it, or lower `expires.hold` in the file of an existing API'],
+    'let each timer, sweeper and TTL wait for at least `seconds`, and check the unit in which that time is passed on. If a hold cannot last so long, let reserve refuse it. If your hooks are an effects file, lower its `expires.hold`'],
   [BALANCE, { after: ['wait'], control: ['passed'] },
     'let an expiry end only a reservation that is still open, give its money back in the same step, and keep the record of the key'],
   [[...ANY_SYMPTOM, 'posted-after-release'], { after: ['many orders'] },

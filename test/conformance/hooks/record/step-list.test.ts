@@ -46,6 +46,41 @@ test('a statement that two open calls may have sent names neither', () => {
   );
 });
 
+test('a lookup is not named for a transaction that has only an account', () => {
+  const script = new Script();
+  const order = script.order();
+  script.call('reserve', order)('done');
+  const end = script.call('lookUp', order);
+  script.sql('job', WRITE, AFTER);
+  end('absent');
+  expect(script.report(WRONG_BALANCE, order).join('\n')).toContain('> connection 1  UPDATE accounts');
+});
+
+test('an open call is not named for a transaction that a job is known to send', () => {
+  const script = new Script();
+  const order = script.order();
+  const settle = (): void => script.sql('job', 'DELETE FROM outbox WHERE key = $1', { parameters: [order.key] });
+  script.call('reserve', order)('done');
+  settle();
+  const end = script.call('post', order);
+  settle();
+  end('done');
+  const report = script.report(WRONG_BALANCE, order).join('\n');
+  expect(report).toMatch(/background {2}DELETE.*> connection 1 {2}DELETE/s);
+});
+
+test.each([
+  [{ anon_1: '998092', anon_2: '0' }, 'anon_1 998092, anon_2 0'],
+  [{ Account_free: '998092', Account_held: '0' }, 'free 998092, held 0'],
+])('the row %j is shown as %s', (row, shown) => {
+  const script = new Script();
+  const order = script.order();
+  const end = script.call('reserve', order);
+  script.sql('a', 'SELECT * FROM holds WHERE key = $1', { parameters: [order.key], row });
+  end('done');
+  expect(script.report(WRONG_BALANCE, order).join('\n')).toContain(`→ ${shown}`);
+});
+
 test('a sweep is shown, and polls, settings and the work for other keys are not', () => {
   const script = new Script();
   const other = script.order();
