@@ -1,4 +1,7 @@
-/** A *trial* is one attempt at one case against the target. Each role extends this base, which collects the checks that make the verdict. */
+/**
+ * A *trial* is one attempt at one case against the target. Each role extends this base, which collects the checks that make the verdict. For example,
+ * the runner constructs a trial, awaits `start`, runs the case, reads `checks` and `timeline`, and calls `end`.
+ */
 
 import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import type { Reason } from '../../properties/results/reasons/index.ts';
@@ -41,7 +44,7 @@ export interface TrialSettings<Tested extends TargetBase = TargetBase> {
   readonly showsValues?: boolean;
   /** No report shows this trial, as none shows a step of shrinking, so its failure needs no lines of code. */
   readonly isUnreported?: boolean;
-  /** Gets the messages of each trial that has failed or could not run. */
+  /** The runner calls this with the messages of each trial that has failed or could not run. */
   readonly onTranscript?: (id: string, transcript: Transcript) => void;
 }
 
@@ -49,7 +52,10 @@ export interface TrialOptions<Tested extends TargetBase = Target> extends TrialS
   /** The name of the trial, which is unique in the run. It is mostly the id of the case. */
   readonly name: string;
   readonly transcript?: Transcript;
-  /** The factor on the time that the target gets for its work in real time. It is 1 by default, and more in a retry. It does not stretch `responseTimeoutMs`. */
+  /**
+   * The factor on the time that the target gets for its work in real time. It is 1 by default, and more in a retry. It does not stretch
+   * `responseTimeoutMs`.
+   */
   readonly timeoutFactor?: number;
   /** The trial of the same case that has just ended, if there is one. A role can take from it what that trial has seen. */
   readonly previousTrial?: Trial | undefined;
@@ -69,20 +75,20 @@ export interface TrialOptions<Tested extends TargetBase = Target> extends TrialS
 }
 
 /**
- * Ends a trial that needs another set-up, which is called a *play*, and whose fields only the role knows. The runner then makes a trial
- * with that play. If the case has tried the play already, it ends without a verdict, and `why` is its message.
+ * Ends a trial that needs another set-up, whose fields only the role knows, such as one with a clock that can be moved. The runner then makes a trial
+ * with that set-up. If the case has tried the set-up already, it ends without a verdict, and `why` is its message.
  */
-export class RerunRequest<Play extends object = object> extends NotJudged {
-  readonly nextSetup: Play;
-  /** The play of the trial that has ended. */
-  readonly endedSetup: Play;
+export class RerunRequest<Setup extends object = object> extends NotJudged {
+  readonly nextSetup: Setup;
+  /** The set-up of the trial that has ended. */
+  readonly endedSetup: Setup;
   /** What the trial has found out for all later cases. It counts even if the target has not started. */
   readonly learnt: object;
 
-  constructor(why: string, endedPlay: Play, changes: Partial<Play>, learnt: object = {}) {
+  constructor(why: string, endedSetup: Setup, changes: Partial<Setup>, learnt: object = {}) {
     super(why);
-    this.nextSetup = { ...endedPlay, ...changes };
-    this.endedSetup = endedPlay;
+    this.nextSetup = { ...endedSetup, ...changes };
+    this.endedSetup = endedSetup;
     this.learnt = learnt;
   }
 }
@@ -117,7 +123,7 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   readonly name: string;
   readonly timeoutFactor: number;
   private readonly madeChecks: TrialCheck[] = [];
-  /** The report lists each of these once for the whole run. */
+  /** These are the warnings and notes of the trial. The report lists each of them once for the whole run. */
   readonly remarks: Remark[] = [];
   /** The report shows this warning with the timeline of the case, if the case passes. */
   caseWarning: Remark | undefined;
@@ -195,7 +201,7 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   interruption: () => (() => void) | undefined = () => undefined;
 
   abstract start(): Promise<unknown>;
-  /** It is known once the trial has started. */
+  /** The target's name and version, which are known once the trial has started. */
   abstract readonly identity: Identity;
   /** The name of the latest request to the target. `finality doctor` shows it as the step at which an error came. */
   abstract readonly lastRequest: string | undefined;

@@ -1,4 +1,7 @@
-/** A reporter of vitest that adds each test file to the list of `finished-files.ts` as soon as the file has ended. */
+/**
+ * A reporter of vitest that adds each test file to the list of `finished-files.ts` as soon as the file has ended. `.ci/full` uses it, so that a killed
+ * run can be resumed. With `isKnownOnly` (`.ci/full --known`), only the tests with the tag `known` count.
+ */
 import { relative } from 'node:path';
 import type { Reporter, TestModule, Vitest } from 'vitest/node';
 import { appendFinished, currentScope, type FinishedFile } from './finished-files.ts';
@@ -38,6 +41,7 @@ export default class FinishedFilesReporter implements Reporter {
     this.reportUncaughtErrors();
   }
 
+  /** Marks a file as failed by an uncaught error. If the file has ended already, a new line in the list outranks its earlier one. */
   private fail(file: string): void {
     this.filesWithErrors.add(file);
     const finished = this.finished.find((each) => each.file === file);

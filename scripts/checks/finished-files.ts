@@ -5,21 +5,24 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** What a result depends on. */
+/** What a result depends on. A resumed run trusts only the results with the same scope. */
 export interface RunScope {
-  /** A digest of the files of the repository, with Node's version and the third in rotation. `.ci/full` computes it. */
+  /**
+   * A digest of the repository's files and Node's version, and the value of `--third`, which says which third of the corpus runs for real. `.ci/full`
+   * computes it.
+   */
   readonly tree: string;
   /** True under `--known`, which runs only some tests of a file. */
   readonly isKnownOnly: boolean;
 }
 
 export interface FinishedFile extends RunScope {
-  /** From the root of the repository. */
+  /** The path from the root of the repository. */
   readonly file: string;
   /** False also if a test was skipped, or if the file has left an uncaught error. */
   readonly hasPassed: boolean;
   readonly tests: number;
-  /** With the file's imports and hooks. */
+  /** The duration includes the file's imports and hooks. */
   readonly seconds: number;
 }
 

@@ -1,4 +1,7 @@
-/** A failure of `.ci/search` as a file. The seed and the name of the test make it run again. */
+/**
+ * Saves and reads the failures of `.ci/search`, which runs the randomized tests with new seeds. Each failure is one JSON file, with the test file, the
+ * name of the test and the seed, by which `replay-found.ts` runs it again. `test` is null for a failure outside any test.
+ */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -37,6 +40,7 @@ export function caseIn(path: string): FoundCase {
   }
 }
 
+/** Returns the paths of the committed cases. */
 export function recordedCases(): readonly string[] {
   const folder = join(ROOT, RECORDED);
   const names = existsSync(folder) ? readdirSync(folder) : [];

@@ -1,4 +1,7 @@
-/** Which test files replay known faults and past false alarms. */
+/**
+ * Finds the test files that `.ci/full --known` runs, which replay known faults and past false alarms. Such a file imports `test/known.ts`, which gives
+ * its tests the vitest tag `KNOWN_TAG`. A *lane* is a group of test files in `.ci/lanes.json`.
+ */
 import { testFilesOf } from './lanes.ts';
 import { importsAnyOf } from './test-imports.ts';
 

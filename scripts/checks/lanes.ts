@@ -1,4 +1,7 @@
-/** Which lane checks a test file. In `.ci/lanes.json`, `FOLDER/**` is a folder with all that is in it, and `FOLDER/*` its own files. */
+/**
+ * A *lane* is a group of test files that CI can run by itself, as in `.ci/full hooks`. This file says which lane a test file belongs to.
+ * `.ci/lanes.json` lists the patterns of each lane: `FOLDER/**` is a folder with all that is in it, and `FOLDER/*` only the files directly in it.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,6 +19,7 @@ export function matches(pattern: string, path: string): boolean {
   return pattern.endsWith('/**') ? path.startsWith(`${folder}/`) : dirname(path) === folder;
 }
 
+/** Of two patterns that match the same path, the longer one names the inner folder. */
 const INNERMOST_FIRST = Object.entries(PATTERNS_BY_LANE)
   .flatMap(([lane, patterns]) => patterns.map((pattern) => ({ lane, pattern })))
   .sort((a, b) => b.pattern.length - a.pattern.length);

@@ -1,4 +1,7 @@
-/** The order of test files. A long file that starts last would leave the cores idle, and vitest knows no times in a fresh clone. */
+/**
+ * A sequencer of vitest that starts the longest test files first. A long file that starts last would leave the cores idle, and vitest knows no times in
+ * a fresh clone.
+ */
 import { relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { ROOT } from './lanes.ts';

@@ -1,6 +1,8 @@
 /**
- * `tsx scripts/checks/print-lane.ts LANE [--resume]` prints the test files of a lane that `.ci/full` has to run. Each line begins with
- * `failed` if the file's last run has failed, on whichever tree, and otherwise with `other`.
+ * `tsx scripts/checks/print-lane.ts LANE [--resume]` prints the test files of a lane that `.ci/full` has to run. Each line begins with `failed` if the
+ * file's last run has failed, on whichever tree, and otherwise with `other`. With `--resume`, the files that have passed on this tree are left out.
+ *
+ * A *lane* is a group of test files in `.ci/lanes.json`. A *tree* is one state of the repository's files.
  */
 import { currentScope, lastResults, readFinished, resultsIn } from './finished-files.ts';
 import { filesToCheck } from './known.ts';

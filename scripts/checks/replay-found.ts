@@ -1,6 +1,9 @@
 /**
  * `tsx scripts/checks/replay-found.ts CASE.json` runs a failure of `.ci/search` again, and exits with 1 if it still fails.
  * With the name of a lane, it replays all recorded cases of that lane.
+ *
+ * `.ci/search` runs the randomized tests with new seeds, and saves each failure as a *case*: a JSON file with the test and the seed. The *recorded*
+ * cases are those committed under `test/corpus/found`. A *lane* is a group of test files in `.ci/lanes.json`.
  */
 import { caseIn, recordedCases } from './found-cases.ts';
 import { LANES, laneOf } from './lanes.ts';

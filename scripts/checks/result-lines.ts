@@ -1,11 +1,14 @@
-/** A reporter of vitest that writes each result at once, as one line of the file in RESULT_LINES. A search that is stopped keeps them. */
+/**
+ * A reporter of vitest that writes each result at once, as one line of JSON, to the file that the variable RESULT_LINES names. `run-search.ts` kills
+ * vitest when its time is over, and still gets the results so far from that file.
+ */
 import { appendFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Reporter, SerializedError, TestCase, TestModule, Vitest } from 'vitest/node';
 import { watchUncaughtErrors } from './uncaught-errors.ts';
 
 export interface TestResult {
-  /** From the root of the repository. */
+  /** The path from the root of the repository. */
   readonly file: string;
   /** The names of its groups and its own, as vitest's `-t` matches them. Null for a failure outside the tests. */
   readonly test: string | null;

@@ -1,4 +1,7 @@
-/** Runs test files under `CHECKS=search` for a limited time, and leaves nothing of them behind. */
+/**
+ * Runs test files in one process of vitest, with `CHECKS=search` and a seed for the randomized tests, until they end or the signal `stop` is aborted.
+ * Afterwards it kills every process that the tests have left, and removes their temporary folder. `search.ts` and `replay-found.ts` call it.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, closeSync, mkdtempSync, openSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
@@ -23,6 +26,7 @@ export interface SearchOutcome {
   readonly isStopped: boolean;
 }
 
+/** If vitest fails without a failed test, this many of the last characters of its output are reported. */
 const SHOWN_OUTPUT = 4_000;
 /** As for /tmp: some servers of the tests run as other users. */
 const WRITABLE_BY_ALL = 0o1777;
@@ -41,6 +45,7 @@ function killAllOf(group: number, folder: string): void {
     procFile(`${pid}/environ`).includes(folder) ||
     attempt(() => readlinkSync(`/proc/${pid}/cwd`))?.startsWith(folder) === true;
   attempt(() => process.kill(-group, 'SIGKILL'));
+  /** `pidsFrom(1)` lists the processes of the machine, and `procFile` reads a file under /proc. `attempt` ignores any error. */
   killFound(() => pidsFrom(1).filter((pid) => belongs(pid) && !hasTerminal(pid)));
 }
 

@@ -1,4 +1,9 @@
-/** `tsx scripts/checks/search.ts SECONDS SEED LANE…` is the work of `.ci/search`: it runs searches until the time is over. */
+/**
+ * `tsx scripts/checks/search.ts SECONDS SEED LANE…` does the work of `.ci/search`: it runs the randomized tests with one seed after another until the
+ * time is over, saves each failure as a file, and prints a table. A *search* is one run of vitest with one seed, and a *round* has every search once. A
+ * *lane* is a group of test files in `.ci/lanes.json`.
+ * The exit code is 0 if some test has passed and none has failed, 130 after an interrupt without a failure, and otherwise 1.
+ */
 import { RECORDED, saveCase } from './found-cases.ts';
 import { runSearch, type SearchOutcome } from './run-search.ts';
 import { roundOf, type Search } from './searches.ts';
@@ -9,7 +14,7 @@ const SEARCHES_AT_ONCE = 2;
 const LONGEST_SHARE = 1 / 3;
 /** Vitest needs some seconds to start, so a search that begins later would show nothing. */
 const SHORTEST_MS = 15_000;
-const SHOWN_OF_AN_ERROR = 3_000;
+const SHOWN_ERROR_CHARACTERS = 3_000;
 
 const [seconds, firstSeed, ...lanes] = process.argv.slice(2);
 const budgetMs = Number(seconds) * 1000;
@@ -47,7 +52,7 @@ async function run(search: Search): Promise<void> {
   print(`${search.name}, seed ${search.seed}: ${outcome.passed} passed, ${outcome.failed.length} failed, ${ending}`);
   for (const failure of outcome.failed) {
     savedPaths.push(saveCase(failure, search.seed));
-    const errors = failure.errors.map((error) => error.slice(0, SHOWN_OF_AN_ERROR));
+    const errors = failure.errors.map((error) => error.slice(0, SHOWN_ERROR_CHARACTERS));
     print(`${failure.state.toUpperCase()} ${failure.file}: ${failure.test ?? 'outside its tests'}`, ...errors);
   }
 }

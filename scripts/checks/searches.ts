@@ -1,4 +1,7 @@
-/** What `.ci/search` runs, and in which order. */
+/**
+ * Lists what `.ci/search` runs, and in which order. That script looks for rare failures by running the randomized tests with new seeds. A *lane* is a
+ * group of test files in `.ci/lanes.json`.
+ */
 import { testFilesOf } from './lanes.ts';
 import { shuffled } from './shuffled.ts';
 import { importsAnyOf } from './test-imports.ts';

@@ -2,6 +2,10 @@
  * `tsx scripts/checks/summary.ts STEPS.tsv HEADING [LANE…]` ends `.ci/run` and `.ci/full` with the slowest files, the failures and one table.
  * Each file of a named lane must have passed on this tree, in this run or an earlier one.
  * It exits with 1 if anything failed, was skipped or did not run. `step` in .ci/steps.sh writes the lines of STEPS.tsv.
+ *
+ * A *lane* is a group of test files in `.ci/lanes.json`. A *tree* is one state of the repository's files. A *step* is one command of the CI script, and
+ * its line has these columns: the row of the table, a title, the seconds at its start and its end, the exit code, and the path of vitest's JSON report,
+ * if any.
  */
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
@@ -24,7 +28,7 @@ interface ReportedFile {
   readonly assertionResults: readonly ReportedTest[];
 }
 
-interface Step {
+interface CiStep {
   /** The row of the table that counts it. */
   readonly row: string;
   /** In seconds since the script began. */
@@ -53,7 +57,7 @@ function filesReportedIn(path: string): readonly ReportedFile[] {
 }
 
 /** A step that runs no vitest counts as one test. */
-function stepIn(line: string): Step {
+function stepIn(line: string): CiStep {
   const [row = '', title = '', began, ended, exitCode, report = ''] = line.split('\t');
   const times = { row, began: Number(began), ended: Number(ended) };
   const ownFailure = exitCode === '0' ? [] : [`${title}: exit code ${exitCode}`];
@@ -85,22 +89,22 @@ function stepIn(line: string): Step {
   };
 }
 
-const passedIn = (steps: readonly Step[]): number => steps.reduce((sum, { passed }) => sum + passed, 0);
+const passedIn = (steps: readonly CiStep[]): number => steps.reduce((sum, { passed }) => sum + passed, 0);
 
 /** Steps may run side by side, so a second counts once however many steps have run in it. */
-function secondsTakenBy(steps: readonly Step[]): number {
-  const secondsOfStep = ({ began, ended }: Step): number[] =>
+function secondsTakenBy(steps: readonly CiStep[]): number {
+  const secondsOfStep = ({ began, ended }: CiStep): number[] =>
     Array.from({ length: ended - began }, (_, n) => began + n);
   return new Set(steps.flatMap(secondsOfStep)).size;
 }
 
-function rowOf(name: string, steps: readonly Step[]): readonly (string | number)[] {
+function rowOf(name: string, steps: readonly CiStep[]): readonly (string | number)[] {
   const notPassed = steps.flatMap(({ failures, skipped }) => [...failures, ...skipped]).length;
   return [name, passedIn(steps) + notPassed, notPassed, `${secondsTakenBy(steps)} s`];
 }
 
 /** Accounts for the files of a lane that this run has no report of. Each has passed on this tree before, or is a failure. */
-function stepOfUnreportedFiles(lane: string, reported: ReadonlySet<string>): Step {
+function stepOfUnreportedFiles(lane: string, reported: ReadonlySet<string>): CiStep {
   const results = resultsIn(currentScope(), readFinished());
   const unreported = filesToCheck(lane, isKnownOnly).filter((file) => !reported.has(file));
   const passedBefore = unreported.flatMap((file) => results.get(file) ?? []).filter(({ hasPassed }) => hasPassed);

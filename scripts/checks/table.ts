@@ -1,4 +1,4 @@
-/** The lines of a table whose first column has names, and whose others have numbers. */
+/** Returns the lines of a text table for the summaries of the CI scripts. The first column has names and is aligned left. The others are aligned right. */
 export function tableLines(rows: readonly (readonly (string | number)[])[]): readonly string[] {
   const widthOf = (column: number): number => Math.max(...rows.map((row) => String(row[column]).length));
   const padded = (cell: string | number, column: number): string =>

@@ -1,4 +1,7 @@
-/** What a test file imports, itself or through other files under test/. */
+/**
+ * What a test file imports, itself or through other files under test/. The CI scripts choose test files by that, such as all that use `fast-check`.
+ * Imports of types do not count.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ROOT } from './lanes.ts';
@@ -19,7 +22,7 @@ function importsOf(path: string): readonly string[] {
   return imports;
 }
 
-/** `modules` has names of packages, and paths from the root of the repository. */
+/** True if the test file imports one of `modules`, which has names of packages, and paths from the root of the repository. */
 export function importsAnyOf(testFile: string, modules: readonly string[]): boolean {
   const reached = new Set([testFile]);
   for (const path of reached) for (const imported of importsOf(path)) reached.add(imported);

@@ -1,4 +1,7 @@
-/** What a traced program writes to its log, as one line of JSON for each entry. `sitecustomize.py` writes the same. */
+/**
+ * What a traced program writes to its log, as one line of JSON for each entry. `node-tracer.ts` and `sitecustomize.py` write the entries, and
+ * `source-log.ts` reads them, so all three must agree on these fields.
+ */
 
 /** A place in the user's code. The path is absolute. */
 export interface Frame {
@@ -32,8 +35,10 @@ export interface SqliteEntry {
   readonly firstRow?: Readonly<Record<string, string | null>>;
 }
 
+/** Each traced process writes `start` once, by which the harness knows that tracing works. */
 export type Entry = SendEntry | SqliteEntry | { readonly type: 'start' };
 
 /** The variable in which a process of Node gets the path of the log. */
 export const LOG_VARIABLE = 'FINALITY_SOURCE_LOG';
+/** An entry has at most this many frames. `sitecustomize.py` has the same number. */
 export const MOST_FRAMES = 4;

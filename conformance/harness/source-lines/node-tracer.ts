@@ -1,4 +1,7 @@
-/** Lets a process of Node log the user's line for each write to a socket, and each statement of `node:sqlite`. It knows no driver. */
+/**
+ * Lets a process of Node log the user's line for each write to a socket, and each statement of `node:sqlite`. It wraps methods of Node itself, so it
+ * works with any database driver. `preload.ts` creates it in a traced program, and `source-log.ts` for hooks in the process of the harness.
+ */
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
@@ -7,8 +10,10 @@ import type { Entry, SqliteEntry } from './entries.ts';
 import { Origins } from './origins.ts';
 
 type Method = (this: object, ...values: unknown[]) => unknown;
+/** Runs in place of a wrapped method. `proceed` calls the original method with the same arguments. */
 type Around = (self: object, values: readonly unknown[], proceed: () => unknown) => unknown;
 
+/** These statements only set the database up, and are not logged. */
 const SETS_SQLITE_UP = /^\s*(pragma|create)\b/i;
 
 const textOrNull = (value: unknown): string | null => (value === null ? null : String(value));
@@ -56,7 +61,7 @@ export class NodeTracer {
     if (!this.isClosed) writeSync(this.log, `${JSON.stringify(entry)}\n`);
   }
 
-  /** If other code wraps the method afterwards, this wrapper stays, and does nothing. */
+  /** Wraps the method `name` of `owner`. If other code wraps the method afterwards, this wrapper stays after `close`, and does nothing. */
   private wrap(owner: object, name: string, around: Around): void {
     const [method, wasOwn] = [Reflect.get(owner, name) as Method, Object.hasOwn(owner, name)];
     const isActive = (): boolean => !this.isClosed && this.isTraced();
@@ -72,6 +77,7 @@ export class NodeTracer {
     });
   }
 
+  /** Logs the user's lines for a write to a client socket. Further writes of the same line are not logged until a response has come. */
   private noteWrite(socket: Socket): void {
     const isOfClient = !Reflect.get(socket, 'server') && (socket.connecting || socket.localPort !== undefined);
     const last = this.lastWrites.get(socket);
@@ -96,16 +102,16 @@ export class NodeTracer {
       return statement;
     });
     this.wrap(Database.prototype, 'exec', (database, [sql], proceed) =>
-      this.executed(database as DatabaseSync, 'exec', () => String(sql), proceed),
+      this.executeAndLog(database as DatabaseSync, 'exec', () => String(sql), proceed),
     );
     for (const method of ['run', 'get', 'all'])
       this.wrap(Statement.prototype, method, (statement, _values, proceed) =>
-        this.executed(this.databases.get(statement), method, () => (statement as StatementSync).expandedSQL, proceed),
+        this.executeAndLog(this.databases.get(statement), method, () => (statement as StatementSync).expandedSQL, proceed),
       );
   }
 
-  /** `textOf` has the parameters only after the execution. */
-  private executed(database: DatabaseSync | undefined, method: string, textOf: () => string, proceed: () => unknown) {
+  /** Executes a statement by `proceed`, and logs it with its result or its error. `textOf` has the parameters only after the execution. */
+  private executeAndLog(database: DatabaseSync | undefined, method: string, textOf: () => string, proceed: () => unknown) {
     if (database?.isOpen !== true) return proceed();
     const isInTransaction = database.isTransaction;
     const add = (result: Partial<SqliteEntry>): void => {

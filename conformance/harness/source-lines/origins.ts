@@ -7,6 +7,7 @@ import { type AsyncHook, createHook, executionAsyncResource } from 'node:async_h
 import { ownFramesIn } from '../../io/thrown.ts';
 import { type Frame, MOST_FRAMES } from './entries.ts';
 
+/** One stack in the chain. `parent` is the link of the promise, tick or timer that was running when this one was made. */
 interface Link {
   /** V8 writes this text only when it is read, and through the source maps that the process has. */
   readonly stack?: string;
@@ -15,6 +16,7 @@ interface Link {
   readonly isShared: boolean;
 }
 
+/** The types of async resources whose callback serves only the code that has made them. */
 const FOR_ONE_TASK = new Set(['PROMISE', 'TickObject', 'Immediate', 'Timeout', 'Microtask']);
 /** An ORM has many frames of its own above the user's. */
 const STACK_FRAMES = 60;
@@ -26,10 +28,10 @@ export class Origins {
   private readonly links = new WeakMap<object, Link>();
   private readonly hook: AsyncHook;
 
-  /** A stack for each promise is dear, so it is kept only while `isTraced` returns true. */
+  /** A stack for each promise is costly, so it is kept only while `isTraced` returns true. */
   constructor(isTraced: () => boolean) {
     const init = (_id: number, type: string, _trigger: number, resource: object): void => {
-      if (isTraced()) this.links.set(resource, this.linkOfNow(!FOR_ONE_TASK.has(type)));
+      if (isTraced()) this.links.set(resource, this.captureLink(!FOR_ONE_TASK.has(type)));
     };
     this.hook = createHook({ init }).enable();
   }
@@ -39,12 +41,13 @@ export class Origins {
    * earlier work. With `isOpening`, the line that has opened that socket counts.
    */
   frames({ isOpening = false } = {}): readonly Frame[] | undefined {
-    let link: Link | undefined = this.linkOfNow(false);
+    let link: Link | undefined = this.captureLink(false);
     for (let steps = 0; link !== undefined && steps < LONGEST_CHAIN; link = link.parent, steps++) {
       if (link.isShared && !isOpening) return undefined;
       const stack = String(link.stack);
       const handsOnAt = stack.search(HANDS_CONNECTION_ON);
       if (handsOnAt !== -1 && ownFramesIn(stack.slice(0, handsOnAt)).length === 0) return undefined;
+      /** `ownFramesIn` returns the frames of a stack that lie in the user's files, the innermost first. */
       const frames = ownFramesIn(stack);
       /** A frame that only awaits may lie far outside of the line that has made the call. */
       if (frames[0]?.isAwaiting === false)
@@ -57,7 +60,7 @@ export class Origins {
     this.hook.disable();
   }
 
-  private linkOfNow(isShared: boolean): Link {
+  private captureLink(isShared: boolean): Link {
     const link = { parent: this.links.get(executionAsyncResource()), isShared };
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = STACK_FRAMES;

@@ -1,4 +1,7 @@
-/** Node loads this script into each process of a program while a failure is repeated for its lines. */
+/**
+ * Starts the tracer that logs which line of the user's code sends each statement or request. `SourceLog.tracing` makes Node load this script into each
+ * process of a program while a failure is repeated, and puts the path of the log into `LOG_VARIABLE`.
+ */
 import { existsSync } from 'node:fs';
 import { setSourceMapsSupport } from 'node:module';
 import { LOG_VARIABLE } from './entries.ts';

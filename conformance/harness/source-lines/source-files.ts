@@ -1,4 +1,7 @@
-/** What the user's files tell without a traced process: where a statement is written, and the code around a line. */
+/**
+ * Finds the line of an SQL statement in the user's files without a traced process, and reads the code around a line for a report. `attempt` returns
+ * undefined if its function throws, so a file that cannot be read is skipped.
+ */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { extname, resolve } from 'node:path';
@@ -14,7 +17,7 @@ const CODE = /^\.([cm]?[jt]sx?|py|go|java|kt|scala|rb|php|cs|fs|rs|exs?|erl|clj|
 /** A shorter statement, such as COMMIT, is also sent by libraries. */
 const SHORTEST_STATEMENT = 20;
 const LINES_AROUND = 2;
-/** A longer line is one of a bundle. */
+/** A longer line probably belongs to a minified bundle. */
 const LONGEST_LINE = 400;
 /** sqlcommenter writes `file='app%2Fpay.go%3A31'`, and Rails `source_location='app/pay.rb:31:in …'` or `line:app/pay.rb:31`. */
 const PLACE_IN_COMMENT = /\/\*(?:(?!\*\/).)*?\b(?:file|source_location|line)(?:='|:)([^',]+?):(\d+)/s;

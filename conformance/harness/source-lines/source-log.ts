@@ -16,6 +16,7 @@ import { NodeTracer } from './node-tracer.ts';
 const SOURCES = 'conformance/harness/source-lines';
 const PYTHON_SCRIPT = 'sitecustomize.py';
 
+/** The path of the script that Node preloads. It is looked up at the first use. */
 let nodeScript: string | undefined;
 
 export class SourceLog {
@@ -38,11 +39,12 @@ export class SourceLog {
     this.folder = mkdtempSync(join(parent, 'source-lines-'));
     this.path = join(this.folder, 'log');
     this.descriptor = openSync(this.path, 'w+');
+    /** `IS_SOURCE` is true if the harness runs from its sources, and false in the built package. */
     const script = IS_SOURCE ? packaged(`${SOURCES}/${PYTHON_SCRIPT}`) : builtFile(PYTHON_SCRIPT);
     copyFileSync(script, join(this.folder, PYTHON_SCRIPT));
   }
 
-  /** Returns these variables with those that trace a process of Node or Python. */
+  /** Returns these environment variables, extended by those that trace a process of Node or Python. */
   readonly tracing = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv => {
     nodeScript ??= ownScript(`${SOURCES}/preload.ts`, 'source-lines');
     const PYTHONPATH = [this.folder, ...(env.PYTHONPATH ? [env.PYTHONPATH] : [])].join(delimiter);
@@ -62,7 +64,7 @@ export class SourceLog {
     return this.starts > 0;
   }
 
-  /** Call this once for each statement or request that arrives from this port. */
+  /** Returns the lines that have last written from this port. Call this once for each statement or request that arrives from this port. */
   framesAt(port: number): readonly Frame[] | undefined {
     this.read();
     const entry = this.latest.get(port);
@@ -84,6 +86,7 @@ export class SourceLog {
     closeSync(this.descriptor);
   }
 
+  /** Takes in the entries that were appended since the last call. A line that is no JSON is ignored. */
   private read(): void {
     const readMore = (): number => (this.isClosed ? 0 : readSync(this.descriptor, this.buffer));
     for (let size = readMore(); size > 0; size = readMore()) {

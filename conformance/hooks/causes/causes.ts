@@ -1,4 +1,9 @@
-/** The order of the control runs. Each takes a failure, and returns it with what the control run has shown of its cause. */
+/**
+ * The order of the control runs. Each takes a failure, and returns it with what the control run has shown of its cause.
+ *
+ * `circumstances.after` says what had happened before the violation, and is `unknown` while nothing shows whether an interruption matters.
+ * `circumstances.needs` is set once the failure is known to need another replica. A control run that finds a simpler failure replaces the `trace`.
+ */
 
 import { interruptedBy } from '../record/circumstances.ts';
 import type { Failure } from '../record/counterexample.ts';

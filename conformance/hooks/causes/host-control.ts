@@ -3,7 +3,7 @@
  * hooks, which names the relay, and some services refuse that.
  *
  * So if the service has served no order by the end of a trial, this file places one order with each value of the header. If only the
- * service's own address works, the relay sends that from then on, and the trial is played again. `../provider/host-choice.ts` keeps the
+ * service's own address works, the relay sends that from then on, and the case is rerun. `../provider/host-choice.ts` keeps the
  * result.
  */
 import type { CallRecord } from '../record/facts.ts';
@@ -39,6 +39,7 @@ async function servesOrder(trial: HooksTrial, providerUrl: string): Promise<bool
 export async function learnHost(trial: HooksTrial): Promise<boolean> {
   const { fixture, setup } = trial.driver;
   const { relay, provider } = fixture;
+  /** `keepsHost` is true while the relay passes on the header of the hooks. */
   if (relay?.http.keepsHost !== true || !trial.canKill) return false;
   const servesOneOrder = (): Promise<boolean> => servesOrder(trial, relay.url);
   /** A service may hang up on a wrong `Host`. That problem is set aside during the experiment, so that the order is not ended by it. */
@@ -58,6 +59,7 @@ export const rerunWithOwnHost = (trial: HooksTrial): never => trial.rerun(NEEDS_
 export async function ruleOutHost(trial: HooksTrial): Promise<void> {
   const { setup, history, hasSentRequests } = trial.driver;
   const host = setup.backends.vendorService?.host;
+  /** `host.known` is `of the hooks` once the service is known to accept the header of the hooks. */
   if (host === undefined || !hasSentRequests || host.known === 'of the hooks') return;
   if (history.calls.some(isServed)) host.keepHostOfHooks();
   else if (await learnHost(trial)) rerunWithOwnHost(trial);

@@ -18,6 +18,7 @@ async function startAnew({ driver, canKill, freeFunds }: HooksTrial): Promise<vo
   const order = driver.newOrder();
   const called = await retried(() => driver.call('lookUp', order), hasDefiniteOutcome);
   if (!hasDefiniteOutcome(called)) throw new Error('the hooks give no definite response');
+  /** If the case measures the free funds, it measures them anew. */
   await freeFunds?.startOver();
 }
 
@@ -26,6 +27,7 @@ function withInterruptionBlamed(failure: Failure): Failure {
   return { ...failure, circumstances: interruptedBy(trace, violation.hook, order) };
 }
 
+/** Returns the failure with the interruption as its cause if the control run passes, and with the simpler run if that fails too. */
 export async function explainByInterruption(trial: HooksTrial, failure: Failure): Promise<Failure> {
   const twins = new Twins(trial);
   const { hasPassed, counterexamples } = await trial.controlRun(async () => {

@@ -15,6 +15,7 @@ import { callsToRepeat, Twins } from './twins.ts';
 /** The work of a control run. It resolves with false if it has not got to its pause point. */
 type Work = () => Promise<boolean>;
 
+/** Makes the work a control run, and returns what that run has shown. */
 async function findingOf(trial: HooksTrial, work: Work): Promise<Finding> {
   let hasReachedPoint = false;
   const { hasPassed, counterexamples } = await trial.controlRun(async () => {
@@ -27,16 +28,18 @@ async function findingOf(trial: HooksTrial, work: Work): Promise<Finding> {
 
 /** The workers of two replicas may take the same job without any interruption. That is a matter of luck, which a repeat may not have. */
 function mayBeRaceOfJobs({ jobs }: HooksTrial, { violation, trace }: Counterexample): boolean {
+  /** `moved` says whether too much or too little money has moved. `jobs.areKnown` is true once a background job was seen to move money. */
   const mayBeOfJob = violation.moved === 'too much' || (violation.code === 'hooks/wrong-balance' && jobs.areKnown);
   return mayBeOfJob && isTracePlain(trace) && !trace.state.hasManyOrders;
 }
 
+/** Returns the failure with `needs: 'another replica'` if it comes again on two replicas and not on one. Otherwise it returns the failure unchanged. */
 export async function explainByReplicas(trial: HooksTrial, failure: Failure): Promise<Failure> {
   const { fixture } = trial.driver;
   const process = fixture.service?.process;
   const hasReplicas = process !== undefined && process.urls().length > 1;
   if (!hasReplicas || failure.violation.isOfInvariant === true || fixture.problem !== undefined) return failure;
-  /** A crowd comes to one process, and the death of one replica needs another by itself. */
+  /** A crowd (many concurrent calls) goes to one process, and the death of one replica needs a second replica anyway. */
   if (failure.circumstances.after === 'crowd' || failure.circumstances.killed === 'one replica') return failure;
   const plainCalls: Work = () => new Twins(trial).repeat(callsToRepeat(failure)).then(() => true);
   const showsInPlainCalls = mayBeRaceOfJobs(trial, failure) || (await findingOf(trial, plainCalls)) === 'a violation';

@@ -1,5 +1,5 @@
 /**
- * Hooks that lose a hold at a restart refuse the next call for that hold, and the refusal looks like a bug of that call. For example, a sweep
+ * Hooks that lose a hold at a restart refuse the next call for that hold, and the refusal looks like a bug of that call. For example, a clean-up job
  * at the start ends each hold hours too early, and a `post` that was killed is refused at its second try.
  *
  * So a control run only makes a hold, restarts, and reads the balance. If the hold is gone, the report shows that simpler run.
@@ -11,10 +11,12 @@ import type { Code, Suspect } from '../record/violation.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { Twins } from './twins.ts';
 
+/** The hook and the code that a wrong balance after the restart is reported with. */
 const ENDS_EARLY: Suspect = { hook: 'reserve', code: 'hooks/hold-ends-early' };
 /** The codes that blame the refused call itself. */
 const OF_REFUSED_CALL: readonly Code[] = ['hooks/half-done', 'hooks/refused-without-reason'];
 
+/** True if the trace has a kill, and the last call of the order was refused although the order had a hold. */
 function isHoldRefusedAfterKill({ violation, trace, order }: Counterexample): boolean {
   const last = trace.calls.findLast((called) => called.order === order);
   const isRefusal = OF_REFUSED_CALL.includes(violation.code) && last?.outcome === 'refused';
@@ -41,6 +43,7 @@ export async function explainByRestart(trial: HooksTrial, failure: Failure): Pro
     await twins.repeat([reserve]);
     await trial.money.compareAll();
     await (hasKilledService(trace) ? driver.killService() : driver.kill());
+    /** This starts the hooks again. */
     await driver.prepare();
     await trial.money.compareAll(ENDS_EARLY, 'After a restart');
   });

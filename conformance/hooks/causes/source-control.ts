@@ -1,9 +1,9 @@
 /**
- * Finds the lines of the user's code for the steps of a failure. Tracing is slow, so it begins only now: the hooks and their service start
- * anew as traced processes (`../../harness/source-lines/`), and a last control run repeats the failed attempt, or else the failed calls.
+ * Finds the lines of the user's code for the steps of a failure. Tracing is slow, so it begins only now: the hooks and their service start anew as
+ * traced processes (`../../harness/source-lines/`), and a last control run repeats the failed attempt, or else the failed calls.
  *
- * The failed run may have no statements, since its service had the direct URL of its database, or since its books are in SQLite. If the
- * repeat has statements and the same violation, the report shows the repeat.
+ * The failed run may have no statements, since its service had the direct URL of its database, which leads past the relay, or since its books are in
+ * SQLite. If the repeat has statements and the same violation, the report shows the repeat.
  */
 import { relative } from 'node:path';
 import type { SourceLine } from '../../../properties/results/timeline.ts';
@@ -23,7 +23,7 @@ import { callsToRepeat, Twins } from './twins.ts';
 const LONGEST_REPEAT_MS = 90_000;
 /** A failure among more calls, as with many orders, is repeated only for the orders of its last calls. */
 const MOST_CALLS = 24;
-/** After a jump of the clocks, the jobs that it has woken get so long. */
+/** After a jump of the clocks, the jobs that it has woken get this much time. */
 const AFTER_JUMP_MS = 5_000;
 
 type Note = Extract<TraceEvent, { type: 'note' }>;
@@ -43,6 +43,7 @@ function isWorthRepeating({ driver, canKill, options, findings }: HooksTrial): b
   return mayHaveSteps && mayRepeat && options.isUnreported !== true && !findings.callsOtherMachine;
 }
 
+/** Repeats a note of the trace if it is a kill (the kind `crash`) or a jump of the clocks (it has `skippedMs`). */
 async function repeatNote(trial: HooksTrial, note: Note, { violation }: Failure): Promise<void> {
   const { driver, jobs, money } = trial;
   if (note.kind === 'crash') {
@@ -73,7 +74,10 @@ async function repeatCalls(trial: HooksTrial, failure: Failure): Promise<void> {
     await ('type' in step ? repeatNote(trial, step, failure) : twins.repeat([step]));
 }
 
-/** The death of one replica needs a route to that replica, which the repeat of an attempt lacks. */
+/**
+ * Returns the function that repeats the failed attempt, if there is one. The death of one replica needs a route to that replica, which the repeat of an
+ * attempt lacks.
+ */
 const attemptOf = (trial: HooksTrial, { order, circumstances }: Failure) =>
   circumstances.killed === 'one replica' ? undefined : order && trial.repeatsOfAttempts.get(order);
 
@@ -82,6 +86,7 @@ async function repeatTraced(trial: HooksTrial, failure: Failure): Promise<Counte
   const { driver } = trial;
   const { fixture, history } = driver;
   const ordersBefore = history.orders.length;
+  /** The service gets relays to its stores only now, so the repeat can show statements even if no process is traced. */
   const relaysAnew = mayTraceService(trial) && fixture.storesOfService.length === 0;
   const { counterexamples } = await trial.controlRun(async () => {
     const log = await fixture.traceSourceLines({ alsoOfService: mayTraceService(trial) });
@@ -105,7 +110,7 @@ function hasRepeatedAll(trial: HooksTrial, failure: Failure): boolean {
   return attemptOf(trial, failure) !== undefined || isWithoutInterruption(circumstances) || isWaitOrRestart;
 }
 
-/** A statement without a traced line may name its line in a comment, or may stand once in the code. */
+/** Returns the line of code of each step. A statement without a traced line may name its line in a comment, or may stand once in the code. */
 function sourcesOf(stepList: StepList, failure: Failure, repeat: Repeat): ReadonlyMap<Step, SourceLine> {
   const traced = tracedSourcesOf(stepList, failure.trace, repeat);
   const files = new SourceFiles(process.cwd());
@@ -122,6 +127,7 @@ function sourcesOf(stepList: StepList, failure: Failure, repeat: Repeat): Readon
   );
 }
 
+/** Returns the innermost line of the stack if the hook has thrown. */
 function lineOfException({ violation: { thrown } }: Failure): SourceLine | undefined {
   const [, file, line, column] = /^(.+):(\d+):(\d+)$/.exec(thrown?.stack[0] ?? '') ?? [];
   return file === undefined ? undefined : { file, line: Number(line), column: Number(column) };

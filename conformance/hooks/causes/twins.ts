@@ -17,7 +17,7 @@ import { confirmedAfterLag } from '../trial/retried.ts';
 import { expectReleased, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
-/** A control run makes the same call at most so often in a row, since a further repeat shows nothing new. */
+/** A control run makes the same call at most this often in a row, since a further repeat shows nothing new. */
 const MOST_REPEATS = 2;
 
 /** Returns all calls for the failed order, for the other orders of its trace, and for the payments that those reverse. */
@@ -41,6 +41,10 @@ async function expectFreeFunds(trial: HooksTrial, hook: HookName, twin: Order): 
   trial.verdict.reportBalance({ ...wrong, hook: name, code: 'hooks/wrong-balance', saw }, twin);
 }
 
+/**
+ * Repeats a *probe*, which is a post of a released key that shows whether a hold is left. The code `overtaken` blames a release that came before its
+ * reserve.
+ */
 async function repeatProbe(trial: HooksTrial, twin: Order): Promise<void> {
   const { history } = trial.driver;
   const wasHeld = history.calls.some(({ order, phaseBefore }) => order === twin && phaseBefore === 'held');
@@ -106,6 +110,7 @@ export class Twins {
     return twin;
   }
 
+  /** Makes a twin with the amount and the length of hold of its original, on a new account if the hooks can have one. */
   private onFreshAccount(original: Order): Order {
     const { driver, freeFunds, setup } = this.trial;
     const { act, holdMs } = original.call;
@@ -115,7 +120,10 @@ export class Twins {
       this.accounts.set(charge.account, account);
       return driver.furtherOrder({ holdMs }, { ...charge, account });
     }
-    /** Hooks with a sample act have only the account in that act, and the measured funds are those of one account too. */
+    /**
+     * Hooks with a sample act, which the user has given as the act of every order, have only the account in that act, and the measured funds are those
+     * of one account too.
+     */
     if (freeFunds !== undefined || setup.books.sampleAct !== undefined) return driver.furtherOrder({ act, holdMs });
     const twin = driver.furtherOrder({ holdMs });
     const account = this.accountNames.get(act.account) ?? twin.call.act.account;

@@ -7,6 +7,10 @@ import { type Failure, withSimplerRun } from '../record/counterexample.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
 
+/**
+ * Call this for a failure whose `circumstances.after` is `wait` or `many orders`. If the control run passes, the result has `control: 'passed'`, and the
+ * report blames the wait or the number of orders. If the control run has the same violation, the result shows that simpler run.
+ */
 export async function explainByWaitOrVolume(trial: HooksTrial, failure: Failure): Promise<Failure> {
   const { circumstances, violation, order } = failure;
   const twins = new Twins(trial);

@@ -5,6 +5,9 @@
  *     { free: 8099, held: 0, paid: 1901 }       is right
  *     { free: 8099, held: 1901, paid: 0 }       differs, and is *under way*: a job may still move the money
  *     { free: 8099, held: -1901, paid: 3802 }   differs, and no job can explain that
+ *
+ * `accounts.of(order)` returns the account and the amount of an order. With `accounts.hasForeignAct`, some order had an act that the ledger did not
+ * make, so no balance can be predicted.
  */
 import type { TestAccount } from '../money/accounts.ts';
 import {
@@ -60,6 +63,7 @@ export class BalanceReader {
     return difference;
   }
 
+  /** Records that the ledger has shown the right balance for each order of the account. */
   private noteBooked(account: TestAccount): void {
     this.undecided.delete(account);
     for (const order of account.orders.keys()) this.driver.history.add({ type: 'balance right', order });
@@ -76,17 +80,17 @@ export class BalanceReader {
 
   /**
    * Says by the balance that was read last whether the hook has moved too much or too little.
-   * A balance that may still lag, or that has changed by itself, does not tell.
+   * A balance that may still lag, or that has changed by itself, does not tell, and the caller then passes false as `isCausedByCalls`.
    */
   howMuchMoved(
     account: TestAccount,
     order: Order,
     hook: Violation['hook'],
-    isDoingOfCalls: boolean,
+    isCausedByCalls: boolean,
   ): Violation['moved'] {
     const expected = this.expectedBalanceOf(account);
     const isOverdrawn = expected.free < 0;
-    if (!isOverdrawn && !isDoingOfCalls) return undefined;
+    if (!isOverdrawn && !isCausedByCalls) return undefined;
     const wasRefused = order.money.state === 'none';
     const amount = wasRefused ? 0 : (account.orders.get(order) ?? 0);
     return movedBy(hook, amount, this.lastBalance ?? expected, expected);

@@ -1,4 +1,4 @@
-/** The keys with which the kit calls each hook. */
+/** Chooses the keys that a call of a hook carries. They must be the same keys that the real kit (`../../kit/sink/`) would send. */
 import type { HookCall, HookName } from '../../kit/sink/hooks.ts';
 
 /**

@@ -3,6 +3,7 @@ import type { Transcript } from '../../harness/process/transcript.ts';
 import { formOf, type HookResponse } from '../../kit/hooks/wire.ts';
 import type { HookCall, Hooks } from '../../kit/sink/hooks.ts';
 
+/** Returns the text without its secrets. */
 type Hide = (text: string) => string;
 
 /** Hides the secrets in each string that the hooks have put into the response. The reference stays, since later calls need it. */
@@ -16,7 +17,7 @@ export function responseWithoutSecrets(returned: HookResponse, hide: Hide): Hook
   };
 }
 
-/** A reference may be a link to the service. */
+/** Logs a call. The secrets in its references are hidden, since a reference may be a link to the service. */
 export function logCall(transcript: Transcript | undefined, hook: keyof Hooks, call: HookCall, hide: Hide): void {
   const shown = { ...call, reservationReference: hide(call.reservationReference) };
   if (call.parentReference) shown.parentReference = hide(call.parentReference);

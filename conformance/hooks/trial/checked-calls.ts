@@ -4,6 +4,9 @@
  * goes to the `Verdict`, which throws.
  *
  * For example, if `post` returns "refused" and the count afterwards is `{ held: 0, posted: 1 }`, the case fails.
+ *
+ * A count with `isInferred` was read from no books, and only repeats the earlier responses. `driver.hasProviderRecords` means that the hooks call a
+ * simulated provider, which shows each hold and payment and has unlimited funds.
  */
 
 import { preciseTime, sleep } from '../../io/clock.ts';
@@ -42,7 +45,7 @@ interface Parts {
   readonly driver: HooksDriver;
   readonly money: MoneyComparison;
   readonly verdict: Verdict;
-  /** Is asked after the usual tries, and returns whether the call gets a further one (`recovery.ts`). */
+  /** This function is called after the usual tries. It returns whether the call gets a further one (`recovery.ts`). */
   readonly recovery?: (tries: number) => Promise<boolean>;
 }
 
@@ -142,6 +145,7 @@ export class CheckedCalls {
     return judgeOpenPost(called, (await driver.call('lookUp', other)).outcome);
   }
 
+  /** Fails the run, since this call was the last try and its response is still not definite. */
   private async failLastTry(called: CompletedCall): Promise<void> {
     const { fixture, history } = this.parts.driver;
     const count = await this.parts.driver.count(called.order);

@@ -1,7 +1,13 @@
-/** Lets a trial change the `Host` that its relay sends. `provider/host-choice.ts` says why. */
+/**
+ * The relay between the hooks and the vendor's service first passes on the HTTP header `Host` of the hooks, which names the relay. Some services refuse
+ * that, and need their own address there. This file lets a trial try the second value. `../provider/host-choice.ts` keeps the result.
+ */
 import type { HooksDriver } from './driver.ts';
 
-/** A service may hang up on a wrong `Host`. That is a problem of the set-up only if the experiment does not help. */
+/**
+ * Returns whether `works` succeeds once the relay sends the service's own address as `Host`. A service may hang up on a wrong `Host`, which sets
+ * `provider.problem`. That error of the set-up is cleared for the experiment, and is put back if the experiment does not help.
+ */
 export async function triesOwnHost({ fixture, setup }: HooksDriver, works: () => Promise<boolean>): Promise<boolean> {
   const { relay, provider } = fixture;
   const { problem } = provider;
@@ -12,7 +18,7 @@ export async function triesOwnHost({ fixture, setup }: HooksDriver, works: () =>
   return helps;
 }
 
-/** Hooks may log in while they start. */
+/** Starts the hooks. They may log in at the service while they start, so a start that fails after a request is tried again with the other `Host`. */
 export async function startWithEitherHost(driver: HooksDriver): Promise<void> {
   async function startsAgain(): Promise<boolean> {
     try {

@@ -2,14 +2,14 @@
 import type { Learnt } from '../record/learnt.ts';
 import type { HooksDriver } from './driver.ts';
 
-/** What a case has seen on the moved clock. */
+/** A failure that a case has seen on the moved clock, and that was withdrawn for a rerun in real time. `saw` is its message. */
 interface WithdrawnFailure {
   readonly saw: string;
   /** The hooks have broken a rule by what they did or said, and not only by giving no definite response. */
   readonly isHarmful: boolean;
 }
 
-/** What has gone wrong in a play with the default replicas. */
+/** What has gone wrong in a run with the default replicas, which the suite starts although the user has not asked for them. */
 interface TroubleOnReplicas {
   readonly saw: string;
   /** The broken rule, if the trouble was a violation. */
@@ -31,22 +31,23 @@ export class Findings {
   readonly speaksOnlyHttp: boolean;
   /** What an earlier trial of this case has seen on the moved clock, before the case was run again in real time. */
   withdrawnFailure: WithdrawnFailure | undefined;
-  /** What an earlier trial of this case has seen, before the case was played again on one process. */
+  /** What an earlier trial of this case has seen, before the case was rerun on one process. */
   troubleOnReplicas: TroubleOnReplicas | undefined;
-  /** That trouble has not come again on one process. */
+  /** `troubleOnReplicas` has not come again on one process. */
   needsOneProcess = false;
-  /** What the vendor's service has lost in the experiment of a restart. */
+  /** What the vendor's service has lost when the suite tried a restart of it. It is null unless that try has failed. */
   readonly whyServiceIsNotKilled: string | null;
   private readonly wasSeenRemote: boolean;
   private readonly driver: HooksDriver;
 
-  /** `previous` belongs to the trial before, if the case is being played again. */
+  /** `previous` belongs to the trial before, if the case is being rerun. */
   constructor(learnt: Learnt, driver: HooksDriver, previous?: Findings) {
     const { whyServiceIsDirect, relayed, callsOtherMachine } = learnt;
     this.troubleOnReplicas = previous?.troubleOnReplicas;
     this.whyServiceIsNotKilled = learnt.whyServiceIsNotKilled;
     this.withdrawnFailure = previous?.withdrawnFailure;
     this.whyServiceIsDirect = whyServiceIsDirect;
+    /** `relayed` lists the kinds of pause points that a relay has seen. Traffic in another protocol than HTTP counts as `store write`. */
     this.speaksOnlyHttp = relayed.includes('request') && !relayed.includes('store write');
     this.wasSeenRemote = callsOtherMachine;
     this.driver = driver;

@@ -1,4 +1,9 @@
-/** Chooses the play with which a case begins, from what the case demands and what the earlier cases of the run have found out. */
+/**
+ * Chooses the set-up of the first run of a case, from what the case demands and what the earlier cases have found out (`learnt`). For example, a case
+ * with `skipsTime` gets `clock: 'all'`, so that the hooks, their service and their stores start on a clock that it can move.
+ * `../fixture/case-run-setup.ts` explains each field of the result. There, `if it works` means that an experiment must first show that the service can
+ * take it.
+ */
 import type { TrialOptions } from '../../harness/trial.ts';
 import type { CaseRunSetup } from '../fixture/case-run-setup.ts';
 import type { Learnt } from '../record/learnt.ts';
@@ -7,19 +12,19 @@ import { whyNoClockIn } from './may-skip.ts';
 
 /** What a case asks for that must be arranged before the hooks start. */
 export interface StartDemands {
-  /** It is absent for `finality doctor`, whose checkup is never played again. */
+  /** It is absent for `finality doctor`, whose checkup is never rerun. */
   readonly id?: string;
   /** The case moves the clocks ahead. */
   readonly skipsTime?: boolean;
-  /** The case moves the clock of the hooks through its silences. */
+  /** The case moves the clock of the hooks while they wait for replies that never come. */
   readonly skipsSilences?: boolean;
   /** The case only waits. If that would keep the other cases waiting too, it gets the clock of `clockForJobs`, and skips the wait. */
   readonly skipsWait?: boolean;
-  /** The case also holds calls at the SQL statements of the vendor's service. */
+  /** The case also pauses calls at the SQL statements of the vendor's service. */
   readonly holdsService?: boolean;
   /** The case kills the vendor's service between two calls. */
   readonly killsService?: boolean;
-  /** If the hooks have jobs, the case gets a clock for their retries: from its start, or only when it is played again for that. */
+  /** If the hooks have jobs, the case gets a clock for their retries: from its start, or only when it is rerun for that. */
   readonly clockForJobs?: 'from the start' | 'on demand';
 }
 
@@ -31,15 +36,16 @@ export const mayHaveClockForJobs = (
 ): boolean => clockForJobs !== undefined && whyNoClockIn(options) === undefined && !learnt.isClockUnusable;
 
 /**
- * True if the clocks must begin where an earlier case has left them, since a store may hold a job that is due only then. A sweep lets no
- * balance lag, so that can be so after any skip that has moved all clocks, although no job is known.
+ * True if the clocks must begin where an earlier case has left them, since a store may hold a job that is due only then. A sweep lets no balance lag, so
+ * that can be so after any skip that has moved all clocks, although no job is known. (A sweep is a job that releases expired holds. Skew means that only
+ * some clocks have moved.)
  */
 export const resumesTimeAfter = ({ hasJobs, hasMovedAllClocks, hasSeenSkew }: Learnt): boolean =>
   hasJobs || (hasMovedAllClocks && !hasSeenSkew);
 
 /**
- * True if the suite starts the service, knows its store, and has a ledger. Without a ledger, the further orders would come out of the
- * vendor's stock.
+ * True if the suite may pause calls inside the vendor's service: it starts the service, knows its store, and has a ledger. Without a ledger, the further
+ * orders would come out of the vendor's stock.
  */
 export const mayEnterService = ({ backends, books }: HooksSetup): boolean =>
   backends.vendorService?.isStarted === true && backends.stores.size > 0 && books.hasLedger;
@@ -78,7 +84,7 @@ export function firstRunSetupOf(
   const skipsTime = isClockForJobs || (demands.skipsTime === true && mayHaveClock);
   const skipsSilences = demands.skipsSilences === true && mayHaveClock && !learnt.isClockUnusable;
   const clockWithoutSkips = skipsSilences ? 'hooks' : 'real';
-  /** Only a case is played again if its replicas fail. And the default power cut would blame such a failure on lost data. */
+  /** Only a case is rerun if its replicas fail. And the default power cut would blame such a failure on lost data. */
   const cannotFallBackToOneProcess = demands.id === undefined || options.powerLoss?.isDefault === true;
   return {
     clock: skipsTime ? 'all' : clockWithoutSkips,
@@ -88,7 +94,7 @@ export function firstRunSetupOf(
     killsService: killsServiceIn(setup, learnt, demands),
     ownHost: setup.backends.vendorService?.host.needsOwnHost === true,
     isOneProcess: learnt.needsOneProcess || cannotFallBackToOneProcess,
-    /** Such a case begins with the jobs of its calls. */
+    /** A case with a clock for known jobs begins with the jobs of its calls, for which the service starts with one replica. */
     startsAlone: wantsClockForJobs && isClockForJobs,
     /** The first case reports the connections that bypass the relays. */
     watchesSockets: learnt.records === null,

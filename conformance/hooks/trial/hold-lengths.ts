@@ -10,7 +10,10 @@ import { USUAL_HOLD_MS } from './driver.ts';
 import { retried } from './retried.ts';
 import type { HooksTrial } from './trial.ts';
 
-/** Hooks may decline by an exception, so a reserve gets only these delays before its further tries, and not those of three seconds. */
+/**
+ * Hooks may decline by an exception, so a reserve gets only these delays before its further tries, and not all of `RETRY_DELAYS_MS`, which take three
+ * seconds.
+ */
 const DELAYS_MS = RETRY_DELAYS_MS.slice(0, 3);
 
 /** Returns a further order with a hold of this length, or undefined if the hooks decline. Its account is left out of the comparisons. */

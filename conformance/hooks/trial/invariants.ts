@@ -1,4 +1,8 @@
-/** The user's invariants on the whole books, as far as they can tell anything in one case. */
+/**
+ * Says which of the user's invariants on the whole books a case may check. The option `always` is one such invariant, and an effects file can have more.
+ * Each getter returns an `Audit`, which is a function that resolves with what is wrong, or with undefined. The getter returns undefined if there is
+ * nothing to check.
+ */
 import type { Audit } from '../setup/queries.ts';
 import type { HooksDriver } from './driver.ts';
 
@@ -15,7 +19,10 @@ export class Invariants {
     this.driver = driver;
   }
 
-  /** The option `always`, which is checked after every call. Hooks that call the simulated provider get odd acts, which it need not expect. */
+  /**
+   * The option `always`, which is checked after every call. Hooks that call the simulated provider get unusual acts, which `always` need not expect, so
+   * it is left out for them.
+   */
   get cheap(): Audit | undefined {
     return this.wasBrokenBefore || this.driver.hasProviderRecords ? undefined : this.driver.fixture.books.invariant;
   }

@@ -5,7 +5,10 @@
  * One rule covers every interruption. Money that has moved too far fails at once. For money that has not moved yet, time is skipped for up
  * to a day, and the money is lost if it has not moved by then. If some clock cannot be moved, `Not tested` says so, and nothing fails.
  *
- * `background-jobs.ts` moves the clocks. Its `demandClock` ends a case that has no clock, and the runner then plays the case again with one.
+ * `background-jobs.ts` moves the clocks. Its `demandClock` ends a case that has no clock, and the runner then reruns the case with one.
+ *
+ * `balances.isUnderWay` is true if a balance is wrong only by money that has not moved yet. A *difference* is a text that says how a balance is wrong.
+ * `jobs.areKnown` is true once a job was seen to move money.
  */
 import type { TestAccount } from '../money/accounts.ts';
 import { hasInterruption } from '../record/circumstances.ts';
@@ -63,7 +66,7 @@ export class JobRetries {
     if ((await jobs.awaitRetry(hasMoved)) && (await hasMoved())) jobs.areKnown = true;
   }
 
-  /** A job may stand still only because the clock has jumped back. The case is then played again from the latest time that the stores have seen. */
+  /** A job may stand still only because the clock has jumped back. The case is then rerun from the latest time that the stores have seen. */
   async catchUpWithStores(account: TestAccount): Promise<void> {
     if (this.jobs.isBehindStores && (await this.balances.isUnderWay(account))) this.jobs.demandClock();
   }

@@ -8,6 +8,9 @@
  *
  * This file decides when to compare, and which call to blame. `balance-reader.ts` knows the expected balances and reads the real ones, and
  * `job-retries.ts` decides whether missing money may still be moved by the retry of a job.
+ *
+ * An `Audit` is a check that resolves with what is wrong, or with undefined. `account.suspect` is the first call that was interrupted since the balance
+ * was last right. `balances.undecided` has the accounts whose job could not be given all its time.
  */
 
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
@@ -27,7 +30,7 @@ import type { Invariants } from './invariants.ts';
 import type { JobRetries } from './job-retries.ts';
 import type { Verdict } from './verdict.ts';
 
-/** The wait for a lagging balance is so many times the longest lag that was seen. */
+/** The wait for a lagging balance is this many times the longest lag that was seen. */
 const LAG_MARGIN = 1.5;
 
 /** A call that may have moved money. A report on that call shows the first `factCount` facts of the history. */
@@ -50,7 +53,7 @@ interface Parts {
 type Blame = Omit<Violation, 'saw'>;
 
 /** Repeats the check for as long as a balance may lag. Returns what it finds at the end, or undefined as soon as it finds nothing. */
-async function ifItLasts(check: Audit): Promise<string | undefined> {
+async function findingAfterLag(check: Audit): Promise<string | undefined> {
   let wrong: string | undefined;
   await waitUntil(async () => {
     wrong = await check();
@@ -124,7 +127,7 @@ export class MoneyComparison {
     else if (this.isInvariantUnchecked) await this.checkInvariants(invariants?.cheap);
   }
 
-  /** Compares every account at the end of a case, after a day if a job may have been interrupted. Returns the gap if no day could pass. */
+  /** Compares every account at the end of a case, after a day if a job may have been interrupted. Returns a line for `Not tested` if no day could pass. */
   async compareAtEnd(): Promise<string | undefined> {
     const { retries, invariants } = this.parts;
     const hasAnythingToCompare = this.lastMoves.size > 0 || invariants?.all !== undefined;
@@ -160,7 +163,7 @@ export class MoneyComparison {
   async lastingDifference(order: Order): Promise<string | undefined> {
     const account = this.accountOf(order);
     this.forget(order);
-    return account && ifItLasts(() => this.parts.balances.differenceIn(account));
+    return account && findingAfterLag(() => this.parts.balances.differenceIn(account));
   }
 
   /**
@@ -170,8 +173,8 @@ export class MoneyComparison {
   async findingIn(account: TestAccount): Promise<string | undefined> {
     const { balances, invariants } = this.parts;
     if (!balances.isCertain(account.orders.keys())) return undefined;
-    const difference = await ifItLasts(() => balances.differenceIn(account));
-    return difference === undefined ? invariants?.cheap && ifItLasts(invariants.cheap) : `the account ${difference}`;
+    const difference = await findingAfterLag(() => balances.differenceIn(account));
+    return difference === undefined ? invariants?.cheap && findingAfterLag(invariants.cheap) : `the account ${difference}`;
   }
 
   /** Returns whether `paid` shows that an unclear post of this order has taken effect. */
@@ -227,7 +230,7 @@ export class MoneyComparison {
     const { driver, jobs } = this.parts;
     const [move, began] = [this.lastMove, preciseTime()];
     if ((await check()) === undefined) return undefined;
-    const wrong = await ifItLasts(check);
+    const wrong = await findingAfterLag(check);
     if (wrong === undefined) driver.history.add({ type: 'lag', ms: preciseTime() - began });
     jobs.areKnown ||= wrong === undefined && !hasInterruption(driver.history);
     return move === this.lastMove && driver.openCalls === 0 ? wrong : undefined;
@@ -252,13 +255,13 @@ export class MoneyComparison {
     else if (account.suspect?.order.interruptedJob === undefined) account.suspect = undefined;
     if (difference === undefined) return;
     const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
-    const isDoingOfCalls = isLeftToJob || (!wasRightAfterMove && this.lagMs === undefined);
-    const violation = { ...this.blameFor(account, suspect, isDoingOfCalls), ...blame, isLeftToJob };
+    const isCausedByCalls = isLeftToJob || (!wasRightAfterMove && this.lagMs === undefined);
+    const violation = { ...this.blameFor(account, suspect, isCausedByCalls), ...blame, isLeftToJob };
     this.report({ ...violation, moment, saw: `${moment}, the account ${difference}.` }, move, suspect.order);
   }
 
   /** Says which hook has left the wrong balance that was read last, and how. */
-  private blameFor(account: TestAccount, suspect: Pick<CallRecord, 'hook' | 'order'>, isDoingOfCalls: boolean): Blame {
+  private blameFor(account: TestAccount, suspect: Pick<CallRecord, 'hook' | 'order'>, isCausedByCalls: boolean): Blame {
     const { driver, balances } = this.parts;
     const { order } = suspect;
     const wasOvertaken = isOvertaken(driver.history, order);
@@ -267,7 +270,7 @@ export class MoneyComparison {
     return {
       hook,
       code: wasOvertaken ? 'hooks/overtaken' : 'hooks/wrong-balance',
-      moved: balances.howMuchMoved(account, order, hook, isDoingOfCalls),
+      moved: balances.howMuchMoved(account, order, hook, isCausedByCalls),
     };
   }
 

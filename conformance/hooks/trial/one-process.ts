@@ -1,4 +1,10 @@
-/** Carries out the plays of `rerun-setups.ts`, and gives the warnings in which they may end. */
+/**
+ * By default the suite starts two processes (*replicas*) of the hooks or their service, although the user has not asked for them. If a case then goes
+ * wrong, this file reruns it to find out whether the second process is the reason. `rerun-setups.ts` has the table of the stages: `alone` and `again`
+ * repeat the failed attempt on one process and on two, and `all again` and `last` repeat the whole case on two and on one.
+ *
+ * `trial.rerun` throws, and so ends the trial. `trial.remark` adds a warning to the report. An *attempt* is one call that meets one interruption.
+ */
 import { RerunRequest, type Trial } from '../../harness/trial.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { AttemptId, CaseRunSetup } from '../fixture/case-run-setup.ts';
@@ -21,12 +27,13 @@ interface TrialOnReplicas extends Pick<Trial, 'timeoutFactor' | 'remark'> {
   rerun(why: string, changes: Partial<CaseRunSetup>): never;
 }
 
+/** True if the trial has run more processes than the user has asked for. */
 function hasDefaultReplicas({ driver, setup }: TrialOnReplicas): boolean {
   const [{ ofHooks, ofService }, { asked }] = [driver.fixture.replicas, setup.replicas];
   return ofHooks > asked.ofHooks || (ofService > asked.ofService && !driver.fixture.serviceControl.hasOnlyRunAlone);
 }
 
-/** A broken invariant stays broken, so another play would ignore it. Without concurrent calls, nothing speaks for the replicas as its cause. */
+/** A broken invariant stays broken, so a rerun would ignore it. Without concurrent calls, nothing speaks for the replicas as its cause. */
 function hasBrokenInvariantAlone({ failure }: TrialOnReplicas): boolean {
   return (
     failure?.violation.isOfInvariant === true && failure.trace.calls.every(({ overlaps }) => overlaps.length === 0)
@@ -56,12 +63,12 @@ export function rerunUnlessSettled(trial: TrialOnReplicas): void {
     warnOfReplicas(trial);
     return;
   }
-  /** What this play has left out is no gap of the case. */
+  /** This run has made only one attempt, so what it has left out does not belong under `Not tested`. */
   if (trial.runSetup.onlyAttempt !== undefined) trial.findings.gaps.clear();
   trial.rerun('the failure of an earlier play has not come again', changes);
 }
 
-/** Call this once a trial has got past the point at which an earlier one may have gone wrong on the replicas. */
+/** Gives the warning of the stage, if it has one. Call this once a trial has got past the point at which an earlier one may have gone wrong on the replicas. */
 export function warnOfReplicas(trial: TrialOnReplicas): void {
   const { findings, caseId, setup } = trial;
   const trouble = findings.troubleOnReplicas;

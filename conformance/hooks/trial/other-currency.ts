@@ -1,6 +1,7 @@
 /**
- * Checks that an order in another currency is not debited one to one. For example, 1,900 yen must not take 19 euros from an account. The
- * hooks may refuse the order, convert its amount, or use another balance. A miss is only a warning, since some services get one currency.
+ * Checks that an order in another currency is not debited one to one. For example, 1,900 yen must not take 19 euros from an account. The hooks may
+ * refuse the order, convert its amount, or use another balance. A debit of one to one is only a warning, since some services never get a second
+ * currency.
  */
 import { waitUntil } from '../../io/clock.ts';
 import { CURRENCY } from '../record/names.ts';
@@ -10,26 +11,27 @@ import { fundsTakingHook } from './competitor.ts';
 import type { HooksTrial } from './trial.ts';
 
 /** No rate of exchange makes a yen worth a cent to the last digit of an amount. */
-const OTHER = 'JPY';
+const OTHER_CURRENCY = 'JPY';
 const USUAL_AMOUNT = 1_901;
 
-/** Returns false if the ledger cannot show the debit, or if its acts have no currency. */
+/** Places one such order. Returns false if the ledger cannot show the debit, as it has no balance `free`, or if its acts have no currency. */
 export async function tryOtherCurrency(trial: HooksTrial): Promise<boolean> {
   const { driver, money } = trial;
   const { accounts } = driver;
   if (accounts === undefined) return false;
   const { account, amount } = accounts.chargeOf(USUAL_AMOUNT);
   await driver.prepare();
-  if (!(await accounts.hasActsIn(OTHER, { account, amount })) || accounts.hasFree !== true) return false;
-  const [hook, order] = [fundsTakingHook(driver), driver.newOrder({ account, amount, currency: OTHER })];
+  if (!(await accounts.hasActsIn(OTHER_CURRENCY, { account, amount })) || accounts.hasFree !== true) return false;
+  const [hook, order] = [fundsTakingHook(driver), driver.newOrder({ account, amount, currency: OTHER_CURRENCY })];
   const isDebited = async (): Promise<boolean> => (await accounts.balanceOf(account)).free === account.funds - amount;
   if ((await driver.untilDone(hook, order)) === 'done' && (await waitUntil(isDebited, MAX_LAG_MS)))
     trial.remark(
       'currency-ignored',
-      `${hook} has accepted an order for ${amount} ${OTHER}, and has taken ${amount} from an account in ${CURRENCY}. Let it refuse an act in another currency than that of its account, or convert the amount`,
+      `${hook} has accepted an order for ${amount} ${OTHER_CURRENCY}, and has taken ${amount} from an account in ${CURRENCY}. Let it refuse an act in another currency than that of its account, or convert the amount`,
     );
   if (trial.canReserve) await driver.untilDone('release', order);
+  /** The responses do not tell what this account must show, so later comparisons leave it out. */
   money.giveUpAccountOf(order);
-  trial.verdict.pass(RULE_OF[hook], `an order in ${OTHER} was tried`);
+  trial.verdict.pass(RULE_OF[hook], `an order in ${OTHER_CURRENCY} was tried`);
   return true;
 }

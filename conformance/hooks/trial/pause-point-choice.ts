@@ -1,8 +1,8 @@
 /**
- * Chooses the places at which the calls of these hooks are held. It takes the most exact kind that the hooks have:
+ * Chooses the places at which the calls of these hooks are paused. It takes the most exact kind that the hooks have:
  *
- * 1. A relay holds a call at a request or an SQL statement.
- * 2. Hooks without a relay are held before their writes to files. For that they are restarted under the *supervisor*, a small program of
+ * 1. A relay pauses a call at a request or an SQL statement.
+ * 2. Hooks without a relay are paused before their writes to files. For that they are restarted under the *supervisor*, a small program of
  *    the harness that stops a process at its system calls.
  * 3. If neither works, a call is interrupted at *moments* of time, which hit a short window only by luck. `Not tested` then says why.
  *
@@ -24,9 +24,10 @@ import { lookUpInEmptyFolder } from './empty-folder.ts';
 /** Hooks that have just started may turn calls away for so long. */
 const STARTING_MS = 3_000;
 
+/** This advice ends several lines under `Not tested`. */
 const SHOW_THE_BOOKS = 'let each write go to the data folder, or through a relay of the test';
 
-/** Returns the line under `Not tested` for hooks that cannot be held at their writes. */
+/** Returns the line under `Not tested` for hooks that cannot be paused at their writes. */
 const betweenWrites = (why: string): string => `a kill or race exactly between two writes, since ${why}`;
 
 /** Resolves with undefined if the work fails because the hooks cannot start or run. */
@@ -71,7 +72,7 @@ export class PausePointChoice {
   /**
    * `found` has the kinds of points at which a call was seen to take steps. Returns those at which this interruption is tried. Moments are
    * the last resort. But they also serve for concurrent calls beside the writes to files, since no second call can run while the only
-   * thread of a program is held.
+   * thread of a program is paused.
    */
   async bestFor(interruption: InterruptionKind, found: readonly PointKind[]): Promise<readonly PointKind[]> {
     const exact = found.filter((kind) => kind !== 'moment');

@@ -17,7 +17,10 @@ import type { HooksDriver } from './driver.ts';
 
 const LEASE_SKIPS = { count: 3, minutes: 16 } as const;
 
-/** `tries` counts the tries so far. If the case has no clock yet and needs one, this ends the trial, and the case is played again. */
+/**
+ * Returns whether the call gets a further try. `tries` counts the tries so far. If the case has no clock yet and needs one, this ends the trial, and the
+ * case is rerun.
+ */
 export async function waitsForRecovery(driver: HooksDriver, jobs: BackgroundJobs, tries: number): Promise<boolean> {
   const { history } = driver;
   const trace = traceOf(history);

@@ -1,11 +1,11 @@
 /**
- * Decides how a case is played again after it has gone wrong. Two rules apply.
+ * Decides how a case is rerun after it has gone wrong. Each function returns the changes to the set-up, which `one-process.ts` applies. Two rules hold.
  *
- * A further play first makes only the attempt that has failed. If that fails again, the case has its verdict, and the hundreds of calls
- * before that attempt are saved.
+ * A rerun first makes only the attempt (one call with one interruption) that has failed. If that fails again, the case has its verdict, and the hundreds
+ * of calls before that attempt are saved.
  *
- * The default replicas must not blame a program that is right as one process, such as one whose lock is a mutex. But a bug that shows by
- * luck must not be blamed on the replicas either. So what goes wrong on replicas that the user has not asked for goes through these stages:
+ * The default replicas must not blame a program that is right as one process, such as one whose lock is a mutex. But a bug that shows by luck must not
+ * be blamed on the replicas either. So what goes wrong on replicas that the user has not asked for goes through these stages:
  *
  * | Stage | Processes | Attempts | If it goes wrong | If it passes |
  * | --- | --- | --- | --- | --- |
@@ -24,13 +24,13 @@ export function runSetupAt(replicaStage: Stage, failedAttempt: AttemptId | undef
   return { replicaStage, isOneProcess, onlyAttempt: hasAllAttempts ? undefined : failedAttempt };
 }
 
-/** Returns the play that follows one which has gone wrong on the default replicas. */
+/** Returns the set-up that follows a run which has gone wrong on the default replicas. */
 export const runSetupAfterTrouble = (
   { replicaStage }: CaseRunSetup,
   failedAttempt: AttemptId | undefined,
 ): Partial<CaseRunSetup> => runSetupAt(replicaStage === undefined ? 'alone' : 'last', failedAttempt);
 
-/** Returns the play that follows one which has passed, or undefined if that pass is the verdict of the case. */
+/** Returns the set-up that follows a run which has passed, or undefined if that pass is the verdict of the case. */
 export function runSetupAfterPass({ replicaStage, onlyAttempt }: CaseRunSetup): Partial<CaseRunSetup> | undefined {
   if (replicaStage === 'alone') return runSetupAt('again', onlyAttempt);
   if (replicaStage === 'again') return runSetupAt('all again', onlyAttempt);

@@ -1,4 +1,7 @@
-/** The one loop for tries that are not checked. */
+/**
+ * A retry loop for calls and readings whose results no duty checks, such as a lookup that only waits for the hooks to start. `checked-calls.ts` has the
+ * checked retries.
+ */
 
 import { sleep } from '../../io/clock.ts';
 import type { HookResponse } from '../../kit/hooks/wire.ts';

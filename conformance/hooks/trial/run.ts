@@ -39,7 +39,7 @@ export function runOfCase(driver: HooksDriver, jobs: BackgroundJobs, invariants:
   return { verdict, money, calls: new CheckedCalls({ driver, money, verdict, recovery }) };
 }
 
-/** If the run of the case has stopped comparing balances, they would tell nothing in the control run either. */
+/** Returns the parts of a control run. If the run of the case has stopped comparing balances, they would tell nothing in the control run either. */
 export function controlRunAfter(ofCase: Run, driver: HooksDriver, jobs: BackgroundJobs): Run {
   const verdict = new Verdict(driver);
   const money = new MoneyComparison({ driver, jobs, balances: new BalanceReader(driver), verdict });

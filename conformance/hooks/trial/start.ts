@@ -20,6 +20,7 @@ export async function startHooks(driver: HooksDriver, money: MoneyComparison, in
  * case repeats such calls on its own accounts. But an invariant breaks only once, so its failure is recorded now, and fails the case.
  */
 async function checkInvariantAfter(order: Order, money: MoneyComparison, invariants: Invariants): Promise<void> {
+  /** `forget` takes the account out of the comparisons, so that `afterCalls` checks only the invariant. */
   money.forget(order);
   await money.afterCalls().catch(() => {
     invariants.wasBrokenBefore = true;
@@ -33,6 +34,7 @@ async function checkInvariantAfter(order: Order, money: MoneyComparison, invaria
 export function whyFatal(error: unknown, { accounts, fixture }: HooksDriver, caseName: string): string | undefined {
   if (error instanceof Unanswered) return error.message;
   if (!(error instanceof CouldNotRun)) return undefined;
+  /** The fault `adapter` blames the user's set-up, and `fixture.problem` is an error that the fixture has met, such as one at a relay. */
   const hasLedgerNeverWorked = accounts?.isOpeningChecked === false;
   const isOfSetUp = error.fault === 'adapter' || hasLedgerNeverWorked || fixture.problem !== undefined;
   return isOfSetUp ? `the set-up has a mistake: see the message of ${caseName}` : undefined;
