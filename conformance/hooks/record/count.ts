@@ -1,4 +1,7 @@
-/** The holds and effects that exist for the key of one order, and where the suite reads them. */
+/**
+ * The holds and effects that exist for the key of one order, and where the suite reads them. `driver.count` makes a `Count`, and `judge.ts` compares the
+ * counts before and after a call with its response. For example, a paid order has `{ held: 0, posted: 1 }`.
+ */
 
 /**
  * What shows the holds and effects of each key: the built-in test provider, the mock of a real provider, or the user's own `list`. With

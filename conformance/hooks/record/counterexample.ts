@@ -4,7 +4,7 @@
  *
  * | The trace has | `after` | What shows that it matters |
  * | --- | --- | --- |
- * | a crowd that stands still | crowd | the same call has ended by itself just before |
+ * | a crowd (many concurrent calls) that stands still | crowd | the same call has ended by itself just before |
  * | a transaction that a call has left open | open transaction | the relay has seen the cause |
  * | many orders, or a wait | many orders, wait | `../causes/wait-control.ts` shows whether they matter |
  * | a fault in the order's job | that fault | the same job has run three times without a fault |
@@ -31,13 +31,13 @@ export interface Counterexample {
 
 export interface Failure extends Counterexample {
   readonly circumstances: Circumstances;
-  /** The hooks may only have been slow, so the runner plays the case again with more time. */
+  /** The hooks may only have been slow, so the runner reruns the case with more time. */
   readonly mayBeLate: boolean;
 }
 
 /** A call that has not done its work, although nothing has interrupted it. */
 export interface FailedCall extends Pick<Counterexample, 'order' | 'trace'> {
-  /** A whole sentence. */
+  /** What the call has returned, as a whole sentence. */
   readonly saw: string;
 }
 
@@ -67,7 +67,7 @@ export function failureOf(
 export function withSimplerRun(failure: Failure, simpler: Counterexample): Failure {
   const { hook, code } = failure.violation;
   const isSameBug = simpler.violation.hook === hook && simpler.violation.code === code;
-  /** The user may have listed the original hook and code as a known failure. */
+  /** `foundAs` keeps the original hook and code, since the user may have listed those as a known failure. */
   const original = !isSameBug && { foundAs: `${hook} ${code}` };
   const circumstances = withoutInterruption(simpler.trace, simpler.violation.hook, simpler.order);
   return { ...failure, ...simpler, circumstances: { ...circumstances, ...original } };

@@ -46,7 +46,7 @@ export interface OrderState {
   readonly booked?: 'held' | 'paid';
   /** The simulated provider refuses each new hold or payment for this order. */
   readonly isDeclined?: true;
-  /** One of the order's requests has failed for good, although a new request might succeed. */
+  /** One of the order's requests has failed permanently, although a new request might succeed. */
   readonly hasFailedAtProvider?: true;
   /** This hook may refuse the order, as when another order competes for its funds. */
   readonly mayBeRefusedAt?: HookName;
@@ -99,10 +99,10 @@ export interface CallRecord extends Partial<HookResponse> {
   readonly hasTimedOut?: boolean;
   /** The fault that one of its statements, or one of its writes to a store, has met. */
   readonly storeFault?: Fault | undefined;
-  /** That write was late, and has arrived by now. */
+  /** The write that met `storeFault` was late, and has arrived by now. */
   readonly hasWriteArrivedLate?: true;
   readonly wasKilled?: true;
-  /** What has happened while the call, or its job, was paused. */
+  /** What has happened while the call, or its job, was paused. A top-up adds funds to the account, and a crowd is many concurrent calls. */
   readonly met?: 'top-up' | 'killed service' | 'killed replica' | 'crowd' | 'lagging reads';
   /** Minutes have passed while the call was paused. */
   readonly wasDelayed?: true;
@@ -141,7 +141,7 @@ export type OrderFact = Readonly<
     | { type: 'new order' }
     /** The order gets other arguments, such as the act for its new account. */
     | { type: 'arguments'; fields: Partial<HookCall>; accountId?: string }
-    /** The order of a repeat gets the name of the order that it stands for. */
+    /** The order of a control run gets the name of the order that it stands for. */
     | { type: 'renamed'; name: string }
     | { type: 'declined' }
     | { type: 'failed for good' }
@@ -155,7 +155,7 @@ export type OrderFact = Readonly<
     | { type: 'balance right' }
     /** The responses do not tell where the money is, as for a hold that may have expired. */
     | { type: 'left out of the balance' }
-    /** A probe has found no hold, so the order is still released. */
+    /** A probe (a post of a released key) has found no hold, so the order is still released. */
     | { type: 'probe refused' }
   )
 >;
@@ -201,7 +201,7 @@ export type CaseFact = Readonly<
   | { type: 'outage ended'; at: number }
   /** One account gets more orders than a page of a list has. */
   | { type: 'many orders' }
-  /** A balance was right only so long after the responses. */
+  /** A balance was right only `ms` after the responses. */
   | { type: 'lag'; ms: number }
   /** These two are lines for a report: something that the case has done, and what became of a request. A note without an order concerns all orders. */
   | {

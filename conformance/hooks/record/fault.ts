@@ -1,4 +1,8 @@
-/** What can go wrong with one request to a provider, or with one statement or write to a store. */
+/**
+ * What can go wrong with one request to a provider, or with one statement or write to a store. Cases plan such faults, and the relays inject them. For
+ * example, `{ effect: 'now', reply: 'none' }` is a lost reply: the server does the work, and the connection breaks. `CallFault` adds `kills`, which
+ * kills the hooks, and `delay`.
+ */
 import type { CallFault, ProviderFault } from '../../harness/search/faults.ts';
 
 /**
@@ -9,9 +13,9 @@ import type { CallFault, ProviderFault } from '../../harness/search/faults.ts';
 export interface Fault extends CallFault<'silence' | 'stale' | 'conflict' | 'lock timeout' | 'I/O error'> {
   /** A fault that only some providers have, such as a capture that stays pending. The mock carries it out. */
   readonly quirk?: ProviderFault;
-  /** The request fails for good, so a refusal is true. */
+  /** The request fails permanently, so a refusal is true. */
   readonly declines?: boolean;
-  /** The relay to a store awaits this before it cuts the connection. The store has had the step by then, if it gets it at all. */
+  /** The relay to a store awaits this before it cuts the connection. The store has had the statement by then, if it gets it at all. */
   readonly beforeCut?: () => Promise<unknown>;
 }
 

@@ -12,7 +12,7 @@ import { callText, type Violation } from './violation.ts';
 
 /**
  * Returns the first wrong change among the requests of this call. `compared` names the fields of the act that the provider keeps. If
- * several calls for the key were open, any of them may have sent a request, so it is wrong only if it is wrong for all of them.
+ * several calls for the key were open, any of them may have sent a request, so a request is wrong only if it is wrong for all of those calls.
  */
 export function judgeChanges(called: CallRecord, compared: readonly string[]): Violation | undefined {
   for (const request of called.sent) {
@@ -40,6 +40,7 @@ function judgeChange(called: CallRecord, change: Change, compared: readonly stri
   }
   /** A release may make a hold in order to void it, which closes the key. And any hook may end a hold of its own key. */
   if (hook === 'release' || to === 'reverted') return undefined;
+  /** An order with a `parent` refunds that payment, so its entry must be a refund, which has `reverses`. */
   if (order.parent !== undefined && entry.reverses === undefined)
     return { hook, code: 'hooks/wrong-step', saw: 'reverse made a hold or a charge, and no refund' };
   return judgeNewEntry(called, entry, compared);

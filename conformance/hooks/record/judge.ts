@@ -1,5 +1,5 @@
 /**
- * The duties of hooks, as pure functions. Each returns a `Violation`, or undefined if the hooks have kept the duty.
+ * The duties of hooks, as pure functions. Each returns a violation, or undefined if the hooks have kept the duty.
  *
  * - `judgeResponse` compares one response with the holds and effects of its key, before and after the call.
  * - `judgeBooks` checks those counts between calls.
@@ -8,6 +8,9 @@
  *
  * For example, `post` returns "refused" after its reply was lost, and the books have one effect. `judgeResponse` then returns
  * `hooks/unclear-as-refusal`. `test/conformance/hooks/record/judge.txt` has more such calls, with the real results.
+ *
+ * In a `Count`, `held` and `posted` count the holds and the effects, and are undefined if the books do not show them. A request with `isShared` had the
+ * same path and idempotency key as a request for another order. `properties/results/reasons/hooks.ts` explains each code.
  */
 
 import { thrownText } from '../../io/thrown.ts';

@@ -29,31 +29,34 @@ const fields = z.strictObject({
   hasJobs: flag,
   /** A worker waits for jobs at a queue, and may do them so fast that no balance lags. */
   hasWaitingWorker: flag,
-  /** The writes of such a job have met faults. */
+  /** The writes of a background job have met faults. */
   interruptsJobs: flag,
   /** The hooks do not start on the harness's clock. */
   isClockUnusable: flag,
-  /** A case could move the clocks of the hooks, their service and their stores together, and a case could move only some of them. */
+  /**
+   * Some case could move the clocks of the hooks, their service and their stores together. `hasSeenSkew` says that some case could move only a part of
+   * them.
+   */
   hasMovedAllClocks: flag,
   hasSeenSkew: flag,
   /** The free funds of an account were measured, for lack of a ledger. */
   hasMeasuredFunds: flag,
-  /** The vendor's service has survived the experiment of a restart, or else this says what it has lost. */
+  /** The vendor's service has survived a restart that the suite has tried. If it has not, `whyServiceIsNotKilled` says what it has lost. */
   serviceSurvivesRestart: flag,
   whyServiceIsNotKilled: reason,
-  /** A case has failed on the default replicas, and passed on one process. */
+  /** A case has failed on the replicas (processes) that the suite starts by default, and passed on one process. */
   needsOneProcess: flag,
   /** The vendor's service refuses the relay's address in the HTTP header `Host`, so the relay sends the service's own. */
   needsOwnHost: flag,
-  /** The vendor's service has worked through relays to its stores, so calls can be held at its SQL statements. */
+  /** The vendor's service has worked through relays to its stores, so calls can be paused at its SQL statements. */
   holdsService: flag,
-  /** Why the service has got the direct URLs of its stores after all, if the relays have failed. */
+  /** Why the service has got the direct URLs of its stores, which lead past the relays, if the relays have failed. */
   whyServiceIsDirect: reason,
   /** The line under `Not tested` for a service that was never tried behind relays. */
   gapOfService: reason,
   /** The service could have had replicas, and has had only one. */
   hasOneReplica: flag,
-  /** That one replica was seen to have several processes of its own. */
+  /** The service's only replica was seen to have several processes of its own. */
   serviceHasWorkers: flag,
   /** The hooks were seen to connect to another machine. */
   callsOtherMachine: flag,

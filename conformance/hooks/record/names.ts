@@ -25,7 +25,7 @@ const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
 const LONGEST_VERBOSE_VALUE = 300;
 
 interface Name {
-  /** What a report calls it. */
+  /** What a report calls the name, such as `key-3`. */
   readonly alias: string;
   readonly kind: 'key' | 'account';
   readonly orders: readonly Order[];
@@ -47,6 +47,7 @@ export class Names {
     for (const order of orders)
       for (const reference of [order.call.reservationReference, order.reference])
         this.add(reference, order, 'key', 'reference');
+    /** A name may contain a shorter one, so the pattern tries the longest first. Without any name, `(?!)` matches nothing. */
     const longestFirst = [...this.byText.keys()].sort((one, other) => other.length - one.length);
     this.pattern = new RegExp(longestFirst.map((text) => RegExp.escape(text)).join('|') || '(?!)', 'g');
   }
@@ -71,6 +72,7 @@ export class Names {
     return aliases.size === 0 ? '?' : `'…${[...aliases].join('…')}…'`;
   }
 
+  /** Returns the text with each name replaced by its alias, such as `key-3`. */
   withAliases(text: string): string {
     return text.replace(this.pattern, (name) => this.byText.get(name)?.alias ?? name);
   }

@@ -1,5 +1,5 @@
 /**
- * Turns a step list into the steps of a report. A post whose reply was lost becomes:
+ * Turns a step list (the events and statements of a trace, from `step-list.ts`) into the lines of a report. A post whose reply was lost becomes:
  *
  *     kit calls post for key-1
  *     post(key-1)  hooks.ts:31  UPDATE holds SET state = ? WHERE key = 'key-1' → 1 row
@@ -69,7 +69,10 @@ function labelOfCall(called: CallRecord): string {
   return `${callText(called)}${copies === 0 ? '' : `#${copies + 1}`}`;
 }
 
-/** `connections` has those that were named so far, and gets a new one. */
+/**
+ * Returns the label of what has sent a statement: its call, `background`, or a numbered connection. A connection that has no number yet is added to
+ * `connections`.
+ */
 function senderOf({ called, isDuringCall, statement }: OwnedStatement, connections: object[]): string {
   if (called !== undefined) return labelOfCall(called);
   if (!isDuringCall) return 'background';
@@ -88,6 +91,7 @@ function lineOfStatement(
     `${codeOf(owned.contents.pieces, style)}${result && ` → ${result}`}`,
     ...(commit === undefined ? [] : ['COMMIT']),
   ];
+  /** A statement `isLasting` if it has changed rows and its transaction has committed. */
   const kindWithoutFault = isLasting ? 'effect' : 'message';
   return {
     from: owned.called === undefined ? 'background' : nameOf(owned.called),
@@ -129,6 +133,7 @@ export function timelineOf({ stepList, orders, canReverse, isVerbose, sources, c
     };
   });
   const parties = columns.map((name) => ({ name, role: ['kit', 'provider', 'store'].includes(name) ? name : 'hook' }));
+  /** The marked step is the one that the report highlights as the violation. */
   const witnesses = marked === undefined ? [] : [marked];
   return {
     clock: 'steps',

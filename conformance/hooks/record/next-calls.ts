@@ -1,9 +1,9 @@
 /**
  * The calls with which the kit goes on after each response for a key. For example, the kit never repeats a `reserve` that was unclear, but
- * releases its key. A test holds this table against the real kit.
+ * releases its key. A test compares this table with the real kit.
  *
- * Two calls in one row are alternatives, of which the decision of the transaction chooses one. A response that a kill or a timeout has kept
- * from the kit counts as "unknown". The network may also duplicate any call, which is no doing of the kit.
+ * Two calls in one row are alternatives, the first for COMMIT and the last for ABORT. A response that a kill or a timeout has kept
+ * from the kit counts as "unknown". The network may also duplicate any call, which this table leaves out.
  */
 import type { Decision } from '../../../model/names.ts';
 import type { HookName, OUTCOMES, Outcome } from '../../kit/sink/hooks.ts';

@@ -1,11 +1,11 @@
 /**
  * Finds the orders and the call that a statement belongs to. A statement belongs to the orders whose keys it has, or else to those whose
  * keys its transaction has. Without any key, the accounts count in the same way. Of the calls for those orders, it belongs to the one that
- * was at work. For example, `reserve` is held before its UPDATE, while a `release` of the same key runs:
+ * was at work. For example, `reserve` is paused before its UPDATE, while a `release` of the same key runs:
  *
  *     BEGIN                                          reserve, since its transaction has the key, and only that call was open
  *     SELECT … WHERE key = 'key-1'                   reserve
- *     SELECT … WHERE key = 'key-1'                   release, since reserve was held when this transaction began
+ *     SELECT … WHERE key = 'key-1'                   release, since reserve was paused when this transaction began
  *     UPDATE accounts … WHERE name = 'account-1'     reserve, since its transaction began before the release
  *
  * A statement without any name belongs to no order, whenever it has come. A job may run while a call is open, so a transaction belongs to no
@@ -43,6 +43,7 @@ const valuesOf = ({ pieces, firstRow }: Contents): readonly Value[] => [
   ...firstRow.map(({ value }) => value),
 ];
 
+/** Returns the statements of one transaction, each with the orders that it belongs to. */
 function withOrders(transaction: readonly StatementRecord[], names: Names): readonly Named[] {
   const read = transaction.map((statement) => {
     const contents = statement.contents();
@@ -78,19 +79,19 @@ function likeThoseOfJobs(
   return new Set([...alike.values()].filter((group) => group.some((each) => isOfJob(each, calls))).flat(2));
 }
 
-/** `held` has the statements so far that were held at a pause point. */
+/** Returns the one call that can have sent the statement, or undefined. `paused` has the statements so far that were paused at a pause point. */
 function senderOf(
   { statement, orders, namedBy }: Named,
   calls: readonly CallRecord[],
-  held: readonly OwnedStatement[],
+  paused: readonly OwnedStatement[],
 ) {
   const { beganAt: transactionBeganAt } = statement.transaction;
-  const wasHeldThen = (called: CallRecord): boolean =>
-    held.some(({ called: owner, statement: { beganAt, sentAt = Infinity } }) => {
+  const wasPausedThen = (called: CallRecord): boolean =>
+    paused.some(({ called: owner, statement: { beganAt, sentAt = Infinity } }) => {
       return owner === called && beganAt < transactionBeganAt && transactionBeganAt < sentAt;
     });
   const mayHaveSent = (called: CallRecord): boolean =>
-    !wasHeldThen(called) && (called.hook !== 'lookUp' || namedBy === 'key');
+    !wasPausedThen(called) && (called.hook !== 'lookUp' || namedBy === 'key');
   const ofOrders = calls.filter((called) => orders.includes(called.order) && mayHaveSent(called));
   const open = ofOrders.filter((called) => wasOpenAt(called, statement.beganAt));
   const openAtBegin = ofOrders.filter((called) => wasOpenAt(called, transactionBeganAt));
@@ -100,7 +101,7 @@ function senderOf(
   return best?.length === 1 ? best[0] : undefined;
 }
 
-/** Returns the statements in the order of their arrival. */
+/** Returns the statements with their orders and calls, in the order of their arrival. */
 export function withOwners(
   statements: readonly StatementRecord[],
   calls: readonly CallRecord[],
@@ -111,14 +112,14 @@ export function withOwners(
   );
   const mayBeOfJob = likeThoseOfJobs(transactions, calls);
   const named = transactions.flat().sort((one, other) => one.statement.beganAt - other.statement.beganAt);
-  const held: OwnedStatement[] = [];
+  const paused: OwnedStatement[] = [];
   return named.map((each) => {
     const { statement, orders, namedBy } = each;
     const concerns = (called: CallRecord): boolean => namedBy === undefined || orders.includes(called.order);
     const isDuringCall = calls.some((called) => wasOpenAt(called, statement.beganAt) && concerns(called));
-    const called = namedBy === undefined || mayBeOfJob.has(each) ? undefined : senderOf(each, calls, held);
+    const called = namedBy === undefined || mayBeOfJob.has(each) ? undefined : senderOf(each, calls, paused);
     const owned = { ...each, isDuringCall, called };
-    if (statement.wasHeld === true) held.push(owned);
+    if (statement.wasHeld === true) paused.push(owned);
     return owned;
   });
 }

@@ -13,7 +13,7 @@ export interface Entry {
   readonly fields: Readonly<Record<string, unknown>>;
   /** Absent if the provider never lets a hold expire. */
   readonly lastsMs?: number;
-  /** The payment that it refunds. */
+  /** The payment that this entry refunds. */
   readonly reverses?: Entry;
 }
 
@@ -22,12 +22,12 @@ export interface Books {
   readonly hasHolds: boolean;
   /** The fields of an act that an entry has under the same name. */
   readonly compared: readonly string[];
-  /** `declines`: it refuses what would be a new hold or payment. */
+  /** Carries out a request. With `declines`, the provider refuses any new hold or payment. `quirk` is a fault that only some providers have. */
   carryOut(request: MockRequest, declines: boolean, quirk?: ProviderFault): Promise<RawReply>;
   /** Whether this request can meet one of the faults under `has` of an effects file. */
   canHave?(request: MockRequest, quirk: ProviderFault): boolean;
-  /** Called between two calls of the hooks. */
+  /** Decides the operations that are still pending. The driver calls this between two calls of the hooks. */
   decidePending?(): void;
-  /** Keys are forgotten, short holds expire, and the search catches up, as far as the provider has these. */
+  /** Lets a day pass: idempotency keys are forgotten, short holds expire, and the search catches up, as far as the provider has these. */
   passDay(): void;
 }

@@ -7,14 +7,14 @@ import type { History } from './history.ts';
 export const TIMEOUT_MS = 10_000;
 /** The delays between the tries for a definite response. They double, and add up to three seconds. */
 export const RETRY_DELAYS_MS: readonly number[] = [25, 50, 100, 200, 400, 800, 1_600];
-/** A balance may lag so long behind the responses. */
+/** A balance may lag this long behind the responses. */
 export const MAX_LAG_MS = 3_000;
-/** The tries for a definite response end after so long, also if some delays are left. */
+/** The tries for a definite response end after this time, also if some delays are left. */
 export const MAX_TRYING_MS: number = 3 * TIMEOUT_MS;
-/** A circuit breaker may open after so many failed calls, and stay open for a minute. */
+/** A circuit breaker may open after this many failed calls, and stay open for a minute. */
 const BREAKER_FAILURES = 3;
 const RECOVERY_MS = 65_000;
-/** So many calls without a line in response show that a command does not speak stdio. */
+/** This many calls without any response show that a command does not speak stdio. */
 const SILENT_CALLS = 3;
 
 const isUnclear = ({ outcome }: CallRecord): boolean => outcome !== undefined && !isDefinite(outcome);
@@ -36,7 +36,7 @@ const LEASE_MS = 100_000;
 export const mayBeLockedOut = ({ state: { connectionLostAt = -Infinity } }: History, now: number): boolean =>
   now <= connectionLostAt + LEASE_MS;
 
-/** So many unclear responses take about as long as one timeout, since the tries after the usual ones come once a second. */
+/** This many unclear responses take about as long as one timeout, since the tries after the usual ones come once a second. */
 const UNCLEAR_IN_LOCKOUT = 2 * RETRY_DELAYS_MS.length + 2;
 
 /** True if these calls of one attempt have waited long for a lock after a kill or a fault in a store. */

@@ -1,13 +1,16 @@
-/** Chooses the few events of a trace that show a violation. */
+/**
+ * Chooses the few events of a trace that show a violation. A trace may have hundreds of calls, responses, requests and notes, and a report shows at most
+ * twelve of them at first. `../trial/verdict.ts` calls this when it keeps a violation.
+ */
 
 import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { isDefinite } from './calls.ts';
 import type { CallRecord, Order } from './facts.ts';
 import { orderOfEvent, type Trace, type TraceEvent } from './trace.ts';
 
-/** A report shows at most so many steps for one violation. */
+/** A report shows at most this many steps for one violation. */
 const MAX_SHOWN = 12;
-/** Of those steps, so many are kept for the faults that the order has met. */
+/** Of those steps, this many are kept for the faults that the order has met. */
 const MAX_FAULTS_SHOWN = 4;
 
 const callOf = (event: TraceEvent): CallRecord | undefined => (event.type === 'note' ? undefined : event.called);
@@ -29,11 +32,12 @@ function isRedundantTry(called: CallRecord, { calls }: Trace): boolean {
 }
 
 /**
- * Chooses the few events that a report shows for a violation, and returns their indexes. The last index completes the violation.
- * `hook` is the hook that is blamed. `seenAt` is the call or the order that has shown the violation; without it, all orders count.
+ * Chooses the few events that a report shows for a violation, and returns their indexes. The last index completes the violation. `hook` is the hook that
+ * is blamed. `seenAt` is the call or the order that has shown the violation; without it, all orders count.
  *
- * The faults that the order has met are always shown. The *central* events come next: those of the blamed call and of the call that has shown the violation. Any room that is left goes
- * to the latest other events that matter for the order, such as a fault, a kill or the response to an earlier call.
+ * The faults that the order has met are always shown. The *central* events come next: those of the blamed call and of the call that has shown the
+ * violation. Any room that is left goes to the latest other events that matter for the order, such as a fault, a kill or the response to an earlier
+ * call.
  */
 export function eventsShowing(
   trace: Trace,

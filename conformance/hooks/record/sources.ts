@@ -28,9 +28,13 @@ export interface Repeat extends Pick<Trace, 'events' | 'statements' | 'calls' | 
   readonly hasFailedToo: boolean;
 }
 
-/** A line that sends so many different statements for so many callers is a helper, such as `query(sql)`. Its callers say more. */
+/** A line that sends this many different statements for this many callers is a helper, such as `query(sql)`. Its callers say more. */
 const USES_OF_HELPER = 3;
 
+/**
+ * Describes each statement and request of a trace. A *shape* is the text without its values, such as `POST /charges/?`. `frames` is the stack of the
+ * user's code.
+ */
 function sentIn(trace: Omit<Repeat, 'hasFailedToo'>): ReadonlyMap<StatementRecord | TraceEvent, Sent> {
   const sent = new Map<StatementRecord | TraceEvent, Sent>();
   const lastShapes = new Map<object, string>();
@@ -76,6 +80,7 @@ function commonLine(stacks: readonly (readonly SourceLine[])[], choose: ReturnTy
   return undefined;
 }
 
+/** Returns the line of code for each step of the failed `trace` that has one. `repeat` is the traced run. */
 export function tracedSourcesOf(stepList: StepList, trace: Trace, repeat: Repeat): ReadonlyMap<Step, SourceLine> {
   const samples = [...sentIn(repeat).values()].filter(({ frames }) => frames !== undefined);
   const [byShape, choose] = [Map.groupBy(samples, ({ shape }) => shape), lineChooser(samples)];
@@ -114,11 +119,11 @@ export function markedLineOf(
   const statements = before.filter(isStatement).filter(({ owned }) => owned.statement.kind !== 'rollback');
   const ofCall = statements.filter(({ owned }) => owned.called === step.called);
   const requests = before.filter((each) => each.type === 'request').filter(({ called }) => called === step.called);
-  const telling =
+  const quotedStep =
     ofCall.findLast(({ owned: { statement } }) => statement.fault !== undefined || hasFailed(statement)) ??
     ofCall.at(-1) ??
     statements.findLast(({ owned }) => owned.statement.fault !== undefined) ??
     requests.findLast(({ hasFault }) => hasFault) ??
     requests.at(-1);
-  return telling && sources.get(telling);
+  return quotedStep && sources.get(quotedStep);
 }

@@ -2,11 +2,14 @@
  * Chooses the statements of a trace that belong to its orders, and makes steps of them. A transaction counts if one of these holds:
  *
  * - It has the key of an order of the trace.
- * - It has the account of such an order, or no name at all, and it has changed rows or met a fault. That covers top-ups, sweeps and the
+ * - It has the account of such an order, or no name at all, and it has changed rows or met a fault. That covers deposits, clean-up jobs and the
  *   routines of a start.
  * - It has such an account or no name, and has read during a call what nothing reads between the calls. So polls drop out.
  *
  * A BEGIN joins the step of the statement after it, and a COMMIT that of the statement just before it.
+ *
+ * A *name* is a key or an account that occurs in a statement (`names.ts`), and `namedBy` says which of the two has led to its orders. A *shape* is a
+ * statement without its values. An *opaque* statement goes to a store that does not speak SQL.
  */
 import type { Names } from './names.ts';
 import { type OwnedStatement, withOwners } from './owners.ts';
@@ -26,12 +29,12 @@ export interface StatementStep {
 /** Of the settings that a client sends, only these bear on what a transaction does. */
 const SETTING_THAT_MATTERS = /\b(savepoint|isolation|xa)\b/i;
 
-/** Of equal transactions that name no order and come between calls, so many of the latest are kept. */
+/** Of equal transactions that name no order and come between calls, this many of the latest are kept. */
 const MOST_REPEATS = 2;
 
 export const wasInterrupted = ({ fault, wasHeld }: StatementRecord): boolean => fault !== undefined || wasHeld === true;
 
-const isUpkeep = ({ statement }: OwnedStatement): boolean =>
+const isIrrelevantSetting = ({ statement }: OwnedStatement): boolean =>
   statement.kind === 'other' && !SETTING_THAT_MATTERS.test(statement.shape);
 
 const isBoundary = ({ statement: { kind } }: OwnedStatement): boolean =>
@@ -40,7 +43,7 @@ const isBoundary = ({ statement: { kind } }: OwnedStatement): boolean =>
 function transactionsOf(trace: Trace, names: Names): readonly (readonly OwnedStatement[])[] {
   const { statements, calls, events, endedAt } = trace;
   const orders = new Set(events.map(orderOfEvent));
-  const all = withOwners(statements, calls, names).filter((each) => !isUpkeep(each));
+  const all = withOwners(statements, calls, names).filter((each) => !isIrrelevantSetting(each));
   const shapesOfPolls = new Set(
     all.flatMap(({ statement, namedBy, isDuringCall }) => (namedBy || isDuringCall ? [] : statement.shape)),
   );
@@ -55,7 +58,7 @@ function transactionsOf(trace: Trace, names: Names): readonly (readonly OwnedSta
     const isOfTrace = first.namedBy === undefined ? beganAt <= endedAt : namesOrder && isAccountInUse;
     if (!isOfTrace) return false;
     if (transaction.some(({ statement }) => wasInterrupted(statement))) return true;
-    /** A client of another store sends much upkeep that looks like a write. */
+    /** A client of another store sends many housekeeping commands that look like writes. */
     if (first.statement.isOpaque && first.namedBy === undefined) return false;
     const isReadOfCall = (each: OwnedStatement): boolean =>
       each.isDuringCall && !isBoundary(each) && !shapesOfPolls.has(each.statement.shape);
@@ -78,7 +81,7 @@ function stepsOfTransaction(transaction: readonly OwnedStatement[]): readonly St
   }));
 }
 
-/** A worker may write its heartbeat thousands of times while time is skipped. */
+/** Drops all but the latest repeats of a background transaction, since a worker may write its heartbeat thousands of times while time is skipped. */
 function withoutOlderRepeats(transactions: readonly (readonly OwnedStatement[])[]) {
   const isRoutine = ({ namedBy, isDuringCall, statement }: OwnedStatement): boolean =>
     namedBy === undefined && !isDuringCall && !wasInterrupted(statement);

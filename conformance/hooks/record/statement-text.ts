@@ -22,6 +22,7 @@ const FIRST_TABLE =
 /** Stands for a value while the code around it is shortened. */
 const HOLE = '\0';
 
+/** The codes with five characters are those of PostgreSQL, and those with four are those of MySQL. */
 const MEANINGS_OF_ERRORS: Readonly<Record<string, string>> = {
   'error 23505': 'duplicate key',
   'error 23514': 'a check fails',
@@ -54,6 +55,7 @@ function shortened(code: string): string {
   return plain.replace(LONG_COLUMN_LIST, '$1 … $2').replace(LONG_RETURNING, '$1 …');
 }
 
+/** Returns the text of a statement. Each piece is code or a value, and `names.shown` hides the values that may be secret. */
 export function codeOf(pieces: readonly Piece[], { names, isVerbose }: Style): string {
   const values = pieces.flatMap((piece) => (typeof piece === 'string' ? [] : names.shown(piece.value, isVerbose)));
   const withHoles = pieces.map((piece) => (typeof piece === 'string' ? piece.replaceAll(HOLE, ' ') : HOLE)).join('');
@@ -83,6 +85,7 @@ function rowText(row: readonly Column[], { names, isVerbose }: Style): string {
 
 const rows = (count: number): string => (count === 0 ? 'no row' : `${count} ${count === 1 ? 'row' : 'rows'}`);
 
+/** Describes the response of the store. The statement `isOpaque` if its store does not speak SQL. */
 function responseText({ statement, contents: { firstRow } }: OwnedStatement, style: Style): string {
   const { response, kind } = statement;
   if (response === undefined) return statement.isOpaque ? '' : 'no response yet';

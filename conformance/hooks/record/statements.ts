@@ -7,7 +7,7 @@ import { hasReturnedRows, reportsChangedRows, type StatementResponse } from '../
 import type { Column, Value } from '../../harness/stores/values.ts';
 import type { Fault } from './fault.ts';
 
-/** A statement outside a transaction counts as one. */
+/** A transaction of a store. A statement outside any transaction counts as a transaction of its own. */
 export interface Transaction {
   /** Tells the connections of a relay apart. */
   readonly connection: object;
@@ -34,7 +34,7 @@ export interface StatementRecord {
   readonly shape: string;
   /** `lock` is a locking read, or the call of a function such as `pg_advisory_xact_lock`. `other` is a setting or a savepoint. */
   readonly kind: 'begin' | 'commit' | 'rollback' | 'read' | 'lock' | 'update' | 'write' | 'other';
-  /** The store is none of SQL, so the harness does not know what the statement has changed. */
+  /** The store does not speak SQL, so the harness does not know what the statement has changed. */
   readonly isOpaque?: true;
   /** Decodes the statement, which only the report of a failure needs. */
   readonly contents: () => Contents;
@@ -42,7 +42,7 @@ export interface StatementRecord {
   readonly beganAt: number;
   readonly sentAt?: number;
   readonly endedAt?: number;
-  /** It was held at a pause point. */
+  /** The statement was paused at a pause point. */
   readonly wasHeld?: boolean;
   readonly fault?: Fault | undefined;
   readonly response?: StatementResponse | undefined;

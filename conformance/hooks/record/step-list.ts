@@ -22,12 +22,12 @@ export type Step = TraceEvent | StatementStep;
 export interface StepList {
   readonly names: Names;
   readonly steps: readonly Step[];
-  /** These two have indexes of `steps`. */
+  /** `shown` and `marked` hold indexes into `steps`. */
   readonly shown: readonly number[];
   readonly marked: number | undefined;
 }
 
-/** A report shows at most so many statements without `verbose`. */
+/** A report shows at most this many statements without `verbose`. */
 const MAX_STATEMENTS_SHOWN = 18;
 
 /** The violations that a change of the books completes. */
@@ -50,6 +50,7 @@ export function callOfStep(step: Step): CallRecord | undefined {
   return step.type === 'statement' ? step.owned.called : step.called;
 }
 
+/** Merges the events and the statements by time. A COMMIT joins the step just before it, if that is of the same transaction. */
 function stepsOf(trace: Trace, names: Names): readonly Step[] {
   const steps: Step[] = [];
   for (const step of [...trace.events, ...statementStepsOf(trace, names)].sort((one, other) => one.at - other.at)) {
@@ -89,7 +90,7 @@ function tableOf({ owned: { statement } }: StatementStep): string | undefined {
 
 /**
  * Returns the last update of an account, or else the last change. An ORM finds a row by its id, so an account is known by its table, in which
- * no statement has had a key. A change without any name may be the heartbeat of a worker, and counts only if there is no other.
+ * no statement has had a key. A change without any key or account may be the heartbeat of a worker, and counts only if there is no other.
  */
 function likeliestChange(changes: readonly StatementStep[], all: readonly StatementStep[]): StatementStep | undefined {
   const tablesWithKeys = new Set(all.flatMap((step) => (step.owned.hasOwnKey && tableOf(step)) || []));
@@ -106,6 +107,7 @@ function likeliestChange(changes: readonly StatementStep[], all: readonly Statem
   );
 }
 
+/** Returns the step that has most probably made the books wrong, among those since they were last right. A probe (a post of a released key) never counts. */
 function stepThatHasChangedBooks(steps: readonly Step[], found: Counterexample): Step | undefined {
   const { violation, trace } = found;
   const suspects = steps.filter((step) => {
@@ -116,6 +118,7 @@ function stepThatHasChangedBooks(steps: readonly Step[], found: Counterexample):
     );
   });
   const statements = suspects.filter(isStatement);
+  /** A fault whose `effect` is not `now` has kept the statement from the store, or has delayed it. */
   const lost = statements.findLast(({ owned: { statement } }) => statement.fault && statement.fault.effect !== 'now');
   const changes = statements.filter(({ isLasting }) => isLasting);
   const isMoneyMissing = violation.moved === 'too little';
@@ -155,6 +158,10 @@ function statementsToShow(
   const writing = new Set(
     statements.flatMap(({ owned: { statement } }) => (isWrite(statement) ? statement.transaction : [])),
   );
+  /**
+   * Ranks a statement: 3 if it is marked or interrupted, 2 if its call is central or concurrent, 1 for a write, the end of writes or a failure in a
+   * shown call, and 0 to leave it out.
+   */
   function weightOf(step: StatementStep): number {
     const { statement, called } = step.owned;
     if (step === marked || wasInterrupted(statement)) return 3;
@@ -180,8 +187,8 @@ export function stepListOf(found: Counterexample): StepList {
   const statements = statementsToShow(steps, new Set(events), marked, found);
   /** A statement names its call, so the start of that call needs no step. */
   const senders = new Set(statements.map(callOfStep));
-  const toldEvents = events.filter((event) => event.type !== 'call' || !senders.has(event.called));
-  const shown = new Set([...toldEvents, ...statements, marked]);
+  const shownEvents = events.filter((event) => event.type !== 'call' || !senders.has(event.called));
+  const shown = new Set([...shownEvents, ...statements, marked]);
   return {
     names,
     steps,

@@ -1,8 +1,11 @@
 /**
- * A *trace* is the part of a history that a report shows: what has happened since the case last began an experiment. Of the facts, only
- * calls, responses, kills and notes become *events* of the trace. Helper orders are left out, unless the report is about one.
+ * A *trace* is the part of a history that a report shows: what has happened since the case last began an experiment. Of the facts, only calls,
+ * responses, kills and notes become *events* of the trace. Helper orders, which only answer a question of the suite, are left out, unless the report is
+ * about one.
  *
  * A trace is a snapshot, so the control runs that follow a violation add nothing to it.
+ *
+ * An *experiment* is a few orders that a case takes through one situation. The fact `experiment` marks its start.
  */
 
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';

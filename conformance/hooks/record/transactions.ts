@@ -17,7 +17,7 @@ interface TransactionRecord extends Transaction {
   readonly statements: readonly StatementRecord[];
 }
 
-/** A transaction that is open so long after a response does not merely wait for a COMMIT that the hook has not awaited. */
+/** A transaction that is open this long after a response does not merely wait for a COMMIT that the hook has not awaited. */
 const LEFT_OPEN_MS = 250;
 
 /** Returns the call that has begun the transaction, if that call has responded while the transaction was open and idle. */
@@ -46,7 +46,7 @@ function canExplain({ statements, endedAt }: TransactionRecord, responseAt: numb
   const isTakenOver = later.some(({ kind }) => kind === 'begin');
   if (endedAt !== undefined) return isTakenOver && (hasError || own.some(isWrite));
   const holdsLocks = statements.some((statement) => isWrite(statement) || statement.kind === 'lock');
-  /** A statement without a response may be that of a job which the suite is holding. */
+  /** A statement without a response may be that of a job which the suite has paused. */
   const isIdle = statements.every((statement) => statement.endedAt !== undefined);
   return isIdle && (hasError || holdsLocks) && (isTakenOver || now - responseAt > LEFT_OPEN_MS);
 }

@@ -68,9 +68,9 @@ export const isFailureOfCall = ({ code }: Violation): boolean =>
   ['hooks/throws', 'hooks/never-clear', 'hooks/key-shared', 'hooks/refused-without-reason'].includes(code);
 
 /**
- * Returns the violation with the hook to repair. The post of a reversal is the hook `reverse`. If there is a suspect, its hook and code
- * replace those of the violation, with two exceptions: no earlier call explains a changed act, and an exception that the suspect itself has
- * thrown says more than the suspect's code.
+ * Returns the violation with the hook to repair. The post of a reversal (an order with a `parent`) is the hook `reverse`. If there is a suspect, its
+ * hook and code replace those of the violation, with two exceptions: no earlier call explains a changed act, and an exception that the suspect itself
+ * has thrown says more than the suspect's code.
  */
 export function withBlame(violation: Violation, order: Order | undefined, suspect: Suspect | undefined): Violation {
   const hook = order?.parent !== undefined && violation.hook === 'post' ? 'reverse' : violation.hook;
@@ -80,7 +80,7 @@ export function withBlame(violation: Violation, order: Order | undefined, suspec
     : { ...violation, ...suspect };
 }
 
-/** Begins the message with the preface of the order. */
+/** Begins the message with the preface of the order, which is a sentence such as where its call was paused. */
 export const withPreface = (violation: Violation, order: Order | undefined): Violation =>
   order?.preface === undefined ? violation : { ...violation, saw: `${order.preface}. ${violation.saw}` };
 
