@@ -1,4 +1,8 @@
-/** `finality test [ROLE] TARGET`: tests a real implementation; the harness plays all other parties. */
+/**
+ * Defines `finality test [ROLE] TARGET`, which tests a real program while the harness simulates all other parties. This file only declares the
+ * flags and prints the outcome. The work is done by the role's `Tester` (runs/library/testers.ts), which gets the flags under their names in
+ * camel case.
+ */
 
 import { Command, Help, Option } from 'commander';
 import { SEARCH_DEFAULTS } from '../../conformance/harness/runner/search-record.ts';
@@ -121,7 +125,7 @@ export function testCommand(): Command {
     .addHelpText('after', () => helpFor(command.args[0]))
     .action(async (first: string | undefined, second: string | undefined) => {
       const [tester, target] = testerIn(first, second);
-      /** Each role has its own defaults for the options that were not typed. */
+      /** Only the options that were typed are passed on, because each role has its own defaults. */
       const options: TestOptions = Object.fromEntries(
         Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) !== 'default'),
       );
@@ -133,6 +137,7 @@ export function testCommand(): Command {
     });
 }
 
+/** Reads the arguments `[role] target`. Without a role, the target is tested as a sink. */
 function testerIn(first: string | undefined, second: string | undefined): readonly [Tester, target: string] {
   const named = testerNamed(first);
   if (named?.target === 'FILE' && second === undefined)
@@ -143,6 +148,7 @@ function testerIn(first: string | undefined, second: string | undefined): readon
   return [DEFAULT_TESTER, roleIn([first, second], ['target']).rest[0] ?? ''];
 }
 
+/** Prints up to three different last lines of the target's logs. It then prints the whole logs, or says where to find them. */
 function printLogs(logs: readonly CaseLog[], isVerbose: boolean): void {
   const ends = logs.map(({ id, log }) => ({ id, last: log.trimEnd().split('\n').at(-1) ?? '' }));
   const distinct = ends.filter(({ last }, at) => last !== '' && ends.findIndex((each) => each.last === last) === at);

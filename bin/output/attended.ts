@@ -1,9 +1,9 @@
-/** Work that a person watches: it shows a progress line, and Ctrl-C stops it and keeps the result. */
+/** Runs the long work of a command with a progress line, and lets Ctrl-C stop that work without losing its result so far. */
 import type { Control } from '../../runs/library/outcome.ts';
 import { onInterrupt } from './interrupt.ts';
 import { progressLine } from './terminal.ts';
 
-/** Until the work has started, a signal ends the process as usual. */
+/** `work` gets an abort signal and two callbacks. Until it calls `onStart`, Ctrl-C ends the process as usual. */
 export async function attended<T>(work: (control: Control) => Promise<T>): Promise<T> {
   const end = new AbortController();
   const line = progressLine();

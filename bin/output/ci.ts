@@ -1,6 +1,7 @@
 /**
- * Where GitHub Actions runs a command, what fails is shown at the change and in the summary of the job. Workflow commands go to stderr, which
- * the runner reads as well, so that stdout is the same everywhere.
+ * Reports the result of a command to GitHub Actions: as annotations on the files that fail, and as Markdown in the summary of the job.
+ * Annotations are *workflow commands*, such as `::error file=…::`. They go to stderr, which GitHub reads too, so that stdout is the same
+ * everywhere.
  */
 
 import { appendFileSync } from 'node:fs';
@@ -25,12 +26,12 @@ import { envelopeOf } from '../../runs/store/run-file.ts';
 import { asWorkflowCommands } from './runner-log.ts';
 import { note } from './terminal.ts';
 
-/** `FINALITY_CI`, which `--ci` sets, or what the environment looks like. */
-function detected(): string {
+/** Returns `github` or `none`. The variable `FINALITY_CI`, which `--ci` sets, overrides what the environment shows. */
+function ciSystem(): string {
   return process.env.FINALITY_CI ?? (process.env.GITHUB_ACTIONS === 'true' ? 'github' : 'none');
 }
 
-/** GitHub names files from the root of the repository. A command may have run in a folder below it. */
+/** Makes the paths in a record relative to the root of the repository, as GitHub expects. The command may have run in a subfolder. */
 export function inRepository(run: RunRecord): RunRecord {
   const root = repositoryRoot() ?? process.env.GITHUB_WORKSPACE ?? '';
   /** A record that was made outside of a repository does not have its folder. */
@@ -53,23 +54,24 @@ export function inRepository(run: RunRecord): RunRecord {
 }
 
 export function tellCi(run: RunRecord): void {
-  if (detected() !== 'github') return;
+  if (ciSystem() !== 'github') return;
+  /** The formats are pure functions, so they are given the colours, the look-ups in the registry of clauses, and the assets of a page. */
   const means = { paint: PLAIN, clauseText, clausesOf, meaningOf, pageAssets };
   annotate(formatted('annotations', inRepository(run), null, means));
   summarize(formatted('markdown', run, null, means));
 }
 
-/** `file` gets the same summary as GitHub does, in any CI system. */
+/** Reports the decision of `finality gate`. The summary is also written to `file`, in any CI system. */
 export function tellCiOfDecision(decision: Decision, given: readonly NamedRecord[], file: string | undefined): void {
   const runs = given.map(({ path, record }) => ({ path, record: inRepository(record), envelope: envelopeOf(path) }));
   if (file !== undefined) writeOrNotice(file, decisionMarkdown(decision, runs));
-  if (detected() !== 'github') return;
+  if (ciSystem() !== 'github') return;
   annotate(decisionAnnotations(decision, runs));
   summarize(decisionMarkdown(decision, runs));
 }
 
 export function tellCiOfError(title: string, { message }: Error): void {
-  if (detected() === 'github') annotate(errorAnnotation(title, message.split('\n')));
+  if (ciSystem() === 'github') annotate(errorAnnotation(title, message.split('\n')));
 }
 
 function annotate(commands: string): void {

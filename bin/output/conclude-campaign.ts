@@ -1,4 +1,8 @@
-/** Adds up a campaign whose blocks were done elsewhere. */
+/**
+ * Finishes a campaign of `finality sim` that was run in shards or by the workers of a queue. A campaign is divided into *blocks* of
+ * consecutive seeded runs, and a record stores the result of each block as a *unit*. The campaign is started again with all those units, so it
+ * skips every block and gives the result that one machine would have given.
+ */
 import { parsed } from '../../model/input.ts';
 import type { RunHeader, RunUnit } from '../../reports/index.ts';
 import { badInput, InputError } from '../../runs/input-error.ts';
@@ -12,7 +16,7 @@ import { blocksOf } from '../../sims/run/campaign/parts.ts';
 import type { ReadPlan } from '../../sims/run/campaign/stored-plan.ts';
 import { type Output, runAndShow } from './conclude.ts';
 
-/** Blocks that were done elsewhere come to what they would have come to here. `source`: where they are from, as a person names it. */
+/** Prints the result and returns the exit code. `source` names the origin of the units in errors. `named` loads the model that the plan names. */
 export async function addUpCampaign(
   source: string,
   header: RunHeader,

@@ -1,4 +1,4 @@
-/** What the lint finds is a result like any other: it is printed, kept as a run, and decides the exit code. */
+/** Ends a command with the findings of the linter. Like any other result, they are printed, are stored as a run, and decide the exit code. */
 import type { LintResult } from '../../properties/results/result.ts';
 import { lintText, withOptions } from '../../reports/index.ts';
 import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
@@ -9,7 +9,7 @@ import { conclude, type Output } from './conclude.ts';
 import { note, paint } from './terminal.ts';
 
 export interface LintOptions extends Output, RunPlace {
-  /** As it was typed, because a draft may be a file. */
+  /** The value of `--draft` as it was typed, which may be a file. */
   readonly draft?: string;
 }
 
@@ -21,7 +21,10 @@ export function concludeLint(found: LintResult, draft: { readonly name: string }
   return conclude(run, { kind: 'lint', result }, () => lintText(result, paint()), options);
 }
 
-/** `isPrinter`: standard output is a trace or a model, so the findings go to standard error. */
+/**
+ * Ends another command whose document the linter has refused. With `isPrinter`, stdout is kept for a trace or a model, so the findings go to
+ * stderr.
+ */
 export function concludeLintError(error: LintError, options: LintOptions, isPrinter: boolean): number {
   const code = isPrinter ? error.exitCode : concludeLint(error.result, { name: error.draft }, options);
   if (isPrinter) note(lintText(error.result, paint()));

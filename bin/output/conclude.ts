@@ -1,4 +1,4 @@
-/** How every judging command ends: the result on standard output, annotations for the CI system, and the exit code. */
+/** Ends every command that gives a verdict: it prints the result as text or JSON, reports that result to the CI system, and sets the exit code. */
 import { partJson, type Report, resultJson } from '../../reports/index.ts';
 import { finish, type Outcome, type ReportOptions, type RunOptions } from '../../runs/library/outcome.ts';
 import type { OpenRun } from '../../runs/store/open-run.ts';
@@ -10,9 +10,10 @@ export interface Output extends ReportOptions {
   readonly json?: boolean;
 }
 
-/** What a command adds to the options of the library. */
+/** Returns the options in which a command differs from a call of the library: it stores its record, and uses the terminal's colours. */
 export const asCommand = (): RunOptions => ({ store: true, paint: paint() });
 
+/** Prints an outcome, and returns its exit code. The outcome of a shard has a `part` in place of a `record`. */
 export function show(
   { kind, result, text, record, part, exitCode }: Outcome<Report['result']>,
   { json }: Output,
@@ -34,7 +35,7 @@ export async function runAndShow<O extends Outcome<Report['result']>>(
   return outcome;
 }
 
-/** For a command that makes its report itself. `plan`: only if it changed during the run. */
+/** Stores and shows a report that a command has made without the library. Give `plan` only if the run's options have changed since its start. */
 export const conclude = (
   run: OpenRun,
   report: Report & { readonly interrupted?: boolean },

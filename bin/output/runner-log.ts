@@ -6,7 +6,7 @@
 const LINE_COMMAND = /(?<=^[\s\u0085]*)::(?=[\w-]+(?: .*)?::)/gm;
 const INLINE_COMMAND = /##\[/g;
 
-/** In JSON and in markup the text keeps its meaning. Elsewhere it gets a backslash. */
+/** Escapes every workflow command in a text. JSON and markup get escapes that keep their meaning, and other text gets a backslash. */
 export function defused(text: string): string {
   const [first] = /\S/.exec(text) ?? [];
   if (first === '<') return text.replace(LINE_COMMAND, '&#58;:').replace(INLINE_COMMAND, '##&#91;');
@@ -14,9 +14,10 @@ export function defused(text: string): string {
   return text.replace(LINE_COMMAND, '\\::').replace(INLINE_COMMAND, `##${bracket}`);
 }
 
+/** True while we write our own workflow commands, which must not be defused. */
 let isOwn = false;
 
-/** What `write` writes are commands that the runner is meant to obey. */
+/** Calls `write` with the guard turned off, so that the runner obeys the commands that it writes. */
 export function asWorkflowCommands(write: () => void): void {
   isOwn = true;
   try {

@@ -1,4 +1,4 @@
-/** Worker threads for a command, with a progress line and Ctrl-C. */
+/** Runs the work of a command on a pool of `workers` threads. The work shows a progress line, and Ctrl-C stops it and keeps its result so far. */
 import { onWorkers, type Running } from '../../runs/library/work.ts';
 import { attended } from './attended.ts';
 

@@ -1,4 +1,7 @@
-/** Standard output, standard error and colours. */
+/**
+ * Writes the output of the commands: `print` writes results to stdout, and `note` writes everything else to stderr. Both first erase the
+ * progress line.
+ */
 import { styleText } from 'node:util';
 import type { Paint } from '../../reports/index.ts';
 
@@ -7,7 +10,7 @@ export function print(text: string): void {
   process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
 }
 
-/** Whether a progress line stands on the terminal. */
+/** True while the terminal shows a progress line. */
 let isShown = false;
 
 function clearProgress(): void {
@@ -33,7 +36,7 @@ export function paint(): Paint {
   };
 }
 
-/** One line that rewrites itself on a terminal, and a plain line now and then elsewhere. */
+/** On a terminal, the progress line is rewritten at most ten times a second. Elsewhere, and in CI, a new line is printed at most every 5 s. */
 export function progressLine(): { readonly show: (text: string) => void; readonly done: () => void } {
   const live = process.stderr.isTTY === true && process.env.CI === undefined;
   let last = 0;

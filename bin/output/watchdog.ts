@@ -1,7 +1,7 @@
 /**
- * A process that listens to a signal is not ended by it, and its listener runs only between two pieces of work. A user's
- * machine or module may take any time for one. So once anything listens, a second thread listens too, and ends the process
- * if the main thread does not come round.
+ * Makes sure that a signal ends the process even if the main thread is busy. Once a process listens to a signal, the signal does not end it,
+ * and the listener runs only when the event loop turns. A user's model or module may block that loop for ever. So a second thread listens too,
+ * and then pings the main thread. If the pings get no reply, that thread first interrupts the main thread, and then sends SIGKILL.
  */
 import { closeSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -11,9 +11,9 @@ import { note } from './terminal.ts';
 
 export const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** The main thread is asked so often, and killed if it is still there so long after it was interrupted. */
+/** `everyMs` is the interval of the pings. `dyingMs` is the time from the interruption of the main thread to SIGKILL. */
 const WATCH = { everyMs: 250, dyingMs: 2_000 } as const;
-/** How long it may be busy after a signal. A queue's worker or a server first ends the work that it has begun. */
+/** How long the main thread may be busy after a signal. A queue's worker or a server first ends the work that it has begun. */
 let patienceMs = 9_000;
 let isWorkOver = false;
 const STUCK = 'finality:stuck';
@@ -45,7 +45,7 @@ for (const [name, number] of signals) {
   signal.start(number);
 }`;
 
-/** For a command that can drop its work. Call it before listening. */
+/** Sets the time that the main thread may be busy. Call it before adding a signal listener, since the thread reads the time at its start. */
 export function allowBusyFor(ms: number): void {
   patienceMs = ms;
 }

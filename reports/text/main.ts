@@ -1,4 +1,8 @@
-/** The main job as text: if all has passed, for a newcomer; else as every report of failures. */
+/**
+ * Prints the result of `finality main`, which runs a sample of everything on the built-in models: the linter, a campaign, planted bugs,
+ * fast-check's fault plans, proofs, and one known defect of the Internet-Draft. If all has passed, the text is an introduction for a newcomer
+ * (`story`). Otherwise, and with --verbose, it is a report like any other.
+ */
 import type { MainResult, PlanSearch } from '../../properties/results/main-result.ts';
 import { counted, grouped } from '../characters.ts';
 import { checksOf, conclusionOf, isRefused } from '../checks.ts';
@@ -34,6 +38,7 @@ export function mainText(result: MainResult, paint: Paint, isVerbose = false): s
 const STEPS_IN_STORY = 9;
 
 function story({ campaign, mutants, fastCheck, proofs = [], defect }: MainResult, paint: Paint): readonly string[] {
+  /** `references` are fast-check's searches of the correct models, and `plantedBugs` those of the mutants. */
   const { claims = [], references = [], plantedBugs = [] } = fastCheck ?? {};
   const say = (label: string, text: string): readonly string[] => labelled(label, 9, wrapped(text, 104));
   const claimLines = claims.map(({ property, name, statement }) => {

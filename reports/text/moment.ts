@@ -1,10 +1,13 @@
-/** Times in words, without a clock or a time zone: calendar times are in UTC. */
+/**
+ * Formats times and durations for reports, without reading a clock or a time zone. A `calendar` time is in ms since 1970, and is shown in UTC.
+ * A `counter` time counts from 0, as in a simulated run, and is shown in ms.
+ */
 import { counted, grouped } from '../characters.ts';
 
 const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000];
 
 export interface Clock {
-  /** The time at which the reader looks. */
+  /** The present time, for which the report is made. */
   readonly at: number;
   readonly clock: 'calendar' | 'counter';
 }

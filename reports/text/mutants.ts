@@ -1,4 +1,7 @@
-/** Mutations of the draft as text: what caught each, after how many runs, and the shortest schedule. */
+/**
+ * Prints the mutations that `finality main` has planted in the draft. A table says which property must catch each one, whether it did, and
+ * after how many runs. The shortest failing schedule of each follows the table. `atMost` is the length that this schedule may have.
+ */
 import type { MutantResult } from '../../properties/results/result.ts';
 import { grouped, oneLine } from '../characters.ts';
 import type { Paint } from '../paint.ts';
@@ -17,6 +20,7 @@ const COLUMNS: readonly Column[] = [
   { title: 'steps (at most)', align: 'right' },
   { title: 'clean without it' },
 ];
+/** The width of the column of labels. */
 const LABEL = 8;
 
 export function mutantLines(mutants: readonly MutantResult[], paint: Paint): readonly string[] {
@@ -33,11 +37,11 @@ export function mutantLines(mutants: readonly MutantResult[], paint: Paint): rea
   return [
     `${paint.bold('Mutations')} ${paint.dim('(a caught one counts as passed, a surviving one as violated)')}`,
     ...indented(table(COLUMNS, rows, paint)),
-    ...mutants.flatMap((mutant) => explained(mutant, paint)),
+    ...mutants.flatMap((mutant) => detailLines(mutant, paint)),
   ];
 }
 
-function explained(mutant: MutantResult, paint: Paint): readonly string[] {
+function detailLines(mutant: MutantResult, paint: Paint): readonly string[] {
   const { mutation, failure } = mutant;
   const { verdict, why } = mutantVerdict(mutant);
   const reason = verdict === 'held' ? [] : [paint.yellow(`${verdict}: ${oneLine(why)}`)];

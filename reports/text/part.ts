@@ -1,4 +1,7 @@
-/** One shard as text: what it did, and that it has no conclusion without the others. */
+/**
+ * Prints the result of one shard of a run (`--shard i/n`), as text or as JSON. A shard has no conclusion without the others, so the output
+ * says what it did, what it found violated, and how to merge the records.
+ */
 import type { Remark } from '../../properties/results/remarks/index.ts';
 import { oneLine } from '../characters.ts';
 import type { Check } from '../check.ts';
@@ -19,6 +22,7 @@ export interface Part {
   readonly path: string;
 }
 
+/** The width of the column of labels. */
 const LABEL = 10;
 
 /** `failing` are the warnings that keep the run from passing. */

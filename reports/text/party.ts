@@ -1,6 +1,7 @@
 /**
- * The facts for a comparison of real behaviour with a user's model. `finality test party` runs a program in the place
- * of one participant (a party) of the model, and `finality check --system` reads a log file instead.
+ * Makes the labelled lines (*facts*) at the top of a report that compares real behaviour with a user's model. `finality test party` runs a
+ * program in the place of one party of the model, and `finality check --system` reads a log file instead. A fact with `'always'` is shown in a
+ * short report too.
  */
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { counted, grouped } from '../characters.ts';

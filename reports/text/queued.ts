@@ -1,4 +1,7 @@
-/** The campaigns of a queue: their progress, and what prevents them from finishing. */
+/**
+ * Prints the status of a queue of campaigns, as text or as JSON. A campaign is divided into *blocks* of seeded runs, which workers on several
+ * machines take from a database. The text says how many blocks are done, and what keeps the others from finishing.
+ */
 import { oneLine } from '../characters.ts';
 import type { Paint } from '../paint.ts';
 import { indented, labelled } from './layout.ts';
@@ -6,7 +9,7 @@ import { indented, labelled } from './layout.ts';
 export interface QueuedCampaign {
   readonly name: string;
   readonly release: string;
-  /** Total number; the next four and the lost ones add up to it. */
+  /** The number of all blocks. It is the sum of `done`, `doing`, `waiting`, `failed` and the lost ones. */
   readonly blocks: number;
   readonly done: number;
   readonly doing: number;
@@ -52,16 +55,17 @@ export function missingText(campaign: QueuedCampaign): readonly string[] {
 const errorText = ({ from, attempts, error }: QueuedCampaign['errors'][number]): string =>
   oneLine(`from run ${from} on, ${attempts} ${attempts === 1 ? 'attempt' : 'attempts'}: ${error ?? 'its worker died'}`);
 
+/** The width of the column of labels. */
 const LABEL = 10;
 
 export function queueText({ campaigns, workers }: Queue, paint: Paint): string {
-  const those = workers.map(({ host, process, threads, release }) =>
+  const workerLines = workers.map(({ host, process, threads, release }) =>
     oneLine(`${host}, process ${process}, ${threads} ${threads === 1 ? 'thread' : 'threads'}, release ${release}`),
   );
   return [
     ...(campaigns.length === 0 ? ['no campaign is in this database'] : campaigns.flatMap((each) => lines(each, paint))),
     '',
-    ...labelled('workers', LABEL, those.length === 0 ? ['none is at work'] : those),
+    ...labelled('workers', LABEL, workerLines.length === 0 ? ['none is at work'] : workerLines),
   ].join('\n');
 }
 

@@ -1,4 +1,8 @@
-/** The parts of the review that have no run of their own, as Markdown. */
+/**
+ * Holds the hand-written parts of our review of the Internet-Draft, which `finality findings` prints as Markdown: its basis, open questions,
+ * small corrections, and pitfalls for implementers. No run checks these texts. "The draft" in them is the Internet-Draft, and section numbers
+ * and formulas are its own.
+ */
 
 export const BASIS: readonly string[] = [
   'This review and its models are model-written, and the author of the draft has not seen them. `finality findings` computes every run, and checks every repair, anew.',
@@ -38,7 +42,7 @@ export const NITS: readonly string[] = [
   'Section 22 still calls this revision "Individual -00".',
 ];
 
-/** By the draft of their finding: the mistake, its harm, and what to do. */
+/** Mistakes that an implementer may make. The key is the name of the draft that has the mistake, and the value is [mistake, harm, remedy]. */
 export const PITFALLS: ReadonlyMap<string, readonly [string, string, string]> = new Map([
   [
     'reference+late_prepare=accept+coordinator=rogue',

@@ -1,4 +1,7 @@
-/** The report on a changed draft, as `finality report` prints it from a record. */
+/**
+ * Lays out the report on a changed draft as terminal text, for `finality report`. `../comparison-report.ts` has built its sections from a
+ * stored record. A run with `foldedAs` is of less interest, and is printed only with --verbose.
+ */
 import { oneLine } from '../characters.ts';
 import { type Block, type ComparisonReport, runLead, runTable, type TableBlock } from '../comparison-report.ts';
 import type { Paint } from '../paint.ts';

@@ -1,4 +1,7 @@
-/** The message of a failed test in a test runner. It has no facts about the run, names options and not flags, and ends in code. */
+/**
+ * Writes the message of a failed test for a test runner. Unlike the report of a command, the message has no facts about the run, names the
+ * library's options (`callTimeout`) in place of flags (`--call-timeout`), and ends with the code of a regression test.
+ */
 
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { oneLine } from '../characters.ts';
@@ -16,7 +19,7 @@ export interface FailureStyle {
   readonly withCode?: boolean;
 }
 
-/** Only these: the text may quote a command of the user's, whose flags stay as they are. */
+/** Only these flags are rewritten, because the text may quote a command of the user, whose flags must stay. */
 const FLAG =
   /(?<![\w-])--(case|call-timeout|timeout|time-budget|runs|seed|depth|level|probe|power-loss|sources|schedule|corpus|search-only|max-failures|yes-sandbox|start-cmd|kill-cmd|verbose)(?![\w-])/g;
 
@@ -40,7 +43,7 @@ export function causeMessage(
   ].join('\n');
 }
 
-/** Why checks that count have no verdict, each reason once. */
+/** Returns why required checks have not passed, each reason once. Failures that `causeMessage` explains are left out. */
 export function openMessages(checks: readonly Check[]): readonly string[] {
   const open = countedChecks(checks).filter(
     (check) => check.required && check.verdict !== 'held' && !isExplained(check),

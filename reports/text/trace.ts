@@ -1,4 +1,7 @@
-/** A recorded trace as text. Under --verbose: the verdict on each property, or the number of composites per verdict. */
+/**
+ * Prints the result of `finality check`, which checks a recorded trace. With --verbose it adds the verdict on each property, or for several
+ * composites how many of them got each verdict. The result lists only some composites, and has just the counts of the `others`.
+ */
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
 import { counted, grouped } from '../characters.ts';
@@ -24,6 +27,7 @@ export function traceText(result: TraceResult, paint: Paint, isVerbose = false):
     ),
     ...unclaimedFacts([...composites.flatMap(({ properties }) => properties), ...others.verdicts]),
   ];
+  /** `framed` prints this sentence beside the conclusion. */
   const beside =
     others.composites === 0
       ? undefined

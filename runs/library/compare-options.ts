@@ -1,4 +1,7 @@
-/** The options and the outcome of `compare`, for all kinds of model. */
+/**
+ * Declares the options and the outcome of `compare`, which checks what a changed draft breaks. They stand apart from `compare.ts`, so that the
+ * code for each kind of model can import them. A *departure* is a rule, other than a claim, that the change violates.
+ */
 
 import type { ComparisonResult } from '../../properties/results/result.ts';
 import type { Count } from '../inputs/documents.ts';
@@ -36,5 +39,5 @@ export interface Comparison extends Outcome<ComparisonResult> {
   readonly failures: readonly { readonly id: string; readonly property: string }[];
 }
 
-/** For drafts. A system of one's own has a higher limit. */
+/** The default of `maxStates` for drafts. A user-defined system has a higher limit. */
 export const MAX_STATES = 200_000;

@@ -1,4 +1,8 @@
-/** What `--vectors` and `--sink` add to `compare`, which loads this module only for those options. */
+/**
+ * Implements `--vectors` and `--sink` of `compare`, which loads this module only for those options. A *vector* is a shortest script of steps
+ * after which the children of the two drafts behave differently. With `--sink`, the vectors also run on a real sink, to show which draft that
+ * sink follows.
+ */
 
 import type { Draft } from '../../model/composite/draft.ts';
 import type { ComparisonResult } from '../../properties/results/result.ts';
@@ -12,13 +16,14 @@ import { notice } from '../notices.ts';
 import type { CompareOptions } from './compare-options.ts';
 import { headerWithSink, type SinkOptions, sinkOnVectors } from './sink-on-vectors.ts';
 
-/** What the record, the result and the text of the comparison gain. */
+/** The new header of the record, and the fields and the lines that the comparison adds to its result and its text. */
 export interface WithVectors {
   readonly header: RunHeader;
   readonly result: Pick<ComparisonResult, 'vectors' | 'sink'>;
   lines(paint: Paint): readonly string[];
 }
 
+/** `ofComparison` is the header without vectors. `openRecord` is called before any code of the sink runs, and not at all without a sink. */
 export async function compareVectors(
   drafts: Pair<Draft>,
   change: DraftChange,
@@ -37,6 +42,7 @@ export async function compareVectors(
   }: CompareOptions,
   openRecord: (header: RunHeader) => void,
 ): Promise<WithVectors> {
+  /** `classified` only checks by its type that the CI gate knows how to compare these fields of a plan. */
   const plan = { ...Object(ofComparison.plan), ...classified('comparison', { vectors: true }) };
   const header = { ...ofComparison, plan };
   if (target === undefined) {

@@ -1,4 +1,10 @@
-/** Whether the claims survive a change of a draft, and from which other rules the change departs. */
+/**
+ * Implements `compare(baseline, changed)`, which says whether a changed draft keeps its claims, such as atomicity, and which other rules it
+ * violates (its *departures*). This file reads the options, opens the record, runs `compareDrafts` on worker threads, and reports each answer
+ * as soon as it is known. Two user-defined systems are compared by the code of their own kind of model.
+ *
+ * sink and the searches => The test of a sink and the searches each call `onStart`. The returned options pass only the first call on.
+ */
 
 import { setImmediate } from 'node:timers/promises';
 import { PROPERTIES } from '../../properties/registry.ts';
@@ -39,6 +45,7 @@ import { finish, openRun } from './outcome.ts';
 import { underWarningRules, warningRulesFrom, withWarningRules } from './warning-rules.ts';
 import { onWorkers, workersFrom } from './work.ts';
 
+/** These options apply only together with `sink`. */
 const OPTIONS_OF_SINK = ['yesSandbox', 'startCmd', 'killCmd', 'probe', 'callTimeout', 'sources'];
 
 export async function compare(
@@ -65,6 +72,7 @@ export async function compare(
 
   refuseIdle(options, 'drafts', (option) => option === 'set');
   const drafts = await comparedDrafts(a, b, children, options);
+  /** A draft file whose edits have no effect is refused. */
   refuseIdleEdits(drafts.file);
   const workers = drafts.isSmall && options.workers === undefined ? 1 : mostWorkers;
   if (drafts.isSmall) options.onShortSearches?.();
@@ -81,7 +89,8 @@ function startingOnce(options: CompareOptions): CompareOptions {
   return { ...options, onStart };
 }
 
-interface Asked {
+/** `a` names the baseline, and `b` the changed draft. */
+interface ParsedArguments {
   readonly a: string;
   readonly b: string;
   readonly children: number;
@@ -89,7 +98,7 @@ interface Asked {
   readonly workers: number;
 }
 
-async function compareReadDrafts(drafts: ComparedDrafts, asked: Asked, options: CompareOptions): Promise<Comparison> {
+async function compareReadDrafts(drafts: ComparedDrafts, asked: ParsedArguments, options: CompareOptions): Promise<Comparison> {
   const { change, file, better, composites } = drafts;
   const { children, mostStates, workers } = asked;
   const { on, allow, accept } = options;
@@ -155,7 +164,7 @@ async function compareReadDrafts(drafts: ComparedDrafts, asked: Asked, options: 
 
 function headerFor(
   { drafts, plan, test, file }: ComparedDrafts,
-  { a, b, mostStates }: Asked,
+  { a, b, mostStates }: ParsedArguments,
   acceptance: object,
   options: CompareOptions,
 ): RunHeader {
@@ -167,17 +176,20 @@ function headerFor(
   return withWarningRules({ ...headerOf('comparison', files, asked), test }, warningRulesFrom(options, file));
 }
 
-/** Tells the change at once, and the rest through the listeners. `kept` has the parts that no `onText` has received. */
+/**
+ * Sends the description of the change to `onText` at once, and returns listeners that send each later part. Without `onText`, `kept` collects
+ * the parts.
+ */
 function earlyReport({ change, theorems }: ComparedDrafts, { onText, paint = PLAIN, verbose = false }: CompareOptions) {
   const kept: string[] = [];
-  const tell: NonNullable<CompareOptions['onText']> = onText ?? ((text) => kept.push(text.replace(/\n$/, '')));
+  const emit: NonNullable<CompareOptions['onText']> = onText ?? ((text) => kept.push(text.replace(/\n$/, '')));
   const changes = changeLines(change.rules, change.transitions, verbose);
-  if (changes.length > 0) tell(`${changes.join('\n')}\n`, 'change');
+  if (changes.length > 0) emit(`${changes.join('\n')}\n`, 'change');
   const listeners: Pick<ComparisonOptions, 'onNoCommit' | 'onAnswer' | 'onClaims'> = {
-    onNoCommit: () => tell(noCommitLines(paint).join('\n'), 'answer'),
-    onAnswer: (answer) => tell(claimLine(answer, theorems, paint), 'answer'),
+    onNoCommit: () => emit(noCommitLines(paint).join('\n'), 'answer'),
+    onAnswer: (answer) => emit(claimLine(answer, theorems, paint), 'answer'),
     onClaims: (answered) =>
-      tell(
+      emit(
         [...claimNoteLines(answered, paint, verbose), ...claimRunLines(answered, paint, verbose), '', ''].join('\n'),
         'run',
       ),

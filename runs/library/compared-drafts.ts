@@ -1,4 +1,8 @@
-/** Reads the two drafts of `compare`, and says what is asked of them. */
+/**
+ * Loads the two drafts of `compare`, and plans the searches that compare them. `a` names the baseline, and `b` the changed draft. The drafts
+ * are either of composites, or of another *family* of built-in models: delegated tasks or sagas. A draft has the field `written` if a file has
+ * edited it, and `open` if it needs the generic engine.
+ */
 
 import { type Draft, parseDraft } from '../../model/composite/draft.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
@@ -30,32 +34,36 @@ import { comparedFamilies } from './compared-families.ts';
 import { refuseIdle, refuseVectors } from './given.ts';
 
 export interface ComparedDrafts {
-  /** What the record says was asked. */
+  /** The name and the digest of each draft, for the plan in the record. */
   readonly drafts: readonly object[];
   readonly plan: PlanOf<'comparison'>;
   /** The task or the workflow on which the drafts are compared. */
   readonly test?: TestForm;
   readonly change: DraftChange;
-  /** Of the changed draft. */
+  /** The remarks and the accepted warnings of the changed draft's file. */
   readonly file: FileWarnings | undefined;
+  /** Another comparison that the report recommends, if there is one. */
   readonly better: ComparisonResult['betterComparison'];
   readonly theorems: readonly Theorem[];
   /** The ids of all properties that are compared. */
   readonly properties: readonly string[];
-  /** The claims have warmed this thread up, and new threads would take longer for that than for the remaining searches. */
+  /** True if one thread is fastest, because new threads would need longer to warm up than the remaining searches take. */
   readonly isSmall: boolean;
   /** Only drafts of composites have a child, and so can have vectors. */
   readonly composites?: Pair<Draft>;
   readonly checks: (runner: JobRunner, options: ComparisonOptions) => ComparisonPlan;
 }
 
-/** As in `verify`, a dishonest coordinator acts without being named. */
+/** Turns the option `allow` into bounds of faults. As in `verify`, a dishonest (`rogue`) coordinator acts even if the option does not name it. */
 function allowedFor(drafts: readonly [Draft, Draft], allow: string): CompositeBounds {
   const rogue = drafts.find(({ rules }) => rules.coordinator === 'rogue');
   return boundsFrom({ allow, composites: 1, logAccess: 'atomic' }, rogue ?? drafts[0]);
 }
 
-/** `name`: as the author has given it. A file is run again, since its edits apply to the charts that the switches give. */
+/**
+ * Lets the comparison load a draft again with further switches, such as `+A7=on`. `name` is as the author has given it. A file is run again,
+ * since its edits apply to the charts that the switches give.
+ */
 const rereadingOf = (name: string, draft: Draft): Rereading => ({
   namedSwitches: [...switchesNamedIn(name), ...(FILE_DETAILS.get(draft)?.namedSwitches ?? [])],
   withSuffix: (suffix) =>
@@ -74,12 +82,12 @@ export async function comparedDrafts(
   if (families === undefined) {
     const read = [draftFrom(a), draftFrom(b)] as const;
     // Beside a draft that needs the generic engine, the other one runs there too.
-    const isOpen = read.some(({ open }) => open !== undefined);
+    const needsGenericEngine = read.some(({ open }) => open !== undefined);
     const withCharts = (draft: Draft, name: string) =>
-      isOpen && draft.open === undefined && draft.written !== undefined ? draftFrom(name, undefined, true) : draft;
+      needsGenericEngine && draft.open === undefined && draft.written !== undefined ? draftFrom(name, undefined, true) : draft;
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
     const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
-    const generic = isOpen ? await (await COMPOSITE_KIND.searches()).genericComparison?.() : undefined;
+    const generic = needsGenericEngine ? await (await COMPOSITE_KIND.searches()).genericComparison?.() : undefined;
     const change = compositeChange(drafts);
     const focus = allowed === undefined ? focusOfChange(drafts, change) : [];
     return {

@@ -1,4 +1,9 @@
-/** What `finality compare` searches if its drafts are of the delegation gate, or of sagas. */
+/**
+ * Finds out whether the drafts `a` and `b` of `finality compare` belong to a *family*: the built-in model of delegated tasks, or that of
+ * sagas. If they do, the code of that family is loaded, and says what to search. Drafts of composites belong to no family.
+ *
+ * file is run only => The document `on` or a built-in name tells the family. Only if neither can is the draft file `b` run to find out.
+ */
 
 import type { Family } from '../../model/family/family.ts';
 import { usageError } from '../input-error.ts';
@@ -19,7 +24,7 @@ function familyAsked(a: string, b: string, on: string | undefined): Family | und
   throw usageError(`--on ${on}: it is neither a task nor a workflow that can be read`);
 }
 
-/** Undefined for drafts of composites. `on`: the file of a task or a workflow. */
+/** Returns undefined for drafts of composites. `on` is the file of a task or a workflow, and `allow` lists the faults. */
 export async function comparedFamilies(
   a: string,
   b: string,

@@ -1,4 +1,7 @@
-/** The options of a conformance run, and what they ask for: its plan, and the header of its record. */
+/**
+ * Declares and validates the options of `runConformance` and `finality test`. `planned` turns them into the plan of the run, which says which
+ * cases and generated schedules to run, and into the header of its record. The CI gate compares that stored plan with its policy.
+ */
 
 import { hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
 import type { Role } from '../../conformance/harness/role.ts';
@@ -86,6 +89,10 @@ export function problemOfCases(role: Role, cases: ConformanceOptions['cases']): 
 export const unknownCaseIn = (role: Role, cases: ConformanceOptions['cases']): string | undefined =>
   cases?.find((id) => id !== SHORT_RUN && !role.cases.some((each) => each.id === id));
 
+/**
+ * Throws a usage error for options that the role cannot obey. The header is a function, since the *effort* (how hard the run tries) is known
+ * only once the target is open. The header has digests of the target's files, by which the CI gate sees that a record is out of date.
+ */
 export function planned(
   role: Role,
   { name, shown, conceal, isInProcess }: Naming,
@@ -120,6 +127,7 @@ export function planned(
     ...(cardKey === undefined ? [] : [cardKey]),
     ...filesOfCommand(probe ?? '').files,
   ];
+  /** What the header says of the target's build if no file identifies that build. */
   const unnamedBuild = isInProcess ? 'in process' : name.startsWith('builtin:') ? 'files' : 'unknown';
   const again = options.onlyFailed === true ? { cases: failedBefore(role, shown) } : {};
   const plan = planOf(role, shown, digestOfAll(digestedFiles(files)), { ...options, ...again });
@@ -137,11 +145,14 @@ export function planned(
 const MAX_DEPTH = 8;
 const OF_THE_SEARCH = ['seed', 'depth', 'timeBudget', 'maxFailures', 'searchOnly', 'schedule', 'corpus'];
 
-/** `schedule` plays that file and nothing else. Named cases leave the search out, unless an option asks for it. */
+/**
+ * Returns the part of the plan about the search. `runs: null` leaves the number of schedules to the role or the time budget. With `schedule`,
+ * only that one runs. Named cases leave the search out, unless an option asks for it.
+ */
 function searchOf({ name, generator }: Role, options: ConformanceOptions) {
   const { schedule, corpus: folder, cases, depth, timeBudget, searchOnly = false, failFast = false } = options;
   const given = options.runs === undefined ? undefined : integerFrom('--runs', options.runs, 0, 100_000_000);
-  const isRaised = depth !== undefined || timeBudget !== undefined || searchOnly;
+  const asksForSearch = depth !== undefined || timeBudget !== undefined || searchOnly;
   const maxFailures = integerFrom('--max-failures', options.maxFailures ?? SEARCH_DEFAULTS.mostFailures, 1, 100);
   const none = { seed: String(options.seed ?? SEARCH_DEFAULTS.seed), runs: 0, mostFailures: maxFailures, corpus: [] };
   if (generator === undefined) {
@@ -159,7 +170,7 @@ function searchOf({ name, generator }: Role, options: ConformanceOptions) {
       ? scheduleFrom(each, { name, generator })
       : orThrow('schedule', readGivenSchedule({ name, generator }, each)),
   );
-  const runs = schedule !== undefined ? 0 : (given ?? (cases === undefined || isRaised ? null : 0));
+  const runs = schedule !== undefined ? 0 : (given ?? (cases === undefined || asksForSearch ? null : 0));
   if (runs === 0) refuseIdle({ depth }, 'a run without a search', () => true);
   if (runs === 0 && (options.seed ?? timeBudget) !== undefined)
     notice('note: this run has no search, so --seed and --time-budget do nothing');
@@ -174,6 +185,7 @@ function searchOf({ name, generator }: Role, options: ConformanceOptions) {
   };
 }
 
+/** In the plan, `only` lists the cases to run, and null stands for all of them. */
 function planOf(role: Role, target: string, digest: string | null, options: ConformanceOptions): TestPlan {
   /** The other named cases are written for the suite's workflows. */
   const { schedule, searchOnly, cases = options.workflow === undefined ? undefined : ['all-goes-well'] } = options;

@@ -1,4 +1,10 @@
-/** Tests a real implementation of a role: its named cases, then generated schedules. The harness plays all other parties. */
+/**
+ * Implements `runConformance`, which tests a real program in one role: first by named cases, then by generated schedules. The harness
+ * simulates all other parties. `ConformanceRun` opens the target and the record, hides secrets, and makes the outcome. `describeConformance`
+ * uses that class too, once for all tests of a suite.
+ *
+ * case that has passed may => A case that has passed may have the log of an earlier attempt, which shows no failure.
+ */
 
 import { randomBytes } from 'node:crypto';
 import { hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
@@ -108,7 +114,7 @@ export async function runConformance(
 
 const isStored = ({ store, events }: ConformanceOptions): boolean => store === true || events !== undefined;
 
-/** For the command, whose options have been checked, and include some for its own output. */
+/** Runs the suite without checking the names of the options, since `finality test` also passes options for its own output. */
 export async function testRole(
   roleName: RoleName,
   input: AnyTarget,
@@ -126,9 +132,11 @@ export async function testRole(
 /** One run with one record. The target is open only while `judge` runs, which a test runner calls for each of its tests. */
 export class ConformanceRun {
   readonly role: Role;
+  /** The level, the cases and the other choices that decide what the suite checks. */
   readonly question: SuiteRequest;
+  /** The name of the target without secrets. */
   readonly shown: string;
-  /** From the first call of `judge` on. */
+  /** The record is open from the first call of `judge` on. */
   record: OpenRun | undefined;
   /** See `Target.survivesKill`. */
   survivesKill: string | undefined;
@@ -138,7 +146,7 @@ export class ConformanceRun {
   private readonly limits: ReturnType<typeof limitsOf>;
   private readonly planned: ReturnType<typeof planned>;
   private readonly workflow: WorkflowDocument | undefined;
-  /** Only in a test runner. */
+  /** Where the suite is in its test file. It is set only under a test runner. */
   private readonly place: SuitePlace | undefined;
   private readonly testSuite: string | undefined;
   private readonly logs = new Map<string, CaseLog>();
@@ -174,7 +182,10 @@ export class ConformanceRun {
     };
   }
 
-  /** `suite` gets the options of the whole run. Its result may have secrets until it is `described`. */
+  /**
+   * Opens the target, calls `suite` with the options of the whole run, and closes the target. The result may have secrets until `described`
+   * has hidden them.
+   */
   judge(
     suite: (asked: SuiteOptions) => Promise<ConformanceResult>,
     seconds = this.limits.seconds,
@@ -199,7 +210,7 @@ export class ConformanceRun {
     );
   }
 
-  /** Without secrets, and with what is needed to repeat it. */
+  /** Returns the result without secrets, and with what repeats the run: flags for a command (`options`), or values for a test (`inCode`). */
   described(judged: ConformanceResult): ConformanceResult {
     const { input, options, conceal, survivesKill } = this;
     const flags = [targetOptionsIn(options, conceal.command), judgingOptionsIn(options)].filter(
@@ -208,7 +219,7 @@ export class ConformanceRun {
     const result = underWarningRules(conceal(judged), this.open().header);
     const isAbsent = result.sink === null && hasNoProgram(this.name);
     const variable = (typeof input === 'function' && /^\w+$/.exec(input.name)?.[0]) || this.role.factory;
-    /** The first line of hooks is their largest gap. */
+    /** `unseen` has the lines under `Not tested`. For hooks, the first line is the largest gap, and must stay first. */
     const unseen = survivesKill
       ? result.unseen.toSpliced(Number(this.role.name === 'hooks'), 0, survivesKill)
       : result.unseen;
@@ -242,6 +253,10 @@ export class ConformanceRun {
     return { ...outcome, logs, schedules };
   }
 
+  /**
+   * Opens the record at the first call. Its field `test` is the *form* of the test: digests by which the CI gate notices that the file or the
+   * scripts of the test have changed.
+   */
   private open(target?: TargetBase): OpenRun {
     if (this.record !== undefined) return this.record;
     const { role, name, shown, options, workflow, testSuite } = this;

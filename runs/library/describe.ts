@@ -1,4 +1,8 @@
-/** A suite as tests of a test runner, which can select, time and report them. */
+/**
+ * Implements `describeConformance`, which registers a role's suite with the user's test runner: one test for each case, one for the search
+ * over generated schedules, and a last one that fails if nothing was checked. This file decides the names, the groups and the time limits of
+ * those tests. `suite-tests.ts` runs them, and `test-runner.ts` hides the differences between runners.
+ */
 
 import type { Role } from '../../conformance/harness/role.ts';
 import { candidatesOf } from '../../conformance/harness/runner/selection.ts';
@@ -13,14 +17,14 @@ import { SuiteTests, type Test } from './suite-tests.ts';
 import { type AnyTarget, type RoleName, roleFrom, type TargetInput } from './target.ts';
 import { type RunnerTest, registerSuite, type TestRunner } from './test-runner.ts';
 
-/** These are about one whole run; the test runner has its own. */
+/** These options apply only to a whole run, and a test runner has its own means for them. */
 type OfWholeRun = 'resume' | 'shard' | 'onlyFailed' | 'failFast';
 
 export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, OfWholeRun> {}
 
 /**
- * The limits of a test: of one case; of a case in a group, or of the default search; and of a search whose size the caller sets.
- * The longest waits of right targets take about a minute. A call that hangs is reported much sooner, after its own timeout.
+ * The time limits of a test: `case` for one case, `several` for a case in a group or the default search, and `ofChosenSize` for a search whose
+ * size the caller sets. Correct targets wait about a minute at most. A call that hangs is reported much sooner, after its own timeout.
  */
 const SECONDS = { case: 300, several: 900, ofChosenSize: 86_400 } as const;
 /** The harness ends a test before the runner does, since it can say why, and stop the target. */
@@ -149,6 +153,7 @@ function testsOfCases(role: Role, options: ConformanceOptions): readonly Test[] 
   return [...groups].flatMap((group) => tests.filter((test) => test.group === group));
 }
 
+/** Returns the test of the generated or saved schedules, if the run has any. Other code knows that test by its empty list of cases. */
 function testOfSearch(role: Role, options: ConformanceOptions): readonly Test[] {
   const { runs, cases, corpus, schedule, depth, timeBudget, searchOnly } = options;
   const isAsked = runs === undefined ? (depth ?? timeBudget) !== undefined || searchOnly === true : Number(runs) !== 0;

@@ -1,4 +1,7 @@
-/** The handshake and one simple run with a target, and what to change if they do not work. */
+/**
+ * Implements `doctor`, a quick check before a real test. It starts the target, makes the handshake and one run without faults, and says what
+ * to repair if a step fails. It stores no record.
+ */
 
 import { examine } from '../../conformance/harness/runner/doctor.ts';
 import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
@@ -24,6 +27,7 @@ export interface DoctorOptions extends TargetOptions, ModelOptions, Control, Pic
   readonly callTimeout?: Count;
 }
 
+/** The exit code for each status of the target after the check. */
 const CODES = { well: EXIT.held, fails: EXIT.violated, unusable: EXIT.targetUnusable } as const;
 
 type Checkup = Pick<Outcome<CheckupResult>, 'ok' | 'exitCode' | 'result' | 'text'>;
@@ -50,6 +54,7 @@ export async function doctor(
   input: AnyTarget,
   options: DoctorOptions = {},
 ): Promise<Checkup> {
+  /** The role `party` is made from the user's model, which the options `system` and `as` name. All other roles are built in. */
   const ofModel = testerNamed(roleName)?.roleFrom;
   if (ofModel === undefined) refuseIdle(options, `the role ${roleName}`, (name) => name === 'system' || name === 'as');
   const role = (await ofModel?.(options)) ?? roleFrom(roleName as RoleName, input);
@@ -58,14 +63,15 @@ export async function doctor(
   return withTarget(role, input, options, async (target, scratch, conceal) => {
     options.onStart?.();
     const more = { ...(probe !== undefined && { probe }), ...(signal !== undefined && { signal }) };
-    const lives = { target, dataDir: scratch.folder(), responseTimeoutMs, version: VERSION, ...more };
-    const result = { ...conceal(await examine(role.checkup(lives), lives)), target: target.name };
+    const launchOptions = { target, dataDir: scratch.folder(), responseTimeoutMs, version: VERSION, ...more };
+    const result = { ...conceal(await examine(role.checkup(launchOptions), launchOptions)), target: target.name };
     const exitCode = signal?.aborted === true ? EXIT.interrupted : CODES[standingAfter(result)];
     const command = typeof input === 'string' ? commandToTest(roleName, input, options, conceal.command) : undefined;
     return { ok: exitCode === EXIT.held, exitCode, result, text: checkupText(result, options.paint ?? PLAIN, command) };
   });
 }
 
+/** Returns the `finality test` command that the report suggests as the next step. */
 function commandToTest(
   role: string,
   target: string,

@@ -1,4 +1,7 @@
-/** Runs one fault plan on a document under a draft, for `finality sim --plan` and for `composite-finality/fast-check`. */
+/**
+ * Runs one fault plan on a document under a draft, for `finality sim --plan` and for `composite-finality/fast-check`. A *fault plan* is a list
+ * of entries, each of which names one fault and the occasion for it. An entry with the field `with` is a setting for the whole run.
+ */
 import type { DocumentKind } from '../../model/files/document.ts';
 import { parsed } from '../../model/input.ts';
 import { isJsonObject } from '../../model/json/canonical-json.ts';
@@ -27,6 +30,7 @@ export const PLAN_FILE: DocumentKind<unknown> = {
   read: (value) => parsed(isJsonObject(value) && Object.keys(value).join() === 'plan' ? value.plan : value),
 };
 
+/** The model that a plan runs on, and the `language` that validates its entries and turns them into a simulation with faults. */
 export interface PlanSubject<Entry> {
   readonly system: System;
   readonly language: PlanLanguage<Entry>;
@@ -147,12 +151,15 @@ function record<Entry>({ system, language }: PlanSubject<Entry>, plan: readonly 
 
 const isEnd = ({ type }: Observation): boolean => type === 'run.ended' || type === 'task.ended';
 
-/** The places of those entries. It begins with the last entry, since the first of two entries for one occasion is the one that applies. */
+/**
+ * Returns the indexes of the entries without which the run is the same. It drops them from the last one on, since of two entries for one
+ * occasion the first applies.
+ */
 function unappliedIn<Entry>(subject: PlanSubject<Entry>, plan: readonly Entry[], run: Recorded): readonly number[] {
   /** The last observation has the time of the last event, even if no party has taken that. */
-  const courseOf = ({ trace }: Recorded): string =>
+  const traceTextOf = ({ trace }: Recorded): string =>
     JSON.stringify(trace.map((each) => (isEnd(each) ? { ...each, at: 0 } : each)));
-  const course = courseOf(run);
+  const course = traceTextOf(run);
   const unapplied: number[] = [];
   let needed = plan;
   for (const [index, entry] of [...plan.entries()].reverse()) {
@@ -160,7 +167,7 @@ function unappliedIn<Entry>(subject: PlanSubject<Entry>, plan: readonly Entry[],
     const setting: unknown = Object(entry).with;
     if (setting !== undefined && plan.findIndex((each) => Object(each).with === setting) === index) continue;
     const without = needed.toSpliced(index, 1);
-    if (courseOf(record(subject, without)) !== course) continue;
+    if (traceTextOf(record(subject, without)) !== course) continue;
     needed = without;
     unapplied.unshift(index);
   }

@@ -1,4 +1,10 @@
-/** Documents, drafts and protocols that are given as values get a file name, by which the readers know their kind. */
+/**
+ * Resolves the inputs of the library's functions. A caller may give a document, a draft or a model as a path or as a value. The readers tell
+ * the kind of an input by its file name, so a value gets a made-up name, such as `inline.task.json`, and is passed on in `inline`. The file
+ * also has the helpers that refuse options without effect.
+ *
+ * composite has a => A composite document has a `coordinator`, as a user-defined protocol does, but only a document has a `format`.
+ */
 
 import { fileURLToPath } from 'node:url';
 import type { DraftDefinition } from '../../model/composite/draft-definition.ts';
@@ -54,6 +60,7 @@ export function given(
       files: [...new Set([file, ...filesOfOptions({ draft: file }), ...others])],
     };
   }
+  /** A document names its kind in `format`. Anything else counts as a composite. */
   const kind = /^composite-finality\/(task|workflow)$/.exec(String(Object(input).format))?.[1] ?? 'composite';
   /** A composite has a `coordinator` too. */
   const isOwn = (isProtocol(input) || isSystem(input)) && !('format' in input);
@@ -61,7 +68,10 @@ export function given(
   return { file: nameWith(file, options.set), draft, inline: { document: input, definition }, files: others };
 }
 
-/** An option that would do nothing for `what` is refused, because its user expects an effect. */
+/**
+ * Throws a usage error for the first given option for which `isIdle` is true. Such an option would do nothing for `what`, and its user expects
+ * an effect.
+ */
 export function refuseIdle(options: object, what: string, isIdle: (option: string) => boolean): void {
   const [name, value] = Object.entries(options).find(([key, each]) => each !== undefined && isIdle(key)) ?? [];
   if (name === undefined) return;
@@ -69,7 +79,7 @@ export function refuseIdle(options: object, what: string, isIdle: (option: strin
   throw usageError(`--${value === false ? 'no-' : ''}${flag} would do nothing for ${what}: leave it out`);
 }
 
-/** `what`: models of another kind than drafts of composites. */
+/** Refuses `--sink` and `--vectors`, which apply only to drafts of composites. `what` names the other kind of model in the message. */
 export function refuseVectors(options: object, what: string): void {
   const flag = ['sink', 'vectors'].find((name) => Object(options)[name] !== undefined);
   if (flag === undefined) return;

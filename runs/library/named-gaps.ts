@@ -1,4 +1,7 @@
-/** Keeps the output of a green suite short. The suites of one test file mostly have the same gaps, so only the first suite that has a gap prints it. */
+/**
+ * Keeps the output of a green suite short. A *gap* is a line under `Not tested`. The suites of one test file mostly have the same gaps, so
+ * only the first suite that has a gap prints it.
+ */
 import { counted } from '../../reports/characters.ts';
 import type { SuitePlace } from './test-runner.ts';
 

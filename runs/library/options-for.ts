@@ -1,4 +1,4 @@
-/** The options of a suite as an editor offers them for one role: `cardKey` for an agent, `ledger` for hooks, and neither for a sink. */
+/** Narrows the type of a suite's options to one role, so that an editor offers `cardKey` for an agent, `ledger` for hooks, and neither for a sink. */
 import { HOOKS_OPTIONS } from '../../conformance/harness/hooks-options.ts';
 import type { RoleName } from '../role-named.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
@@ -7,7 +7,10 @@ const COMMANDS = ['startCmd', 'killCmd'] as const;
 /** These are for a role that has generated schedules. */
 const SEARCH = ['seed', 'depth', 'timeBudget', 'maxFailures', 'searchOnly', 'schedule', 'corpus'] as const;
 
-/** Of the options that some role refuses, those that each role obeys. A test compares these lists with the definitions of the roles. */
+/**
+ * Lists the role-specific options that each role obeys. Every role obeys all other options. A test compares these lists with the definitions
+ * of the roles.
+ */
 export const OWN_OPTIONS = {
   hooks: [...SEARCH, ...HOOKS_OPTIONS, 'powerLoss'],
   sink: [...SEARCH, ...COMMANDS, 'probe', 'powerLoss'],

@@ -1,4 +1,10 @@
-/** What all functions of the library share: how a run is watched, what it leaves on disk, and what it returns. */
+/**
+ * Declares the options and the `Outcome` that all functions of the library share. Each function calls `openRun` to begin its record, and then
+ * `finish`, or `finishPart` for a shard, to end the record, write the reports and compute the exit code.
+ *
+ * shard exits as => Ends a shard, whose work `did` describes. It exits as a whole run does, except that only a warning makes it inconclusive,
+ * since another shard may exercise what this one has not.
+ */
 import { isWarning } from '../../properties/results/remarks/index.ts';
 import {
   formatted,
@@ -68,7 +74,7 @@ export function openRun(header: RunHeader, options: RunPlace): OpenRun {
   return new OpenRun(header, { ...options, store: options.store ?? needsRecord });
 }
 
-/** Ends the record and writes the reports that were asked for. `plan`: only if it changed during the run. */
+/** Ends the record, and writes the reports that were asked for. `format` makes the text. Give `plan` only if the plan has changed during the run. */
 export function finish<R extends Finished>(
   run: OpenRun,
   report: R,
@@ -78,6 +84,7 @@ export function finish<R extends Finished>(
 ): Outcome<R['result']> {
   const code = exitCode(report);
   const record = run.end(report, code, plan);
+  /** The formats are pure functions, so they are given the look-ups in the registry of clauses, and the assets of a page. */
   const means = { paint: PLAIN, clauseText, clausesOf, meaningOf, pageAssets };
   /** Each report is tried, also if another one cannot be written. */
   const reports = (['junit', 'html'] as const).map((name) => {

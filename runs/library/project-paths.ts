@@ -1,4 +1,7 @@
-/** A test in a monorepo names files from the root of its own project, and the runner may work in another folder. */
+/**
+ * Adjusts the paths in a suite's target and options for a monorepo. A test names files from the `root` of its own project, but the runner may
+ * work in another folder. With the root `services/cards`, the target `module:./sink.ts` becomes `module:services/cards/sink.ts`.
+ */
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import type { Role } from '../../conformance/harness/role.ts';
@@ -8,7 +11,7 @@ import type { AnyTarget } from './target.ts';
 const MODULE = /^(?:hooks:(?:post-only:|reversible:)*)?module:(.+)$/;
 const PATH_OPTIONS = ['cardKey', 'corpus', 'schedule', 'workflow'] as const;
 
-/** From the working directory. A path that the project does not have stays as it is. */
+/** Returns the path relative to the working directory. A path that the project does not have stays as it is. */
 function located(path: string, root: string): string {
   const fromHere = relative('', root);
   if (fromHere === '' || isAbsolute(path)) return path;

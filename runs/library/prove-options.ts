@@ -1,4 +1,7 @@
-/** The options of `prove`, for all kinds of model. */
+/**
+ * Declares the options of `prove` for all kinds of model. The prover builds an inductive invariant from *views*: a view is the state of one
+ * participant together with the state that all participants share.
+ */
 
 import { usageError } from '../input-error.ts';
 import type { Count } from '../inputs/documents.ts';

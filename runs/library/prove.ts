@@ -1,4 +1,8 @@
-/** Proves the properties of a draft for any number of children and faults. */
+/**
+ * Implements `prove`, which proves the properties of a draft for any number of children and faults, or finds a counterexample. The code for
+ * each kind of model says what is to be proved (`AskedProof`). This file reads the options, runs the prover, and stores and reports the
+ * result. The size of a proof is counted in *views*, each of which is one participant's state with the shared state.
+ */
 
 import { SEEDED_RUNS } from '../../properties/results/effort.ts';
 import { remarksField } from '../../properties/results/remarks/index.ts';
@@ -44,9 +48,11 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
   const mostViews = integerFrom('--max-views', options.maxViews ?? MAX_VIEWS, 1, 100_000_000);
   const runs = integerFrom('--runs', options.runs ?? CROSS_CHECK_RUNS, 0, 1_000_000);
   refuseOverwriting(asked.file, options);
-  const { provable, faults, test, file, tables, change, around } = await askedOf(asked, options);
+  /** `file` has the remarks of the draft's file. `around` lets a kind of model wrap the proof, and `test` identifies the document for the CI gate. */
+  const { provable, faults, test, file, tables, change, around } = await prepareProof(asked, options);
   refuseIdleEdits(file);
   if (options.tables !== undefined) writeTables(options.tables, tables);
+  /** The first file is the document. The built-in example is no input of the run. */
   const files = options.document === undefined ? asked.files.slice(1) : asked.files;
   const effort = { atLeast: { [SEEDED_RUNS]: runs }, with: faults };
   const plan = { draft: provable.system.name, subject: provable.subject, effort };
@@ -80,9 +86,9 @@ function writeTables(path: string, tables: AskedProof['tables']): void {
   writeOrRefuse(path, `${JSON.stringify(tables())}\n`);
 }
 
-/** Only these properties, and without a record. */
+/** Proves only the properties `ids`, and stores no record. */
 export async function proofOf(ids: readonly string[], options: ProveOptions): Promise<ProofResult> {
-  const { provable } = await askedOf(given(options.document ?? STRICT_EXAMPLE, options), options);
+  const { provable } = await prepareProof(given(options.document ?? STRICT_EXAMPLE, options), options);
   const { value } = await underControl(
     (control) => proofOfDraft(provable, { maxViews: Number(MAX_VIEWS), only: ids }, control),
     () => 'proving',
@@ -92,7 +98,7 @@ export async function proofOf(ids: readonly string[], options: ProveOptions): Pr
 }
 
 /** The file of a draft tells its kind only once it has run, so wrong faults of a composite are refused before that. */
-async function askedOf(asked: Given, options: ProveOptions): Promise<AskedProof> {
+async function prepareProof(asked: Given, options: ProveOptions): Promise<AskedProof> {
   const { file, draft, inline } = asked;
   if (modelKindOf(file, draft) === COMPOSITE_KIND) refuseUnknownFaults(options.allow);
   const family = isOwnModel(file) ? undefined : familyFrom(draft, inline.definition);

@@ -1,4 +1,10 @@
-/** `finality replay` of a schedule that a search has saved: `finality test --schedule` against the same target. */
+/**
+ * Implements `finality replay` for a failure that `finality test` has saved. The file names its target, so the replay is `finality test
+ * --schedule FILE` against that target. `name` is always the id of a stored failure, or a path.
+ *
+ * file may come from => A file may come from anywhere, so its target runs only if the failure is in this folder's own store or the target is
+ * built in. A target with options other than `--power-loss` never runs. The error then has the command to type.
+ */
 import * as z from 'zod';
 import { bySchema } from '../../model/files/document.ts';
 import { failurePath } from '../files.ts';
@@ -13,7 +19,7 @@ const namesSchema = z.object({ target: z.string(), options: z.string().optional(
 
 const pathOf = (name: string): string => (isFailureId(name) ? failurePath(name) : name);
 
-/** Undefined if the failure is not one of `finality test`. */
+/** Returns the tester of the role that has saved this failure, or undefined if the failure is not one of `finality test`. */
 export function testerOfFailure(name: string): Tester | undefined {
   const kind = kindOf(pathOf(name));
   return TESTERS.find(({ failureKind }) => failureKind === kind);

@@ -1,4 +1,7 @@
-/** The schedule of a saved failure, run again against today's machines or another draft. */
+/**
+ * Implements `replay`, which runs the saved failure of a model again, under the current machines or under another draft. A failure file has
+ * one of two forms: a *walk*, which is a path of steps that a search has found, or the recorded choices (`tape`) of a simulated run.
+ */
 
 import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
 import type { Observation } from '../../model/observation.ts';
@@ -41,11 +44,11 @@ export async function replay(failure: Input, options: ReplayOptions = {}): Promi
   refuseOverwriting(undefined, options);
   const { path, json } = isPath(failure) ? failureJson(pathOf(failure)) : { path: undefined, json: parsed(failure) };
   const draft = options.draft === undefined ? undefined : draftGiven(options.draft);
-  const played = json.ok ? await playedAgain(json.value, draft) : json;
-  if (!played.ok) throw cannotReplay(path ?? 'the failure', played.problems, json.ok ? json.value : undefined);
-  const { system, trace } = played.value;
+  const rerun = json.ok ? await rerunFailure(json.value, draft) : json;
+  if (!rerun.ok) throw cannotReplay(path ?? 'the failure', rerun.problems, json.ok ? json.value : undefined);
+  const { system, trace } = rerun.value;
   const isNamedByPath = isPath(failure) && pathOf(failure) === path;
-  const result = { ...played.value.result, ...(isNamedByPath && { file: path }) };
+  const result = { ...rerun.value.result, ...(isNamedByPath && { file: path }) };
   const draftFiles = filesOfOptions({ draft: draft?.definition === undefined ? (draft?.name ?? '') : '' });
   const files = [...(path === undefined ? [] : [path]), ...draftFiles];
   const run = openRun(headerOf('replay', files, { failure: result.id, draft: draftOf(system).name }), options);
@@ -58,13 +61,13 @@ export async function replay(failure: Input, options: ReplayOptions = {}): Promi
   return { ...outcome, trace: traceLines(draftOf(system), trace) };
 }
 
-interface Played {
+interface Rerun {
   readonly system: System;
   readonly result: ReplayResult;
   readonly trace: readonly Observation[];
 }
 
-async function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> | undefined): Promise<Parsed<Played>> {
+async function rerunFailure(value: unknown, draft: ReturnType<typeof draftGiven> | undefined): Promise<Parsed<Rerun>> {
   let asked: System | undefined;
   /** A failure file may come from anywhere, so a draft file that it names runs only if the caller names it too. */
   const named: Named = (recorded, kind) => {
@@ -73,6 +76,7 @@ async function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> 
     if (asked !== undefined) return parsed(asked);
     return refused('/draft', `it was found in the draft file ${recorded}`, `name it: --draft ${recorded}`);
   };
+  /** Returns the recorded model, under the caller's draft if there is one. */
   const chosen = (recorded: System): System => (asked === undefined ? recorded : systemUnder(asked, recorded));
   if (isWalk(value)) {
     const read = await readWalk(value, (recorded, kind) => {
@@ -81,8 +85,8 @@ async function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> 
     });
     if (!read.ok) return read;
     const { value: walk } = read;
-    const played = 'open' in walk ? walk.replayed() : replaySavedPath(walk.explorable, walk.saved);
-    return parsed({ ...played, system: walk.system });
+    const rerun = 'open' in walk ? walk.replayed() : replaySavedPath(walk.explorable, walk.saved);
+    return parsed({ ...rerun, system: walk.system });
   }
   const read = readAnyFailure(value, named);
   if (!read.ok) return read;
@@ -96,7 +100,7 @@ async function playedAgain(value: unknown, draft: ReturnType<typeof draftGiven> 
   });
 }
 
-/** A failure that cannot be played is shown as its file has it, unless it only needs its draft to be named. */
+/** A failure that cannot be replayed is shown as its file has it, unless it only needs its draft to be named. */
 function cannotReplay(path: string, problems: readonly InputProblem[], file: unknown): InputError {
   const recorded = failureFields.recorded.safeParse(Object(file).recorded);
   const shown =

@@ -1,4 +1,10 @@
-/** A campaign: many seeded runs of one document or protocol, judged by every property. */
+/**
+ * Implements `simulate` and `finality sim`. A campaign is many seeded runs of one model, each of which is checked against every property. The
+ * runs are divided into *blocks*, which worker threads run and the record stores one by one, so that a campaign can be resumed or split into
+ * shards. This file also repeats one run by its number (`traceOfRun`), and runs one fault plan (`runOfPlan`).
+ *
+ * system or a protocol of one's => Returns an empty object for a user-defined system or protocol, which has no draft.
+ */
 
 import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { CampaignResult } from '../../properties/results/result.ts';
@@ -45,7 +51,7 @@ import { onWorkers, type WorkerOptions, workersFrom } from './work.ts';
 
 export const SIMULATE_DEFAULTS = { runs: '20000', seed: '1', faults: 'main', minimum: '1' } as const;
 
-/** Small enough for a kill, a budget or a shard to cost little. */
+/** The number of runs in a block. It is small, so that a kill, a time budget or a shard wastes little work. */
 const BLOCK_RUNS = 2_000;
 
 export interface TraceOptions extends SettingOptions {
@@ -95,7 +101,7 @@ export interface Simulated extends Outcome<CampaignResult> {
 export async function simulate(input: Input, options: SimulateOptions = {}): Promise<Simulated> {
   beginWithOptions('simulate', options);
   const shard = options.shard === undefined ? null : shardFrom(options.shard);
-  /** Refused before a record begins. */
+  /** A wrong value of `workers` is refused here, before a record begins. */
   workersFrom(options);
   if (budgetOf(options) !== undefined && shard !== null)
     throw usageError(
@@ -163,6 +169,7 @@ type PlannedCampaign = ReadPlan & Pick<SimulationInput, 'remarks'>;
 /** A system or a protocol of one's own has no draft. */
 const draftIn = (system: System): object => ('draft' in system ? Object(system.draft) : {});
 
+/** Returns the remarks and the accepted warnings of the user's model file or draft file. */
 function fileOf(kind: SimulationInput['kind'], system: System): FileWarnings | undefined {
   return kindRecordedAs(kind).fileOf?.(system) ?? FILE_DETAILS.get(draftIn(system));
 }
@@ -207,7 +214,7 @@ export async function runCampaign(
     interrupted,
   } = await onWorkers(pool, options, ({ runner, stop, campaign, show }) => {
     const failing = onFirstFailure && showingFirst(preview, onFirstFailure);
-    /** Asked before the blocks, which may or may not use the same tables. */
+    /** These remarks name the edited transitions that no run takes. They are computed first, since the blocks may or may not fill the same tables. */
     ofChange = unreachedChangeRemarks(system, plan, preview, transitionsWrittenIn(draftIn(system)));
     return simulationOf(system, (model) =>
       searchCampaign(journaled(runner, run), model, plan, plan.runs, plan.minimum, {
@@ -246,7 +253,7 @@ export async function runCampaign(
   };
 }
 
-/** Looks into the first runs, and then at what the blocks bring, until one counterexample is shown. */
+/** Shows one counterexample early. If the first runs have none, it returns a listener that looks for one among the failing runs of each block. */
 function showingFirst(
   preview: CampaignPreview<unknown, AnyScenario>,
   show: (text: string) => void,

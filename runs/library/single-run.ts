@@ -1,4 +1,7 @@
-/** One run of a model in words: its steps, and its first violation. */
+/**
+ * Describes one simulated run for a reader: its steps as lines of text, and its first violation as a sentence. `fault-plan.ts` puts these into
+ * the message of a failed test.
+ */
 import type { Observation } from '../../model/observation.ts';
 import { traceWords } from '../../properties/event-words.ts';
 import { registrySteps } from '../../properties/registry-steps.ts';
@@ -28,6 +31,7 @@ export function stepsOf(
   const cut = trace.slice(0, end + 1);
   const steps = new Set([...registrySteps(cut), ...violations.map(({ at }) => at)]);
   const words = traceWords(cut);
+  /** With several composites in one run, each sentence must name its composite. */
   const isShared = system.concurrentCopies(scenario) > 1;
   const shown = cut.filter(
     ({ seq, type, role }) => steps.has(seq) || ALWAYS_SHOWN.has(type) || (type === 'stepped' && role === 'engine'),
@@ -49,7 +53,7 @@ export function stepsOf(
   return lines.toSpliced(half, lines.length - MAX_PRINTED_STEPS, `  (${lines.length - MAX_PRINTED_STEPS} more steps)`);
 }
 
-/** Without ids, those that are required of the draft. */
+/** Returns the properties with these ids, or those that the draft requires if `ids` is empty. An unknown id throws. */
 export function propertiesNamed(system: System, ids: readonly string[]): System['properties'] {
   const known = system.properties.map(({ id }) => id);
   const unknown = ids.find((id) => !known.includes(id));

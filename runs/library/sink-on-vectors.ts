@@ -1,4 +1,7 @@
-/** `finality compare --sink`: opens a target as `finality test sink` does, and runs the vectors of a change on it. */
+/**
+ * Implements `finality compare --sink`. It opens a target as `finality test sink` does, and runs the *vectors* of a changed draft on it. A
+ * vector is a script of steps after which the children of two drafts behave differently, so the result shows which draft the sink follows.
+ */
 
 import { randomBytes } from 'node:crypto';
 import { CouldNotRun } from '../../conformance/io/could-not-run.ts';

@@ -1,4 +1,14 @@
-/** The tests of one suite in a test runner. They add up to one run, whose record ends only once every test has run. */
+/**
+ * Runs the tests that `describeConformance` has registered, and turns each result into a pass, a skip or an exception. Together the tests are
+ * one run, whose record ends only once every test has run.
+ *
+ * Each test runs one *piece* of the suite: a case, or the search. With several jobs, the second test starts the remaining cases *ahead*, and
+ * each later test only waits for its result. If the run is stored, its *ruling* says whether a failure fails its test, is accepted by a
+ * baseline, or is left to the CI gate.
+ *
+ * `beforeEach` of => Starts the remaining cases. A `beforeEach` of the user may empty the tables of a running case. So unless the user has
+ * given `jobs`, this needs *lanes*: private copies of the service and its stores, one for each running case.
+ */
 
 import { resolve } from 'node:path';
 import type { SuiteOptions } from '../../conformance/harness/runner/suite.ts';
@@ -28,14 +38,14 @@ import { type AnyTarget, type RoleName, roleFrom } from './target.ts';
 import type { SuitePlace } from './test-runner.ts';
 
 export interface Test {
-  /** What other tests call it. */
+  /** The name by which the messages of other tests refer to this one. */
   readonly id: string;
   readonly name: string;
   /** The name of the group of tests that it belongs to. */
   readonly group?: string;
   /** The runner shows all tests of the group as one. */
   readonly isPartOfOneTest?: boolean;
-  /** None for the test of the search. */
+  /** The ids of the test's cases. The list is empty for the test of the search. */
   readonly cases: readonly string[];
   /** The limit of the whole test, or 0 if it has none. */
   readonly seconds: number;
@@ -46,7 +56,7 @@ export interface Test {
 interface Verdict {
   readonly is: 'passed' | 'skipped' | 'failed';
   readonly text: string;
-  /** Of a failed test. */
+  /** The checks of a failed test. */
   readonly checks?: readonly Check[];
   /** The test has no verdict only because the first test of the suite has failed. */
   readonly isBlocked?: boolean;
@@ -63,7 +73,7 @@ const NOT_IN_SHORT_RUN: Verdict = { is: 'skipped', text: 'the short run of this 
 const FAKE_TIMERS =
   'Fake timers are on. The harness keeps real ones, but the timers of your own code do not fire. If it waits for one, use vi.useFakeTimers({ shouldAdvanceTime: true }). In Jest, that option is advanceTimers.';
 
-/** Its stack is that of the vendor's exception, or the line of the marked step, so that the runner shows that code and not ours. */
+/** Makes the error of a failed test. Its stack has only these frames of the user's code, so that the runner shows that code and not ours. */
 function testFailure(message: string, frames: readonly string[] = []): Error {
   const stack = [`Error: ${message}`, ...frames.map((frame) => `    at ${resolve(frame)}`)].join('\n');
   return Object.assign(new Error(message), { stack });
@@ -245,14 +255,14 @@ export class SuiteTests {
 
   private async runPiece(test: Test, { run, suite }: BegunSuite): Promise<Verdict> {
     const isSearch = test.cases.length === 0;
-    const wasHopeless = suite.hasFailedFatally;
+    const hadFailedFatally = suite.hasFailedFatally;
     const runNow = ({ search, ...asked }: SuiteOptions): Promise<ConformanceResult> =>
       suite.run({ ...asked, ...test.limits, only: test.cases, ...(isSearch && search && { search }) });
     const piece = (await this.resultAhead(test, suite)) ?? (await run.judge(runNow, test.seconds));
     /** The case about all power cuts of the run belongs to the search, which comes last. */
     const cases = piece.cases.filter(({ id }) => isSearch || test.cases.includes(id));
     const own = this.verdictOn(run.described({ ...piece, cases }), test);
-    const isBlocked = wasHopeless && own.checks?.every(({ verdict }) => verdict !== 'violated') === true;
+    const isBlocked = hadFailedFatally && own.checks?.every(({ verdict }) => verdict !== 'violated') === true;
     return { ...own, isBlocked };
   }
 

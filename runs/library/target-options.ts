@@ -1,9 +1,13 @@
-/** The options that say how a target is started, killed and looked at: without them a run cannot be repeated. */
+/**
+ * Declares the options that say how a target is started, killed and observed. A failure cannot be repeated without them, so this file also
+ * writes them back, without secrets: as flags for a command (`targetOptionsIn`), or as values for a regression test (`optionsToRepeat`).
+ */
 
 import { type HooksOptions, storesIn } from '../../conformance/harness/hooks-options.ts';
 import { quoted } from '../../reports/index.ts';
 import { withoutValue } from '../secrets.ts';
 
+/** The options whose value is one string. */
 const VALUED = [
   'probe',
   'startCmd',
@@ -49,7 +53,7 @@ export type TargetOptions = HooksOptions & {
   readonly headers?: readonly string[];
 };
 
-/** The texts that may hold a password. */
+/** Returns every command, URL and other string in the options that may hold a password. */
 export const commandsIn = (options: TargetOptions): readonly string[] => {
   const { provider } = options;
   const ofStores = storesIn(options).flatMap(([, store]) => [store, Object(store).setup]);
@@ -57,7 +61,7 @@ export const commandsIn = (options: TargetOptions): readonly string[] => {
   return [...VALUED.flatMap((name) => options[name] ?? []), ...ofHooks];
 };
 
-/** As a shell reads them; undefined if there are none. Secrets are hidden first, so that the quotes stay whole. */
+/** Returns the options as flags for a shell, or undefined if there are none. Secrets are hidden before the quoting, so that the quotes stay whole. */
 export function targetOptionsIn(options: TargetOptions, conceal = (text: string): string => text): string | undefined {
   const words = VALUED.flatMap((name) => {
     const value = options[name];

@@ -1,4 +1,12 @@
-/** A role by its name, and a target that is opened for one run and leaves no process or folder behind. */
+/**
+ * Opens the program under test. `withTarget` turns the caller's input, such as `stdio:python3 sink.py` or a function, into a target, runs some
+ * work on it, and leaves no process or temporary folder behind. Errors that leave this file have their secrets hidden.
+ *
+ * sink that is given => Returns the role of this name. A sink whose target begins with `hooks:` is tested in the role `hooks`.
+ *
+ * copy, because => Returns a copy of the error without secrets. It is a copy because the stack, the cause and other fields may quote a secret
+ * too.
+ */
 
 import type { HttpCommands } from '../../conformance/harness/process/targets/http.ts';
 import {
@@ -50,14 +58,14 @@ const isTarget = (input: object): input is Target => 'start' in input && 'cannot
 export interface Naming {
   /** The target is a function or an object of the caller. */
   readonly isInProcess: boolean;
-  /** As it was given; it may hold a password. */
+  /** The name as it was given, which may hold a password. */
   readonly name: string;
-  /** As reports call it. */
+  /** The name without secrets, which reports show. */
   readonly shown: string;
   readonly conceal: Conceal;
 }
 
-/** `file`: the target's file as it is written, once it is read. */
+/** Returns the names of a target, and the function that hides its secrets. `file` is the content of the target's file, once that has been read. */
 export function namingOf(
   role: Role,
   input: AnyTarget,
@@ -81,7 +89,10 @@ export function namingOf(
   };
 }
 
-/** `beforeLoading`: called before a module is loaded, which runs the target's code. */
+/**
+ * Opens the target, calls `work`, and closes the target. `beforeLoading` is called before a module is loaded, since loading runs the target's
+ * code.
+ */
 export async function withTarget<T>(
   role: Role,
   input: AnyTarget,
@@ -102,7 +113,7 @@ export async function withTarget<T>(
   try {
     const isModule = name.startsWith('module:');
     if (isModule) options.beforeLoading?.();
-    const open = () => opened(role, input, name, commands);
+    const open = () => openTarget(role, input, name, commands);
     target = orThrow(shown, await (isModule ? strayErrors.inside(open) : open()), EXIT.usage);
     if (role.withExtras !== undefined) target = orThrow(shown, role.withExtras(target, options), EXIT.usage);
     strayErrors.onUnexpected = target.threw;
@@ -143,7 +154,7 @@ export function concealed(error: unknown, conceal: Conceal): Error {
   return Object.assign(new Error(), conceal({ name, message, stack }));
 }
 
-async function opened(role: Role, input: AnyTarget, name: string, commands: HttpCommands): Promise<Parsed<TargetBase>> {
+async function openTarget(role: Role, input: AnyTarget, name: string, commands: HttpCommands): Promise<Parsed<TargetBase>> {
   const file = typeof input === 'string' ? role.file?.of(input) : undefined;
   if (file !== undefined) return parsed(fileFrom(file.path, file.kind));
   if (typeof input === 'string') return targetNamed(role, input, commands);

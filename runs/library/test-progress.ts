@@ -14,7 +14,7 @@ export class TestProgress {
   /** The ids of the cases that have begun and not ended, the oldest first. */
   private readonly running = new Set<string>();
   private failed = 0;
-  private searchBegan: { readonly at: number; readonly played: number } | undefined;
+  private searchBegan: { readonly at: number; readonly runsDone: number } | undefined;
 
   constructor(now: () => number = () => performance.now()) {
     this.now = now;
@@ -35,13 +35,13 @@ export class TestProgress {
     return this.running.size === 0 ? undefined : this.lineOfCases();
   }
 
-  /** `of`: null if only a time budget limits the search. */
-  schedule(played: number, of: number | null, kinds: number): string {
-    this.searchBegan ??= { at: this.now(), played };
-    const { at, played: before } = this.searchBegan;
+  /** Returns the line of the search. `of` is null if only a time budget limits the search, and `kinds` counts the different failures so far. */
+  schedule(runsDone: number, of: number | null, kinds: number): string {
+    this.searchBegan ??= { at: this.now(), runsDone };
+    const { at, runsDone: before } = this.searchBegan;
     const failures = `${kinds} ${kinds === 1 ? 'kind' : 'kinds'} of failure`;
-    if (of === null) return `schedule ${played}, ${failures}`;
-    return `schedule ${played} of ${of}, ${failures}${this.timeLeft(at, played - before, of - played)}`;
+    if (of === null) return `schedule ${runsDone}, ${failures}`;
+    return `schedule ${runsDone} of ${of}, ${failures}${this.timeLeft(at, runsDone - before, of - runsDone)}`;
   }
 
   /** Names the case that has been running longest, since that is the one which may hang. */

@@ -1,4 +1,8 @@
-/** What every run of `finality test` does, whatever its role: it reads its limits, opens its record, may be ended, and reports. */
+/**
+ * Has the steps that every run of `finality test` shares, whatever its role: `limitsOf` reads the limits, `openTest` opens the record,
+ * `untilEnded` stops the work on a signal or a timeout, and `finishTest` reports. In a header, `build` is `files` if digests of files identify
+ * the target.
+ */
 
 import { savedSchedules } from '../../conformance/harness/search/saved.ts';
 import { clearTimeout, setTimeout } from '../../conformance/io/timers.ts';
@@ -14,7 +18,7 @@ import { CONFORMANCE_DEFAULTS, type ConformanceOptions } from './conformance-pla
 import { finish, finishPart, type Outcome, openRun, type ReportOptions, type RunOptions } from './outcome.ts';
 import { underWarningRules, type WarningOptions, warningRulesFrom, withWarningRules } from './warning-rules.ts';
 
-/** Also refuses what no role can obey. */
+/** Parses the limits of a run, and refuses the options that no role can obey. */
 export function limitsOf({ callTimeout, jobs, timeout, timeBudget, shard, sources = [] }: ConformanceOptions) {
   if (shard !== undefined && timeBudget !== undefined)
     throw usageError(
@@ -33,8 +37,8 @@ export function limitsOf({ callTimeout, jobs, timeout, timeBudget, shard, source
 }
 
 /**
- * What another build has passed must not count for this one. `isSame`: what a resumed run must be sure of, as a clause.
- * `file` is the content of the file that describes the test.
+ * Opens the record. A run is resumed only if files identify the target, since what another build has passed must not count for this one.
+ * `isSame` is a phrase for the notice, such as "X is still the same sink". `file` is the content of the file that describes the test.
  */
 export function openTest(
   begun: RunHeader,

@@ -1,4 +1,8 @@
-/** What differs between vitest, Jest, node:test and Mocha: how a test is skipped, keeps its turn, and knows its file. */
+/**
+ * Registers a suite with vitest, Jest, node:test or Mocha, and hides how they differ: in skipping a test that has begun, in keeping tests in
+ * order, in timeouts, and in telling the test file. `describe.ts` calls `registerSuite`. The *namesakes* of a suite are the earlier suites of
+ * its file with the same title.
+ */
 import { relative, resolve, sep } from 'node:path';
 import { nameOfSuite, namesakesInMocha, namesakesInVitest, type SuiteNode, type TaskNode } from './suite-name.ts';
 

@@ -1,4 +1,7 @@
-/** What the commands can do with a role, whether it has a contract or, as `effects`, a file that describes the program. */
+/**
+ * Declares `Tester`, through which the commands test a role, replay its failures and merge its shards. Most roles have a JSON-RPC contract and
+ * a suite of cases. The roles `effects` and `party` take their tests from the user's file or model. `testers.ts` lists all testers.
+ */
 
 import type * as z from 'zod';
 import type { Role } from '../../conformance/harness/role.ts';
@@ -23,7 +26,7 @@ export const DEFAULT_MAX_STATES = 200_000;
 
 export interface Tester<Plan = unknown> {
   readonly name: string;
-  /** What stands for its target in a command line. */
+  /** The placeholder for the target in a printed command line. */
   readonly target: 'TARGET' | 'FILE';
   /** The format of its saved failures. */
   readonly failureKind: string;
@@ -34,9 +37,9 @@ export interface Tester<Plan = unknown> {
     target: string,
     options: ConformanceOptions,
   ): Promise<Outcome<ConformanceResult> & { readonly logs?: readonly CaseLog[] }>;
-  /** The result of all shards, from what they have kept. */
+  /** Merges the shards of one run. `journal` has the results that they have stored, and `parts` are their records. */
   merged(plan: Plan, journal: WorkJournal, parts: readonly RunRecord[]): Promise<Tested>;
-  /** For a role whose cases come from the user's own model. */
+  /** Builds the role from the user's model. Only a role whose cases come from such a model has this method. */
   roleFrom?(options: ModelOptions): Promise<Role>;
 }
 

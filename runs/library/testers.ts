@@ -1,4 +1,7 @@
-/** Every role that `finality test` takes. */
+/**
+ * Lists a `Tester` for every role that `finality test` takes. A tester runs the test of its role, and merges the records of shards (`parts`)
+ * into one result. `withContract` makes the tester of a role that has a JSON-RPC contract and a suite of cases.
+ */
 import type * as z from 'zod';
 import type { Role } from '../../conformance/harness/role.ts';
 import { versionIn } from '../../conformance/harness/runner/case-record.ts';
@@ -22,7 +25,7 @@ const withContract = (role: Role): Tester<z.infer<ReturnType<typeof planSchemaOf
   obeys: (option) => !ONLY_FOR_EFFECTS.test(option) && !ONLY_FOR_PARTIES.test(option),
   test: (target, options) => testRole(role.name as RoleName, target, options),
   async merged(plan, journal, parts) {
-    /** If no file tells two builds apart, the version that the implementation gives may. */
+    /** All shards must have tested the same build. If no file tells two builds apart, the version that the target reports may do so. */
     const versions = new Set(parts.flatMap(({ units }) => units.flatMap(({ value }) => versionIn(value) ?? [])));
     if (versions.size > 1)
       throw badInput(

@@ -1,4 +1,7 @@
-/** The options of `verify`, for all kinds of model. */
+/**
+ * Declares the options of `verify`, the model checker, and their defaults. The code for each kind of model reads them as `VerifySettings`, and
+ * calls `refuseAllBut` with the options that it obeys. The comments of `VerifyOptions` are what users see in their editors.
+ */
 
 import type { Count } from '../inputs/documents.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
@@ -78,7 +81,7 @@ export type VerifySettings = Given &
 export const refuseAllBut = (options: VerifyOptions, what: string, own: readonly string[]): void =>
   refuseIdle(options, what, (option) => SPECIAL.includes(option) && !own.includes(option));
 
-/** Each state of a graph for liveness costs some kilobytes: it holds every step with everything that is said on it. */
+/** The default limit is low, because a state of the liveness graph costs some kilobytes: it holds every step with its observations. */
 const USUAL_GRAPH_STATES = 400_000;
 
 /** The limit of a graph for liveness. `--max-states` raises it. A lower `--max-states` limits every search anyway. */

@@ -1,4 +1,8 @@
-/** Every schedule of a composite, a delegated task, a saga or a protocol up to a bound, judged by every property. */
+/**
+ * Implements `verify`, which model-checks every schedule of a composite, a delegated task, a saga or a user's model up to a bound. The code
+ * for each kind of model supplies a `Verifier`, which prepares the search. This file applies the defaults, runs the search, and stores and
+ * reports its result.
+ */
 
 import { remarksField } from '../../properties/results/remarks/index.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
@@ -32,7 +36,7 @@ async function verifierFor(asked: Given, options: VerifyOptions): Promise<Verifi
   return searches.verifier(asked, options);
 }
 
-async function planned(search: Verifier, asked: Given, options: VerifyOptions): Promise<PreparedVerification> {
+async function prepareSearch(search: Verifier, asked: Given, options: VerifyOptions): Promise<PreparedVerification> {
   const chosen = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
   const settings: VerifySettings = { ...VERIFY_DEFAULTS, ...chosen, ...asked };
   return search(settings, {
@@ -44,7 +48,7 @@ async function planned(search: Verifier, asked: Given, options: VerifyOptions): 
 /** The result alone, without a record, files or notices. */
 export async function verificationOf(input: Input, options: VerifyOptions): Promise<VerificationResult> {
   const asked = given(input, options);
-  const search = await planned(await verifierFor(asked, options), asked, options);
+  const search = await prepareSearch(await verifierFor(asked, options), asked, options);
   return (await underControl(search.verify, progressText, options)).value.result;
 }
 
@@ -53,7 +57,11 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   const asked = given(input, options);
   const search = await verifierFor(asked, options);
   refuseOverwriting(asked.file, options);
-  const { plan, test, model, verify: verifyModel, unchecked, file, reported } = await planned(search, asked, options);
+  /**
+   * `plan` and `test` go into the record's header. `file` has the remarks of the user's file, `unchecked` names the handlers that nothing can
+   * trigger, and `reported` lets the kind of model adjust the result.
+   */
+  const { plan, test, model, verify: verifyModel, unchecked, file, reported } = await prepareSearch(search, asked, options);
   refuseIdleEdits(file);
   const header = withWarningRules(
     { ...headerOf('verification', asked.files, plan), test },

@@ -1,4 +1,7 @@
-/** Long work, on worker threads or in slices of this thread, that reports its progress and stops on a signal. */
+/**
+ * Runs long work so that it reports its progress and stops on an abort signal. `onWorkers` runs it on worker threads. `inSlices` and
+ * `underControl` run it in this thread, in short slices between which the event loop turns.
+ */
 
 import { availableParallelism } from 'node:os';
 import type { Progress as SliceProgress } from '../../sims/model-checker/slices.ts';
@@ -67,7 +70,7 @@ export async function inSlices<Slice, Result>(
   }
 }
 
-/** Gives the judge what it needs to report its progress and to stop. The event loop runs between two slices of its work. */
+/** Gives a search or a proof the callbacks by which it reports its progress, pauses between two slices, and learns that it should stop. */
 export async function underControl<Result>(
   work: (control: JudgeControl) => Promise<Result>,
   format: (slice: SliceProgress, seconds: number) => string,

@@ -3,6 +3,11 @@
  * provider: `reserve` puts a hold on funds, `post` captures the hold, `release` cancels it, and the look-up reports
  * what has become of it. Each *order* that the test suite makes has an idempotency *key*. The suite interrupts the
  * calls, and compares their responses with the *books*, which are the holds, payments and balances that really exist.
+ *
+ * The keys and the values here are stored in records, so never rename one. `reports/explanation/rules/` has the harm and the fix of each code.
+ *
+ * post failed after a kill => A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be to
+ * blame.
  */
 
 /** Every code has the fact `hook`, the name of the function to repair. */
@@ -21,7 +26,7 @@ export type Circumstances = {
     | 'concurrent copy'
     | 'rival of its key'
     | 'rival of another key'
-    /** `ledger.deposit` has added funds to the account while the call was held. */
+    /** `ledger.deposit` has added funds to the account while the call was paused. */
     | 'top-up'
     /** More calls than a pool has connections have come to one process. */
     | 'crowd'
@@ -52,15 +57,15 @@ export type Circumstances = {
   /** A hold of more than 24.8 days, which is the longest delay of a timer with 32 bits, has ended at once. */
   readonly timer?: 'overflows';
   /**
-   * `after` names an interruption only if a control run without it has passed, unless this says `none`. A wait and many orders are named
-   * in any case, and this says whether their control run has `passed`.
+   * A *control run* repeats the calls without the interruption. `after` names an interruption only if that run has passed, unless this field
+   * is `none`. A wait and many orders are named in any case, and this field then says whether their control run has `passed`.
    */
   readonly control?: 'passed' | 'none';
   /** The hook whose call was interrupted. */
   readonly interrupted?: string;
   /** The kill or the restart has hit the vendor's service, and not the hooks. Or it has hit one replica of either, and no other. */
   readonly killed?: 'service' | 'one replica';
-  /** The same calls, with the same interruption, go well if the vendor's service runs as one process. */
+  /** The same calls, with the same interruption, pass if the vendor's service runs as one process. */
   readonly needs?: 'another replica';
   /** The response of the interrupted call, or else of the blamed hook's last call. */
   readonly response?: string;
@@ -133,7 +138,7 @@ export const HOOKS_REASONS = {
   'hooks/transaction-left-open': FACTS,
   /** The balance of an account does not fit its holds and payments. */
   'hooks/wrong-balance': FACTS,
-  /** The provider has declined for good, and the hook still responds "unknown" or "not now". */
+  /** The provider has declined permanently, and the hook still responds "unknown" or "not now". */
   'hooks/refusal-not-told': FACTS,
   /** A post was not done, and the lookup of its key never became definite, although that of another key is. */
   'hooks/stays-open': FACTS,

@@ -1,4 +1,8 @@
-/** The remarks of all commands, each with a stable id, and the user's choice of which warnings fail a run. */
+/**
+ * Joins the tables of remarks of all commands, and has the functions that make and filter remarks. A remark is a warning, a gap (`not tested`)
+ * or a note. Its id is a permanent name, perhaps with a subject: `lost-proof:T1`. A warning keeps a run from passing unless the user has
+ * accepted its id.
+ */
 import * as z from 'zod';
 import type { Plain } from '../plain.ts';
 import { REMARK_KINDS, warning } from './definition.ts';

@@ -1,4 +1,7 @@
-/** The remarks that earlier releases have stored, and the ids that their users' files accept. */
+/**
+ * Lets this release read the remarks that earlier releases have stored, and the retired ids that users' files still accept. stored result of a
+ * case => An old result of a case has only the text `warning`. Returns that result with the text also as a remark, whose id is `unnamed`.
+ */
 import * as z from 'zod';
 import { type Remark, remark, remarkSchema } from './index.ts';
 

@@ -1,4 +1,10 @@
-/** The remarks of `compare`, `verify`, `prove` and `sim`. */
+/**
+ * Lists the remarks of `compare`, `verify`, `prove` and `sim`, each with its kind and its meaning for the manual. A `warning` stops a pass
+ * until the user accepts it, `notTested` names a gap, and a `note` is a hint. The *subject* follows the id after a colon, so that a user can
+ * accept `lost-proof:T1` alone.
+ *
+ * Users' files name these ids, so a deleted id moves to `RETIRED_IDS`. Each id has its advice in `advice/models.ts`.
+ */
 import { note, notTested, type RemarkTable, warning } from './definition.ts';
 
 export const MODEL_REMARKS = {

@@ -1,7 +1,8 @@
-/** Puts remarks into the result of `verify` or `prove`. */
+/** Makes the remarks that the model checker (`verify`) and the prover (`prove`) put into their results. */
 import type { ModelNote } from '../../../model/model-note.ts';
 import { type Remark, remark, textsOf } from './index.ts';
 
+/** Converts a note that was made while a user's model was read or run. */
 export const remarkOfModel = ({ name, text, subject }: ModelNote): Remark => remark(name, text, { subject });
 
 export interface EngineRemarks {
@@ -10,8 +11,8 @@ export interface EngineRemarks {
 }
 
 /**
- * The fields of a result for an engine's remarks, after those that `earlier` has. `warnings` has the text of each,
- * whatever its kind.
+ * Returns the fields `remarks` and `warnings` of a result, with `added` after the remarks of `earlier`. Despite its name, `warnings` has the
+ * texts of all kinds.
  */
 export function engineRemarks(
   added: readonly Remark[],
@@ -21,6 +22,7 @@ export function engineRemarks(
   return remarks.length === 0 ? {} : { warnings: textsOf(remarks), remarks };
 }
 
+/** Warns that a property is proved of the draft `baseline`, but not of the changed draft. `obstacle` says what has stopped the proof. */
 export const lostProofRemark = (property: string, baseline: string, obstacle: string): Remark =>
   remark('lost-proof', `${property} is proved of ${baseline}, and the change has lost that proof; ${obstacle}`, {
     subject: property,

@@ -1,4 +1,10 @@
-/** The remarks of the suites with named cases: those for hooks, for sinks, and for the roles of the extras. */
+/**
+ * Lists the remarks of the suites for hooks, sinks and other roles, each with its kind and its meaning for the manual. A `warning` stops a
+ * pass until the user accepts it, `notTested` names a gap, and a `note` is a hint. The *subject* follows the id after a colon, so that a user
+ * can accept `clock-not-moved:store` alone.
+ *
+ * Users' files name these ids, so a deleted id moves to `RETIRED_IDS`. Each id has its advice in `advice/suites.ts`.
+ */
 import { note, notTested, type RemarkTable, warning } from './definition.ts';
 
 export const SUITE_REMARKS = {

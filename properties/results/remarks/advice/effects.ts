@@ -1,4 +1,8 @@
-/** What `finality explain` says of the remarks of `test effects`. */
+/**
+ * The advice that `finality explain ID` and the generated reference print for each remark of `test effects`. The keys are the ids of
+ * `../effects.ts`. `tried` says what the run did and saw, `why` what that can cost in production, and `repair` what to change. Names in
+ * backticks are mostly fields of the effects file.
+ */
 import type { AdviceTable } from '../definition.ts';
 
 export const EFFECTS_ADVICE = {

@@ -1,4 +1,8 @@
-/** What `finality explain` says of the remarks of the commands that check a model. */
+/**
+ * The advice that `finality explain ID` and the generated reference print for each remark of `compare`, `verify`, `prove` and `sim`. The keys
+ * are the ids of `../models.ts`. `tried` says what the run did and saw, `why` what that can cost, and `repair` what to change. The *subject*
+ * of a remark is the part after the colon in an id such as `lost-proof:T1`.
+ */
 import type { AdviceTable } from '../definition.ts';
 
 export const MODEL_ADVICE = {

@@ -1,4 +1,8 @@
-/** What `finality explain` says of the remarks of the suites with named cases. */
+/**
+ * The advice that `finality explain ID` and the generated reference print for each remark of the suites for hooks, sinks and other roles. The
+ * keys are the ids of `../suites.ts`. `tried` says what the run did and saw, `why` what that can cost in production, and `repair` what to
+ * change. The *subject* of a remark is the part after the colon in an id such as `clock-not-moved:store`.
+ */
 import type { AdviceTable } from '../definition.ts';
 
 export const SUITE_ADVICE = {
