@@ -1,10 +1,18 @@
-/** One check, as every format reports it, with the evidence if it fails. Records of runs are read and written by this schema. */
+/**
+ * Defines `Check`, one verdict of a run, and `Evidence`, the counterexample that a failed check `shows`. Every kind of result becomes a list
+ * of checks, from which the exit code and all formats follow.
+ *
+ * Records store checks by these strict schemas. So never rename a field, and make a new field optional, or older records cannot be read.
+ *
+ * record may come from => A record may come from another machine, so the length of its strings is limited.
+ */
 import * as z from 'zod';
 import type { Plain } from '../properties/results/plain.ts';
 import { reasonsSchema } from '../properties/results/reasons/index.ts';
 import { propertyResultSchema, type ScheduleStep } from '../properties/results/result.ts';
 import { timelineSchema } from '../properties/results/timeline.ts';
 
+/** The groups of checks, in the order in which JUnit lists them. `run` has the checks about the run itself, such as its warnings. */
 export const SUITES = [
   'lint',
   'properties',

@@ -1,6 +1,9 @@
 /**
  * Turns the result of `finality compare` into checks. There is one check for each property, which fails if the changed
  * draft is worse than the baseline. A property that fails equally early in both drafts is no reason to fail.
+ *
+ * The baseline is the first of the two drafts. In the result, `falls` says which draft a schedule violates, and `parting` where the two drafts
+ * diverge.
  */
 
 import { stepCountOf } from '../properties/results/failure.ts';
@@ -64,7 +67,7 @@ const propertyCheckName = (property: string, baseline: string): string =>
 export const shownNameOf = ({ name }: Pick<Check, 'name'>): string =>
   name.replace(/^(\S+) falls no sooner than in .*/, '$1');
 
-/** An interruption has come before the other properties were compared. */
+/** Whether the comparison was interrupted after the claims, before the other properties were compared. */
 export const hasOnlyClaims = ({ claims, settings }: ComparisonResult): boolean =>
   claims !== undefined && settings.length === 0;
 
@@ -98,7 +101,10 @@ function claimChecks(result: ComparisonResult): readonly Check[] {
 /** `why` is set if the engine could not check the property, or has found it violated without a schedule. */
 export const isUnjudged = ({ verdict, why }: ComparedVerdict): boolean => why !== undefined && verdict !== 'violated';
 
-/** The run of a claim was printed before a shorter one could be known. It is preferred, so that all formats agree. */
+/**
+ * Returns the runs in which the changed draft violates a property. The run of a claim was printed before a shorter one could be known, and is
+ * preferred so that all formats agree.
+ */
 function runsThatViolate(id: string, { claims = [], schedules }: ComparisonResult): readonly SeparatingSchedule[] {
   const ofClaim = claims.find((each) => each.property === id && isUnderHonestCoordinator(each))?.run;
   if (ofClaim !== undefined) return [ofClaim];
@@ -115,8 +121,8 @@ function propertyChecks(result: ComparisonResult): readonly Check[] {
     const now = verdicts[CHANGED];
     const runs = isWorse(row) ? runsThatViolate(property, result) : [];
     /** Both drafts violate the property, and a search that was cut off may hide a shorter run of the change. */
-    const mayFallSooner = !isWorse(row) && now.verdict === 'violated' && !isComplete;
-    const isOpen = mayFallSooner || now.verdict === 'not judged';
+    const mayFailSooner = !isWorse(row) && now.verdict === 'violated' && !isComplete;
+    const isOpen = mayFailSooner || now.verdict === 'not judged';
     const verdictUnlessWorse = isOpen ? 'not judged' : isUnjudged(now) ? now.verdict : 'held';
     return {
       suite: 'properties',
@@ -124,13 +130,13 @@ function propertyChecks(result: ComparisonResult): readonly Check[] {
       name: propertyCheckName(property, baseline),
       required: now.claimed && !accepted.includes(property),
       verdict: isWorse(row) ? 'violated' : verdictUnlessWorse,
-      why: `${changeText(row, runs[0], result)}${mayFallSooner ? ', and a search stopped at --max-states' : ''}`,
+      why: `${changeText(row, runs[0], result)}${mayFailSooner ? ', and a search stopped at --max-states' : ''}`,
       shows: runs.map((run) => evidenceOfDifference(run, result)),
     };
   });
 }
 
-/** It has the words of the report, and counts the steps that the report prints. */
+/** Says how the property has changed. The sentence uses the words of the report, and counts the steps that the report prints. */
 function changeText(
   { property, verdicts: [, now], change }: ComparedProperty,
   run: SeparatingSchedule | undefined,

@@ -1,11 +1,14 @@
-/** Equal data as equal bytes: JSON has its members in the order of the schema, however they were put together. */
+/**
+ * Sorts the fields of a value into the order of its zod schema, at every depth. `JSON.stringify` then gives equal bytes for equal data,
+ * however the objects were built. Records and `--json` rely on that, since digests cover their bytes.
+ */
 import * as z from 'zod';
 
-type Members = Readonly<Record<string, unknown>>;
+type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * The value with the members that its schema has, in that order, and no others. It is not checked again: a result that does
- * not fit is a mistake that tests must find, and no reason to lose the report of a long run.
+ * Returns the value with only the fields of its schema, in their order. The value is not validated: a result that does not fit is a mistake
+ * that tests must find, and no reason to lose the report of a long run.
  */
 export function inOrder(schema: z.core.$ZodType, value: unknown): unknown {
   if (value === null || value === undefined) return value;
@@ -19,6 +22,7 @@ export function inOrder(schema: z.core.$ZodType, value: unknown): unknown {
 
 type Order = (value: unknown) => unknown;
 
+/** Caches the sorting function of each schema. */
 const orders = new WeakMap<z.core.$ZodType, Order>();
 
 function orderOf(schema: z.core.$ZodType): Order {
@@ -29,7 +33,7 @@ function orderOf(schema: z.core.$ZodType): Order {
     const shape = Object.entries<z.core.$ZodType>(schema.shape);
     return (value) => {
       const ordered: Record<string, unknown> = {};
-      for (const [name, member] of shape) ordered[name] = inOrder(member, (value as Members)[name]);
+      for (const [name, member] of shape) ordered[name] = inOrder(member, (value as Fields)[name]);
       return ordered;
     };
   }
@@ -38,6 +42,6 @@ function orderOf(schema: z.core.$ZodType): Order {
       const option = schema.options.find((each) => z.safeParse(each, value).success);
       return option === undefined ? value : inOrder(option, value);
     };
-  /** Pairs too: `compare` prints what two drafts come to as it found it, and its output keeps its bytes. */
+  /** Any other value stays as it is. That includes tuples, whose contents `compare` has always printed in the order in which it built them. */
   return (value) => value;
 }

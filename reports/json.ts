@@ -1,4 +1,7 @@
-/** A report for other tools, with stable bytes: the result and its conclusion. */
+/**
+ * Writes what a command prints with `--json`: the fields of its result, after a conclusion and the checks. Other tools read this document, so
+ * its fields are released, and `inOrder` keeps their order stable.
+ */
 import * as z from 'zod';
 import { CONCLUSIONS, checkSchema } from './check.ts';
 import { checksOf, conclusionOf } from './checks.ts';

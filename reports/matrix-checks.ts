@@ -2,6 +2,8 @@
  * Turns the mutation matrix of `finality mutate` into checks. Some property must catch each mutation, and no property
  * may flag a control. In a row, `falls` lists the properties that the mutation violates, and `bounded` is set if its
  * search did not finish.
+ *
+ * A *control* is a correct but unusual schedule. A mutation is `killed` if a property catches it, and `equivalent` if it changes no behaviour.
  */
 
 import type { ControlResult, MatrixRow, MutationMatrixResult } from '../properties/results/matrix-result.ts';

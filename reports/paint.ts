@@ -1,4 +1,7 @@
-/** Colours as plain functions. `bin/` decides whether to use any, so a report depends only on its result. */
+/**
+ * Declares `Paint`, the colours of a report as functions that wrap a text. `bin/` passes in the terminal's colours or `PLAIN`, so that a
+ * report depends only on its arguments.
+ */
 import type { PropertyVerdict } from '../properties/results/verdict.ts';
 
 type Brush = (text: string) => string;
@@ -35,5 +38,5 @@ export function verdictBrush(verdict: PropertyVerdict, paint: Paint): Brush {
   return paint[COLOUR[verdict]];
 }
 
-/** In text, "held" is said of a reservation. Only JSON and the last line, which scripts read, say it of a pass. */
+/** Prints the verdict `held` as "passed", because in prose "held" means reserved. Only JSON and the last line, which scripts read, keep `held`. */
 export const verdictText = (verdict: string): string => (verdict === 'held' ? 'passed' : verdict);

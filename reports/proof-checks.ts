@@ -1,11 +1,14 @@
-/** The checks of a proof. */
+/**
+ * Turns the result of `finality prove` into one check for each property, and words the caveats that reports print beside a proof. A property
+ * that is neither proved nor violated is `not judged`. Its `view` is the state of the invariant at which the proof has failed.
+ */
 import type { ComparisonResult, ProofResult, ProvedProperty } from '../properties/results/result.ts';
 import type { Check } from './check.ts';
 import { evidenceOfFailure } from './evidence.ts';
 
 const MOST_NAMED = 2;
 
-/** What stands beside each "proved" of a draft whose transitions have not all run. Undefined if all have. */
+/** Returns the caveat for a proof of a draft with edited transitions that never ran, or undefined if there are none. */
 export function neverRanText(transitions: readonly string[] = []): string | undefined {
   if (transitions.length === 0) return undefined;
   const more = transitions.length > MOST_NAMED ? ` and ${transitions.length - MOST_NAMED} more` : '';
@@ -67,7 +70,7 @@ export const lostProofChecks = ({ drafts, lostProofs = [] }: ComparisonResult): 
     shows: [],
   }));
 
-/** What a reader would wrongly conclude from a pass. */
+/** Returns a caveat if a reader could take a pass for more than it is, such as for a proof of atomicity. */
 export function proofCaveat({ properties }: ProofResult): string | undefined {
   const verdictOn = (id: string): string | undefined => properties.find(({ property }) => property === id)?.verdict;
   /** Only a record of version 0.5.0 or earlier has such a remark. */

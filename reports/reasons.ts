@@ -1,4 +1,8 @@
-/** The verdicts of checks that are not properties, and a short reason for every verdict. */
+/**
+ * Words the `why` of checks: one short sentence for the verdict on a property. For mutations and replays, whose results have other outcomes,
+ * it also decides the verdict. A mutation is a planted bug, so its check passes if the bug is caught (`killed`). `checks.ts` and `text/` call
+ * these functions. The reason codes of failures are another thing (`properties/results/reasons/`).
+ */
 import type {
   ExploredProperty,
   KillResult,
@@ -16,10 +20,7 @@ interface Judged {
   readonly why: string;
 }
 
-/**
- * Whether the mutation was caught as the registry requires: by the right property, with a short schedule, and only
- * because of the mutation.
- */
+/** Passes if the mutation was caught by the expected property, within `atMost` steps, and by a schedule that passes without the mutation. */
 export function mutantVerdict(mutant: MutantResult): Judged {
   const { outcome, property, failure, runs, atMost, cleanWithoutMutation } = mutant;
   switch (outcome) {
@@ -86,7 +87,10 @@ export function replayVerdict(result: ReplayResult): Judged {
   }
 }
 
-/** `minimum`: how often the property must be exercised; `unit`: what violations are counted in. */
+/**
+ * Explains the verdict of a simulation or a trace. `minimum` is how often the property must be exercised, and `unit` is what violations are
+ * counted in, such as `run`.
+ */
 export function propertyWhy(result: PropertyResult, minimum: number, unit: string): string {
   const { verdict, violations, exercised, unjudged } = result;
   switch (verdict) {
@@ -103,7 +107,10 @@ export function propertyWhy(result: PropertyResult, minimum: number, unit: strin
 
 const isAboutClosure = (id: ExploredProperty['property']): boolean => id === 'T2' || id === 'GATE-CLOSE';
 
-/** For one property over every schedule. */
+/**
+ * Explains the model checker's verdict. `excuse` says why the property was not searched or is not required, and `bounded` why the search did
+ * not finish.
+ */
 export function exploredWhy(
   { property, verdict, excuse }: ExploredProperty,
   { bounded, states, closure }: VerificationResult,

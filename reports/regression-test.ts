@@ -1,9 +1,12 @@
-/** The code of a test that repeats one failure. */
+/**
+ * Writes a line of JavaScript that repeats one failure of a suite, for a user who has started the suite from code. For example:
+ * `describeConformance('hooks', createHooks, { describe, it, ledger, cases: ['hooks-balance'] });`
+ */
 import type { ConformanceResult } from '../properties/results/result.ts';
 
 const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-/** JSON as JavaScript is written. It is ASCII, so that it means the same after a report has shown it. */
+/** Writes JSON data as a JavaScript literal. The literal is ASCII, so that it means the same after a report has shown it. */
 export function literal(value: unknown): string {
   if (typeof value === 'string') return `'${value.replace(/['\\]/g, '\\$&').replace(/[^ -~]/g, escaped)}'`;
   if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
@@ -16,7 +19,10 @@ const fieldsOf = (object: object): string =>
     .map(([name, value]) => `${/^[a-z]\w*$/i.test(name) ? name : `[${literal(name)}]`}: ${literal(value)}`)
     .join(', ');
 
-/** `selection`: the options that name the failure. Undefined if a command repeats it. */
+/**
+ * `selection` has the options that name the failure. `inCode` has the user's other options, as values or as names of variables. Without
+ * `inCode`, a command repeats the failure, and this returns undefined.
+ */
 export function regressionTest(
   { role, target, inCode }: Pick<ConformanceResult, 'role' | 'target' | 'inCode'>,
   selection: object,

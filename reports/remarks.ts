@@ -1,6 +1,8 @@
 /**
  * Gathers the remarks of a result into one list, which the terminal, the record and every format show. Each
  * warning that the user has not accepted also becomes a check without a verdict.
+ *
+ * A remark is a warning, a gap (`not tested`) or a note. Policies and baselines store the names of checks, so `WARNING_CHECK` must not change.
  */
 import {
   canBeAccepted,

@@ -1,4 +1,7 @@
-/** What a command gives to `reports/`: its result, and the kind of the command. */
+/**
+ * Declares `Report`, which is what a command hands to `reports/`: its result together with the kind of that result. The keys of
+ * `RESULT_SCHEMAS` are those kinds. Records and `--json` store them, so they must not change.
+ */
 import { findingsResultSchema } from '../properties/results/findings.ts';
 import { mutationMatrixResultSchema } from '../properties/results/matrix-result.ts';
 import type { Plain } from '../properties/results/plain.ts';

@@ -42,6 +42,7 @@ export function tableText(headings: readonly string[], rows: readonly (readonly 
   return table(columns, rows, PLAIN).join('\n');
 }
 
+/** Puts the text of a cell on one line, and gives a plain cell a colour function (`brush`) that changes nothing. */
 function fitted(cell: Cell): { readonly text: string; readonly brush: (text: string) => string } {
   const text = oneLine(typeof cell === 'string' ? cell : cell.text).trimEnd();
   return { text, brush: typeof cell === 'string' ? (same) => same : cell.brush };

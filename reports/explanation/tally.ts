@@ -5,7 +5,10 @@ import type { Check } from '../check.ts';
 export const OUTCOMES = ['failed', 'passed', 'skipped', 'not judged', 'error'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
-/** `skipped`: it does not apply, or does not count. `not judged`: also not exercised. `error`: it could not run. */
+/**
+ * A check is `skipped` if it does not apply or is not required, and an `error` if it could not run. `not judged` includes a check that was not
+ * exercised.
+ */
 export function outcomeOf({ required, verdict, errorOf }: Check): Outcome {
   if (verdict === 'held') return 'passed';
   if (!required) return 'skipped';
@@ -16,7 +19,10 @@ export function outcomeOf({ required, verdict, errorOf }: Check): Outcome {
 const badnessOf = ({ required, verdict }: Check): number =>
   !required || verdict === 'held' ? 0 : verdict === 'violated' ? 2 : 1;
 
-/** The verdict on a clause sums up cases, so a clause counts only if no other check failed, or stayed unjudged, like it. */
+/**
+ * Returns the checks that a report counts. The check of a clause only sums up cases, so it is left out if it passes, or if a check that is no
+ * clause is equally bad. So one bug is not counted twice, and no failure is hidden.
+ */
 export function countedChecks(checks: readonly Check[]): readonly Check[] {
   const shown = new Set([0]);
   for (const check of checks) if (check.suite !== 'clauses') shown.add(badnessOf(check));

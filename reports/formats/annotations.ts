@@ -1,6 +1,8 @@
 /**
  * GitHub Actions annotations: commands on standard output, one per line. GitHub shows ten errors per step and silently
  * drops the others, so the tenth says how many there are.
+ *
+ * `bin/output/ci.ts` prints them. A command looks like `::error file=sink.py,title=violated::message`.
  */
 
 import { isWarning } from '../../properties/results/remarks/index.ts';
@@ -20,7 +22,7 @@ const SHOWN = 9;
 const LONGEST_TITLE = 200;
 const LONGEST_LINE = 1_000;
 
-/** Ends with a line break. */
+/** Returns the commands for these runs, each with its line break. If all runs have passed, a notice has the conclusion. */
 export function annotations(...runs: readonly RunRecord[]): string {
   const conclusion = [conclusionText(runs.flatMap(judgedChecks), runs.flatMap(remarksOfRun), shortRunCaveat(runs))];
   const warnings = runs.flatMap(warningsOf).slice(0, SHOWN);
@@ -71,6 +73,7 @@ function command(
   return `::${kind} ${place}title=${property(truncated(oneLine(title), LONGEST_TITLE))}::${data(message)}\n`;
 }
 
+/** `data` escapes the message of a command, and `property` the value of a property such as `title`, as GitHub demands. */
 const data = (text: string): string => text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 
 const property = (text: string): string => data(text).replaceAll(':', '%3A').replaceAll(',', '%2C');

@@ -1,4 +1,8 @@
-/** The transitions that a draft changes, in Markdown: a table, and for each machine a diagram of only the states concerned. */
+/**
+ * Shows the transitions that a changed draft adds, removes or redirects, for the Markdown report of `finality compare`. It prints a table, and
+ * for each machine a Mermaid diagram of only the states concerned. A transition whose `to` is empty stays in its state. `literal` escapes text
+ * for Markdown.
+ */
 import type { TransitionChange } from '../../properties/results/result.ts';
 import { newActions, TRANSITION_HEADINGS, transitionRow, triggerText } from '../text/change-notes.ts';
 import { literal, markdownTable } from './markdown-text.ts';

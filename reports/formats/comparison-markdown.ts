@@ -1,4 +1,8 @@
-/** The report on a changed draft, for a pull request. */
+/**
+ * Lays out the report of `finality compare` as Markdown for a pull request. `../comparison-report.ts` has built its sections. The limits keep
+ * the text small enough for GitHub, and `literal` escapes every text that a user may have written. A run with `foldedAs` is collapsed under
+ * that title.
+ */
 import type { Evidence } from '../check.ts';
 import { type Block, type ComparisonReport, runLead, runTable } from '../comparison-report.ts';
 import { changedTransitionsMarkdown } from './changed-transitions.ts';

@@ -1,4 +1,10 @@
-/** The decision of a gate, together with its runs, as a CI system shows it. */
+/**
+ * Shows the decision of `finality gate` in a CI system: as GitHub annotations, and as Markdown for the job's summary. A decision is a list of
+ * reasons, each with the answer `yes`, `no` or `missing`. A reason with `repeatedCheck` only shows a bug again, and gets no annotation.
+ *
+ * failure that the baseline => Returns the runs that have not passed and to which the gate objects. A run whose failures the baseline accepts
+ * is not among them.
+ */
 import { PLAIN } from '../paint.ts';
 import type { Decision } from '../policy/reason.ts';
 import { decisionText } from '../policy/text.ts';
@@ -29,9 +35,9 @@ export function decisionAnnotations(decision: Decision, runs: readonly NamedReco
   return failed.length === 0 ? refusal : `${refusal}${annotations(...failed)}`;
 }
 
-/** It begins with what explains the answer: the runs that have failed, or else the table of reasons. */
+/** The summary begins with what explains the answer: the runs that have failed, or else the table of reasons. */
 export function decisionMarkdown(decision: Decision, runs: readonly (NamedRecord & TimedRun)[]): string {
-  /** Indented, because no text of a record can end such a block. */
+  /** The table is an indented code block, because no text of a record can end such a block. */
   const table = decisionText(decision, PLAIN).replace(/^.+/gm, (line) => `    ${line.slice(0, MAX_LINE)}`);
   const ofGate = `## composite-finality gate: ${decision.answer === 'yes' ? 'yes' : 'no'}\n\n${table}\n`;
   if (runs.length === 0) return ofGate;

@@ -1,4 +1,7 @@
-/** A short, stable hash for a few texts: FNV-1a with 64 bits over their code units. Not cryptographic. */
+/**
+ * A short, stable hash for a few texts: FNV-1a with 64 bits over their code units. Not cryptographic. SARIF reports use it to identify
+ * findings and uploads, so a change of the hash makes GitHub take every old alert for a new one.
+ */
 
 const OFFSET = 0xcbf29ce484222325n;
 const PRIME = 0x100000001b3n;

@@ -42,6 +42,7 @@ export function implementationStatus(run: RunRecord): string {
     const value = run.about.find((each) => each.name === name)?.value;
     return value === undefined || value === '' ? undefined : String(value);
   };
+  /** This is true for the test of any real program. Its facts `sink` and `sink version` name the program, whatever its role is. */
   const isSink = header.kind === 'conformance';
   const name = isSink
     ? [fact('sink') ?? '(no name)', fact('sink version') ?? ''].join(' ').trim()

@@ -1,5 +1,6 @@
 /**
- * The formats for a RUN, each a pure function in its own file. `judged-checks.ts` decides for all of them what counts.
+ * Prints the record of one run in a format that the user has named. Each format is a pure function in its own file, and takes its checks from
+ * `judged-checks.ts`, so that all formats agree on the verdict.
  */
 import { type PageAssets, runPage } from '../html/index.ts';
 import type { Paint } from '../paint.ts';
@@ -26,7 +27,7 @@ export const RUN_FORMATS = [
 ] as const;
 export type RunFormat = (typeof RUN_FORMATS)[number];
 
-/** What a format needs besides the run: colours, the draft, and style and script of a page. */
+/** What the formats need besides the record. The caller passes these in, because this folder reads no file and imports no registry. */
 export interface Means {
   readonly paint: Paint;
   /** For text: every step and fact. */
@@ -34,7 +35,7 @@ export interface Means {
   readonly clauseText: ClauseText;
   /** The clauses that a property judges. */
   readonly clausesOf: (property: string) => readonly string[];
-  /** Of any code: a sentence. */
+  /** Explains the id of a property, a clause or an error in one sentence. */
   readonly meaningOf: (code: string) => string | undefined;
   readonly pageAssets: () => PageAssets;
 }

@@ -1,4 +1,7 @@
-/** A run as one JSON document, for tools that do not read NDJSON. */
+/**
+ * Prints the record of a run as one JSON document, for tools that do not read the record's NDJSON. The fields are released. `inOrder` sorts
+ * fields by their schema, so that equal runs give equal bytes, apart from the `envelope` with the times and the host.
+ */
 
 import { remarkSchema } from '../../properties/results/remarks/index.ts';
 import { checkSchema } from '../check.ts';

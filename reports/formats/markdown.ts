@@ -22,6 +22,7 @@ import { literal } from './markdown-text.ts';
 import { sequenceDiagram } from './sequence-diagram.ts';
 import { newCauses } from './told-before.ts';
 
+/** The most items of each kind that a summary lists. `OPEN` limits the checks that have not passed. */
 const OPEN = 50;
 const FACTS = 50;
 const REMARKS = 50;
@@ -29,7 +30,7 @@ const COUNTEREXAMPLES = 3;
 const SEEN = 3;
 const NOTES = 8;
 
-/** Ends with a line break. `earlier`: the runs before it in the same summary. */
+/** `earlier` has the runs that come before this one in the same summary. A bug that one of them has shown is not explained again. */
 export function markdown(run: RunRecord, envelope: RunEnvelope | null, earlier: readonly RunRecord[] = []): string {
   const checks = judgedChecks(run);
   const comparison = comparisonReport(run.about, checks);

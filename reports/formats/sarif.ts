@@ -158,11 +158,11 @@ function oneForEachBug(run: RunRecord, earlier: readonly RunRecord[]): readonly 
     const [ofClause] = explanation.rules.flatMap((rule) => findings.filter(isOfRule(rule)));
     return { ...(ofClause ?? { rule: evidence.label || check.suite, check, evidence }), explanation };
   });
-  const told = new Set([...repeatedFailures(checks).keys(), ...causes.map(({ example }) => example.check)]);
-  return [...bugs, ...findings.filter(({ check }) => !told.has(check) && check.followsFrom === undefined)];
+  const covered = new Set([...repeatedFailures(checks).keys(), ...causes.map(({ example }) => example.check)]);
+  return [...bugs, ...findings.filter(({ check }) => !covered.has(check) && check.followsFrom === undefined)];
 }
 
-/** `left`: number of findings that are not in the file. */
+/** `left` is the number of findings for which the file has no room. */
 function invocationOf(run: RunRecord, checks: readonly Check[], left: number): object {
   const { end } = run;
   const warnings = remarksOfRun(run).filter(isWarning);

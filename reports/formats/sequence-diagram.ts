@@ -8,11 +8,11 @@ import { counted, oneLine, truncated } from '../characters.ts';
 const STEPS = 30;
 const LONGEST_NAME = 40;
 const LONGEST_TEXT = 100;
-/** `#8230;` */
+/** The usual greatest length of one escaped character, as in `#8230;`. */
 const LONGEST_REFERENCE = 6;
 const NOT_PLAIN = /[^\p{L}\p{N} .,()'/+=_?!-]/gu;
 
-/** Without line breaks; empty for an empty schedule. */
+/** Returns the lines of the diagram, or none for an empty schedule. A long schedule loses its middle. */
 export function sequenceDiagram(schedule: readonly ScheduleStep[]): readonly string[] {
   const isWhole = schedule.length <= STEPS;
   const first = isWhole ? schedule : schedule.slice(0, STEPS / 2);

@@ -1,4 +1,8 @@
-/** One report of several runs, such as all runs of a job. It is red if one of them is. */
+/**
+ * Prints one report of several runs, such as all runs of a CI job. The report fails if any run has failed. Formats with one root, such as
+ * JUnit, have their own function for several runs, and the others are concatenated. A `TimedRun` is a record with its times, and `means` has
+ * the colours and look-ups that formats need.
+ */
 
 import { counted } from '../characters.ts';
 import { conclusionOf } from '../checks.ts';

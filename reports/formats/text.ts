@@ -1,4 +1,7 @@
-/** A stored run as text for a terminal, in the same frame as the command that made it. */
+/**
+ * Prints a stored run for the terminal, for `finality report`. `framed` gives the text the same layout as that of the command: the causes of
+ * failures, labelled lines (*facts*), and the conclusion. A comparison has its own layout.
+ */
 
 import { grouped } from '../characters.ts';
 import { comparisonReport } from '../comparison-report.ts';
@@ -23,7 +26,7 @@ export function runText(run: RunRecord, envelope: RunEnvelope | null, paint: Pai
       ...conclusionLines(checks, PLAIN, undefined, remarks),
     ].join('\n');
   const facts: readonly Fact[] = [
-    ['Run', `${kind}${artifact === null ? '' : ` of ${artifact}`} (composite-finality ${release}${lasted(envelope)})`],
+    ['Run', `${kind}${artifact === null ? '' : ` of ${artifact}`} (composite-finality ${release}${durationSuffix(envelope)})`],
     ...run.about
       .filter((fact) => !isWarningFact(fact))
       .map(({ name, value }): Fact => [name, typeof value === 'number' ? grouped(value) : value]),
@@ -31,7 +34,7 @@ export function runText(run: RunRecord, envelope: RunEnvelope | null, paint: Pai
   return framed({ checks, facts, remarks, beside: shortRunCaveat([run]) }, paint, isVerbose);
 }
 
-function lasted(envelope: RunEnvelope | null): string {
+function durationSuffix(envelope: RunEnvelope | null): string {
   if (envelope === null) return '';
   const seconds = Math.max(0, Math.round((envelope.endedAt - envelope.startedAt) / 1000));
   return `, ${grouped(seconds)} s on ${envelope.host}`;

@@ -1,4 +1,7 @@
-/** Several runs may test the same files, as a function and as a module. A report of them all names each of their bugs once. */
+/**
+ * Keeps a report of several runs from explaining one bug twice. Two runs may test the same program, for example once as a function and once as
+ * a module. A *cause* is a group of failures that one fix repairs. The Markdown and the SARIF call `newCauses` for each run.
+ */
 import { type Cause, causesOf, isSameCause } from '../explanation/causes.ts';
 import type { RunRecord } from '../run/record.ts';
 
@@ -15,8 +18,8 @@ const isOfSameProgram = (a: RunRecord, b: RunRecord): boolean =>
 /** The causes of a run that none of the earlier runs has. */
 export function newCauses(causes: readonly Cause[], run: RunRecord, earlier: readonly RunRecord[]): readonly Cause[] {
   if (run.header.kind !== 'conformance') return causes;
-  const told = earlier.filter((each) => isOfSameProgram(each, run)).flatMap(({ checks }) => causesOf(checks));
-  const isTold = ({ example }: Cause): boolean =>
-    told.some((each) => each.example.check.subject === example.check.subject && isSameCause(each.example, example));
-  return causes.filter((cause) => !isTold(cause));
+  const earlierCauses = earlier.filter((each) => isOfSameProgram(each, run)).flatMap(({ checks }) => causesOf(checks));
+  const isReportedEarlier = ({ example }: Cause): boolean =>
+    earlierCauses.some((each) => each.example.check.subject === example.check.subject && isSameCause(each.example, example));
+  return causes.filter((cause) => !isReportedEarlier(cause));
 }

@@ -1,6 +1,6 @@
 /**
- * The frame of every page: one file that asks for nothing else. Its policy allows no request and no script but its own,
- * so even a mistake in the markup could not run what a target wrote.
+ * Wraps the body of a page into one HTML file, with its style, its script and its data inside. The file's Content Security Policy allows no
+ * request and no other script, so even a mistake in escaping could not run what a tested program has written.
  */
 import type { Timeline } from '../../properties/results/timeline.ts';
 import type { MeaningOf } from './figure/panel.ts';
@@ -11,7 +11,7 @@ import { html, type Part } from './markup.ts';
 export interface PageAssets {
   readonly style: string;
   readonly script: string;
-  /** Of the script, as a policy names it: `sha256-…`. */
+  /** The digest of the script, as the policy names it: `sha256-…`. */
   readonly scriptDigest: string;
 }
 
@@ -23,7 +23,7 @@ export interface PageData {
 export interface DocumentParts {
   readonly title: string;
   readonly body: Part;
-  /** For the script, which finds them as JSON in the element `data`. */
+  /** The timelines of the diagrams. The script finds them as JSON in the element `data`, by the index in a figure's `data-timeline`. */
   readonly timelines: readonly (Timeline | null)[];
   /** A sentence for a property of the timelines, if there is one. */
   readonly meaningOf: MeaningOf;
@@ -64,5 +64,5 @@ ${body}
 `.markup;
 }
 
-/** No text in it can end the element or begin a comment. */
+/** Escapes every `<`, so that no string in the data can end the `<script>` element or begin a comment. */
 const inertJson = (data: unknown): string => JSON.stringify(data).replaceAll('<', '\\u003c');

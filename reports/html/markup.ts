@@ -14,7 +14,7 @@ const REFERENCES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;'
 
 export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Markup {
   let markup = strings[0] ?? '';
-  for (const [index, part] of parts.entries()) markup += written(part) + (strings[index + 1] ?? '');
+  for (const [index, part] of parts.entries()) markup += toHtml(part) + (strings[index + 1] ?? '');
   return { markup };
 }
 
@@ -37,9 +37,9 @@ export function prose(text: string | null | undefined): Part {
   return withPairs(text, '`', (code) => html`<code>${code}</code>`, withDefinitions);
 }
 
-function written(part: Part): string {
+function toHtml(part: Part): string {
   if (part === undefined || part === false) return '';
   if (typeof part === 'number') return String(part);
   if (typeof part === 'string') return oneLine(part).replace(/[&<>"]/g, (each) => REFERENCES[each] ?? '');
-  return 'markup' in part ? part.markup : part.map(written).join('');
+  return 'markup' in part ? part.markup : part.map(toHtml).join('');
 }

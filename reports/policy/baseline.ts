@@ -1,6 +1,8 @@
 /**
  * A baseline: checks that are known to fail, each with a reason, a responsible person and an expiry date. It excuses
  * violations only; a check that could not be judged is not a known failure.
+ *
+ * An entry (`Accepted`) may be limited to a *place*: the folder of a run, and perhaps one suite in that folder.
  */
 
 import * as z from 'zod';
@@ -129,7 +131,10 @@ export function isExpired({ expires }: Accepted, today: string): boolean {
   return expires < today;
 }
 
-/** The baseline without stale entries and with all current violations. Existing entries keep their text. */
+/**
+ * Implements `--update-baseline`: drops the entries whose check ran and did not fail, and adds one with `words` for each new violation.
+ * Existing entries keep their text.
+ */
 export function updated(
   { accepted }: Baseline,
   checks: readonly PlacedCheck[],

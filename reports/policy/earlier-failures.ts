@@ -1,4 +1,7 @@
-/** When a failure still counts, although its run was set aside or a retry has passed. */
+/**
+ * Decides when a failure still counts for the CI gate, although its run was set aside or a retry has passed. Otherwise a team could hide a
+ * flaky failure by running the job again, or a real one by editing an unrelated file. `decision.ts` calls both exported functions.
+ */
 
 import { isOfSameCode } from '../run/index.ts';
 import { type Excuses, type Gate, isSameBuild, type SetAsideRun } from './gate.ts';
@@ -18,6 +21,7 @@ export function reasonsForRunSetAside({ run, standing }: SetAsideRun, gate: Gate
   const about = entry?.name ?? nameOutsidePolicy(run);
   const failures = unexcusedFailures(run, about, gate);
   const hasFailed = failures.length > 0;
+  /** This test has let its failure through only because the gate would fail the job, so nothing cancels the failure. */
   if (hasFailed && run.isLeftToGate === true) return failures;
   const isSuccessor = hasFailed ? repeatsTest : testsSameSubject;
   const successors = gate.counting.filter((later) => isSuccessor(run.record, later.record));

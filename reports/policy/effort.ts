@@ -16,7 +16,7 @@ import { SHARE_PLAYED } from './member-efforts.ts';
 import { scriptsLeftOpen } from './migration.ts';
 import { type Members, PLAN_MEMBERS } from './plan-members.ts';
 
-/** Each member of the run's plan may add to the effort, as the table `PLAN_MEMBERS` says. */
+/** Each field of the run's plan may add to the effort, as the table `PLAN_MEMBERS` says. */
 export function effortOf(record: RunRecord): Effort {
   const { kind, plan, test } = record.header;
   const ofPlan = effortsOfMembers(PLAN_MEMBERS[kind], plan, record).reduce(combinedEffort, {});

@@ -1,4 +1,7 @@
-/** Each entry of the policy needs enough runs, and all of its runs must pass. So must a run that no entry asks for. */
+/**
+ * Checks the runs against the entries of a policy, for `decision.ts`. Each entry needs enough runs of the required size, and all of its runs
+ * must pass. A run that no entry asks for must pass too. `gate.counting` has the runs that can prove a pass of the present code.
+ */
 
 import { nearestText } from '../../properties/results/unknown-name.ts';
 import { type NamedRecord, planKeyOf } from '../run/index.ts';

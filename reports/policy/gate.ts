@@ -1,4 +1,7 @@
-/** What the steps of the decision read: the policy, the baseline, and the given runs, sorted by whether they count. */
+/**
+ * Declares `Gate`, the input of every step of the decision, and sorts the given runs into those that count and those that are set aside. It
+ * also drops the records that a complete run has replaced: those of merged shards (`part`), and of killed runs.
+ */
 
 import type { Check } from '../check.ts';
 import { type Job, type NamedRecord, planKeyOf, type RunRecord } from '../run/index.ts';

@@ -1,5 +1,5 @@
 /**
- * Decides whether runs are good enough: a policy, a baseline of known failures, and the decision. Pure;
+ * Exports the decision of the CI gate, and the schemas of its two files: the policy, and the baseline of known failures. All of it is pure.
  * `bin/commands/gate.ts` reads the files and prints.
  */
 

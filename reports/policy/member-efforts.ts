@@ -1,6 +1,8 @@
 /**
- * Turns single options of a run (the members of its plan) into effort, so that a policy can demand them. For example,
- * `--depth 3` becomes `{ atLeast: { depth: 3 } }`. `plan-members.ts` says which function reads which member.
+ * Turns single options of a run (the fields of its plan) into effort, so that a policy can demand them. For example,
+ * `--depth 3` becomes `{ atLeast: { depth: 3 } }`. `plan-members.ts` says which function reads which field.
+ *
+ * Policies store the names of the amounts and features here, so a released name must not change.
  */
 import * as z from 'zod';
 import { type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
@@ -56,20 +58,20 @@ export const isSearchOfEffects = (record: RunRecord): boolean =>
 
 /**
  * `test --depth` is the greatest number of faults in one schedule. A time budget can end a search at any depth, so the
- * share of its schedules that it played counts too. `test effects` has such a share for each depth.
+ * share of its schedules that it has run counts too. `test effects` has such a share for each depth.
  */
 export function effortOfDepth(depth: number, record: RunRecord): Effort {
   const { runs, effort } = Object(record.header.plan);
   if (!isOfEffects(record)) {
     const hasSearch = runs !== 0 && numberOf(record, RANDOM_FACT) !== undefined;
-    return hasSearch ? { atLeast: { depth, [SHARE_PLAYED]: percentPlayed(record, RANDOM_FACT) } } : {};
+    return hasSearch ? { atLeast: { depth, [SHARE_PLAYED]: percentRun(record, RANDOM_FACT) } } : {};
   }
   if (!isSearchOfEffects(record)) return {};
   /** The plan of an early release has no member `effort`, and its record does not say how much was planned. */
   const levels = Array.from({ length: effort === undefined ? 0 : depth }, (_, index) => index + 1);
   const shares = levels.map((level) => [
     `${SHARE_PLAYED} at depth ${level}`,
-    percentPlayed(record, `${DEPTH_FACT} ${level}`),
+    percentRun(record, `${DEPTH_FACT} ${level}`),
   ]);
   return { atLeast: { depth, ...Object.fromEntries(shares) } };
 }
@@ -79,8 +81,8 @@ function numberOf({ about }: RunRecord, name: string): number | undefined {
   return typeof value === 'number' ? value : undefined;
 }
 
-/** A record has the planned number only if fewer were played. The share is rounded down, so that 100 means all. */
-function percentPlayed(record: RunRecord, fact: string): number {
+/** A record has the planned number only if fewer have run. The share is rounded down, so that 100 means all. */
+function percentRun(record: RunRecord, fact: string): number {
   const [played, planned] = [numberOf(record, fact), numberOf(record, `${fact}${PLANNED}`)];
   if (played === undefined) return 0;
   return planned === undefined ? 100 : Math.floor((100 * played) / planned);

@@ -1,4 +1,7 @@
-/** What the policies of earlier releases have that today's lack, and the reverse. */
+/**
+ * Lets the gate read the policies that earlier releases have written. It drops demands that have become meaningless, and tolerates what an old
+ * policy could not have recorded. A policy that passed under its own release must not fail only because the package was upgraded.
+ */
 import * as z from 'zod';
 import { type Effort, SEEDED_RUNS } from '../../properties/results/effort.ts';
 import { IN_DEPTH, ITS_SCRIPT, OR_ITS_SOURCE } from '../../properties/results/test-form.ts';

@@ -1,18 +1,18 @@
 /**
- * A list without duplicate questions. With two answers to one question, only the first would count, and the other would
- * be ignored silently.
+ * Makes a zod refinement that refuses a list in which two items have the same key. The policy and the baseline use it, because only the first
+ * of two such entries would count, and the other would be ignored silently.
  */
 import type * as z from 'zod';
 
-/** `questionOf`: texts and numbers with the same spelling are equal. */
+/** `keyOf` returns the parts of an item's key, in which 1 and "1" are equal. `remedy` is shown with the error. */
 export const noneTwice =
-  <Item>(questionOf: (item: Item) => readonly (string | number)[], remedy: string) =>
+  <Item>(keyOf: (item: Item) => readonly (string | number)[], remedy: string) =>
   (items: readonly Item[], context: z.core.$RefinementCtx): void => {
     const first = new Map<string, number>();
     for (const [index, item] of items.entries()) {
-      const question = JSON.stringify(questionOf(item).map(String));
-      const before = first.get(question);
-      if (before === undefined) first.set(question, index);
+      const key = JSON.stringify(keyOf(item).map(String));
+      const before = first.get(key);
+      if (before === undefined) first.set(key, index);
       else {
         const message = `this is about the same as entry ${before}`;
         context.addIssue({ code: 'custom', path: [index], message, params: { remedy } });

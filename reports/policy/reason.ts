@@ -1,10 +1,13 @@
-/** The answer of a gate, as a list of reasons. */
+/**
+ * Declares the decision of the CI gate. Each `Reason` is one row of the table that `finality gate` prints, and the worst answer among them is
+ * the decision.
+ */
 export interface Reason {
   /** The name of a policy entry, or `baseline`. */
   readonly about: string;
   /** The run that the reason is about; null if there is none. */
   readonly run: string | null;
-  /** `missing`: there was nothing to judge. */
+  /** `missing` says that evidence is lacking, such as a run or a verdict. It fails the gate, as `no` does. */
   readonly answer: 'yes' | 'no' | 'missing';
   readonly why: string;
   /** The name of its check, if another check of the run shows the same bug. Only that other one gets a row. */

@@ -1,6 +1,7 @@
 /**
- * Commands that were refused or died before they ran anything. Without them, the gate would accept an earlier run's
- * record in place of today's.
+ * Makes the gate object to a command that was refused, or that died before it ran anything. Without that, the gate would accept an earlier
+ * run's record in place of today's. Such a command leaves a record of the kind `command` with three facts: `command` is its name, `makes` the
+ * kind of run that it would have made, and `subject` what it was to test.
  */
 import { isSameJob, type Job, type NamedRecord, type RunRecord } from '../run/index.ts';
 import type { PolicyEntry } from './policy.ts';
@@ -8,7 +9,7 @@ import type { Reason } from './reason.ts';
 
 export const isCommand = ({ record }: NamedRecord): boolean => record.header.kind === 'command';
 
-/** Only commands whose run the policy asks for, or whose record was given to the gate. */
+/** Objects only to a command of this job whose run the policy (`evidence`) asks for, or for which an older record was given. */
 export function refusedCommands(
   given: readonly NamedRecord[],
   evidence: readonly PolicyEntry[],
@@ -37,7 +38,7 @@ export function refusedCommands(
 const factOf = ({ about }: RunRecord, name: string): string =>
   String(about.find((fact) => fact.name === name)?.value ?? '');
 
-/** An empty string: the command merges shards, which may be of any kind. */
+/** `makes` is empty for a command that merges shards, which may be of any kind. */
 const isKind = (kind: string, makes: string): boolean => makes === '' || makes === kind;
 
 /** Shards are named by their files, which do not say what they test. */

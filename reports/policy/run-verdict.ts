@@ -1,4 +1,7 @@
-/** Whether one run passes: it has ended, is large enough, and the baseline excuses each of its failures. */
+/**
+ * Decides whether one run passes the CI gate. The run must have ended, be as large as its entry of the policy demands, and have no failure
+ * that the baseline does not excuse. Every other step of the decision that needs the verdict on a run calls `reasonsForRun`.
+ */
 
 import { isAcceptedBy, isIdOfWarning, isWarning } from '../../properties/results/remarks/index.ts';
 import { counted } from '../characters.ts';

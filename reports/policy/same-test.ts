@@ -1,4 +1,7 @@
-/** A failure stands until the same test has run again. This file decides whether a later run is such a repeat. */
+/**
+ * Decides whether a later run repeats the test of a failed run. The gate counts a failure until such a repeat has run, even after the code has
+ * changed (`earlier-failures.ts`).
+ */
 import type { RunRecord } from '../run/index.ts';
 import { effortOf, weaknesses } from './effort.ts';
 import { isOfSameSuite } from './policy.ts';

@@ -1,4 +1,7 @@
-/** Whether one run is as large as its entry of the policy requires. */
+/**
+ * Finds the *shortfalls* of one run: the ways in which the run is smaller or weaker than its entry of the policy demands. Whether the run has
+ * passed is another question, which `run-verdict.ts` answers.
+ */
 
 import { misspeltName, nearestText } from '../../properties/results/unknown-name.ts';
 import { counted } from '../characters.ts';

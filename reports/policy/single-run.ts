@@ -1,6 +1,6 @@
 /**
- * What a test can know of the gate's answer from its own run. Whether a run is large enough, and whether an entry of the baseline is
- * stale, depends on the other runs, so only the gate decides those two questions.
+ * Predicts the gate's objections from one run alone, so that a test can tell at once whether the baseline accepts its failure. Whether a run
+ * is large enough, and whether an entry of the baseline is stale, depends on the other runs, so only the gate decides those two questions.
  */
 import type { Check } from '../check.ts';
 import type { RunHeader, RunRecord } from '../run/index.ts';
@@ -15,7 +15,7 @@ export interface Terms {
   /** The entries of the policy that may be about this test. */
   readonly evidence: readonly PolicyEntry[];
   readonly baseline: Baseline;
-  /** As 2027-01-31. */
+  /** The date, written as 2027-01-31. */
   readonly today: string;
 }
 
@@ -28,7 +28,7 @@ export function objectionsToRun(record: RunRecord, terms: Terms): readonly strin
   return reasons.flatMap(({ answer, why }) => (answer === 'yes' ? [] : why));
 }
 
-/** The same for a shard, or for one test of a suite. A failure that the whole run may still excuse is no objection yet. */
+/** Returns the objections to a shard, or to one test of a suite. A failure that the whole run may still excuse is no objection yet. */
 export function objectionsToPart(header: RunHeader, checks: readonly Check[], terms: Terms): readonly string[] {
   const valid = entriesFor(placeOf(header), terms.baseline).filter((entry) => !isExpired(entry, terms.today));
   function mayBeAccepted(check: Check): boolean {

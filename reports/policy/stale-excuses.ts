@@ -1,4 +1,7 @@
-/** Every excuse of the baseline must still be needed. Otherwise it would hide the return of a repaired failure. */
+/**
+ * Checks that every excuse of the baseline is still needed, since a stale one would hide the return of a repaired failure. The gate says no if
+ * the excused check passes or is gone. It only warns if the check may belong to another job. The *place* of a run is its folder and its suite.
+ */
 
 import { nearestText } from '../../properties/results/unknown-name.ts';
 import type { Check } from '../check.ts';

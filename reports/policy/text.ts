@@ -1,10 +1,14 @@
-/** The decision of a gate as a table of reasons, failures first. */
+/**
+ * Prints the decision of `finality gate`, as JSON or as a table of reasons with the objections first. A reason with `repeatedCheck` only shows
+ * a bug again, so the table names it in one line at the end.
+ */
 import { oneLine } from '../characters.ts';
 import type { Paint } from '../paint.ts';
 import { type Cell, table } from '../table.ts';
 import type { Decision, Reason } from './reason.ts';
 
 const ORDER: readonly Reason['answer'][] = ['no', 'missing', 'yes'];
+/** The most rows of the table, and below it the most names of repeated checks. */
 const SHOWN = 60;
 const NAMED = 12;
 

@@ -1,4 +1,8 @@
-/** The facts of a run, taken from its result. A reader needs them to understand the checks. */
+/**
+ * Extracts the *facts* of a run from its result: named values, such as the seed or the number of runs, which the record stores under `about`.
+ * Reports print them, and policies select and measure runs by their names. So a released name must not change, even where its wording is odd
+ * (`struck: …` counts an injected fault).
+ */
 
 import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
@@ -13,17 +17,18 @@ const named = (name: string, value: string | number): Named => ({ name, value })
 
 export const RANDOM_FACT = 'random schedules';
 export const DEPTH_FACT = 'schedules of depth';
-/** Ends the name of a second fact, which a run has only if it played fewer schedules than it had planned. */
+/** Ends the name of a second fact, which a run has only if it has run fewer schedules than it had planned. */
 export const PLANNED = ', planned';
 
-const playedOf = (name: string, played: number, planned = played): readonly Named[] => [
-  named(name, played),
-  ...(planned > played ? [named(`${name}${PLANNED}`, planned)] : []),
+const countFacts = (name: string, done: number, planned = done): readonly Named[] => [
+  named(name, done),
+  ...(planned > done ? [named(`${name}${PLANNED}`, planned)] : []),
 ];
 
 const warningFacts = (warnings: readonly string[]): readonly Named[] =>
   warnings.map((warning, index) => named(`warning ${index + 1}`, warning));
 
+/** Returns the facts of a comparison with a user's model: the coverage of `test party`, or the lines that `check --system` has read. */
 function partyFacts({ party }: ConformanceResult): readonly Named[] {
   if (party?.search === undefined) return party?.lines === undefined ? [] : [named('lines', party.lines)];
   const { isExhaustive, seed, bounds = [], ...shares } = party.search;
@@ -32,7 +37,7 @@ function partyFacts({ party }: ConformanceResult): readonly Named[] {
     ...(bounds.length === 0 ? [] : [named('bounds', bounds.map(({ name }) => name).join(', '))]),
     named('seed', seed),
     named('tests', party.tests),
-    ...(['states', 'transitions', 'pairs'] as const).flatMap((what) => playedOf(`${what} covered`, ...shares[what])),
+    ...(['states', 'transitions', 'pairs'] as const).flatMap((what) => countFacts(`${what} covered`, ...shares[what])),
   ];
 }
 
@@ -119,10 +124,10 @@ export function aboutOf(report: Report): readonly Named[] {
         named('level', level),
         named('cases', cases.length),
         named('cases judged', judged),
-        ...(random === null ? [] : [named('seed', random.seed), ...playedOf(RANDOM_FACT, random.runs, random.planned)]),
+        ...(random === null ? [] : [named('seed', random.seed), ...countFacts(RANDOM_FACT, random.runs, random.planned)]),
         ...(report.result.search?.levels ?? [])
           .slice(1)
-          .flatMap(({ faults, ran, planned }) => playedOf(`${DEPTH_FACT} ${faults}`, ran, planned)),
+          .flatMap(({ faults, ran, planned }) => countFacts(`${DEPTH_FACT} ${faults}`, ran, planned)),
         ...partyFacts(report.result),
         ...warningFacts([
           ...oddities,

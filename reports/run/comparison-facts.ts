@@ -1,6 +1,7 @@
 /**
- * What the record of a comparison says of the change and the claims. A record has only checks and facts, so each row of a table is
- * one fact, whose value has the row's cells.
+ * Stores the tables of a comparison in its record, and reads them back. A record has only checks and named facts, so each row becomes one
+ * fact: its name is the table, and its value has the cells, joined by `SEPARATOR`. `../comparison-report.ts` reads the cells by position, so
+ * add a new cell only at the end of a row.
  */
 
 import type { ComparisonResult, TransitionChange } from '../../properties/results/result.ts';

@@ -1,4 +1,7 @@
-/** The envelope of a run as JSON. It is a separate format, because nothing in it influences a verdict. */
+/**
+ * Writes and reads the *envelope* of a run: its times, its host and its version of Node.js. The envelope is a file beside the record, so that
+ * equal runs have equal records. Nothing in it influences a verdict.
+ */
 import * as z from 'zod';
 import type { RunEnvelope } from './record.ts';
 

@@ -1,4 +1,8 @@
-/** The first line of a record. */
+/**
+ * Validates the first line of a record, which may come from another machine. `RunHeader` in `record.ts` explains the fields. The schema is
+ * strict, so an earlier release refuses a header with a new field. `migrations/versions.ts` derives the schemas of older versions from this
+ * one.
+ */
 import * as z from 'zod';
 import { testFormSchema } from '../../properties/results/test-form.ts';
 import { recordText as text } from '../check.ts';
@@ -21,7 +25,7 @@ export const KINDS = [
   'command',
 ] as const;
 
-/** These are given to git as arguments. */
+/** The id of a commit or a tree becomes an argument of git, so it must be hexadecimal. */
 const objectId = z.string().regex(/^[\da-f]{40,64}$/);
 const changeSchema = z.strictObject({ path: text, digest: z.string().regex(/^\w{1,64}$/) });
 const codeSchema = z.strictObject({

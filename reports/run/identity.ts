@@ -64,5 +64,5 @@ export function jobOfParts(parts: readonly (Job | null)[], now: Job | null): Job
   return foreign === undefined ? now : foreign;
 }
 
-/** For people. */
+/** Names a job in a message. */
 export const jobText = (job: Job | null): string => (job === null ? 'no job' : `the job ${job.name}`);

@@ -1,7 +1,9 @@
 /**
- * A RUN as NDJSON. During the run, the file gets a header and one line per finished unit of work. At the end it is
- * rewritten as header, facts, checks and end, so that equal runs have equal bytes. Only shards keep their units,
- * because a merge needs them.
+ * Writes the record of a run as NDJSON. During the run, the file gets a header and one line for each finished unit of work. At the end it is
+ * rewritten as header, facts, checks and end, so that equal runs have equal bytes. Only shards keep their units, because a merge needs them.
+ *
+ * Digests cover these lines (`seal.ts`), and `reader.ts` rebuilds the units and the last line to verify them. So the order of their fields
+ * must agree there.
  */
 
 import { remarkSchema } from '../../properties/results/remarks/index.ts';
@@ -10,7 +12,7 @@ import { inOrder } from '../in-order.ts';
 import { EVENTS_FORMAT, EVENTS_VERSION, type Named, type RunHeader, type RunRecord, type RunUnit } from './record.ts';
 import { Chain, Seal } from './seal.ts';
 
-/** Without its line break. */
+/** Returns the first line of a record, without its line break. */
 export function headerLine({
   kind,
   release,

@@ -1,4 +1,7 @@
-/** Whether records are shards of one run, and complete. */
+/**
+ * Joins the records of shards (*parts*) for `finality runs merge`. It refuses them unless they are all the shards of one run, with the same
+ * release, plan and code. It returns their units of work, from which the caller computes the result.
+ */
 
 import type { InputProblem } from '../../model/input.ts';
 import { isOfSameCode } from './identity.ts';

@@ -1,6 +1,9 @@
 /**
- * Reads a RUN. Its file may come from another machine, or from a process that was killed while it wrote a line. Every
- * error is reported with its line. The reader takes one line at a time, to limit memory.
+ * Parses and verifies the record of a run, one line at a time to limit memory. The caller passes the JSON value of each line to `read`, and
+ * then calls `end`. The file may come from another machine, or from a process that was killed, so every error is reported with its line.
+ *
+ * A record is a header, then lines of `lineSchema`. `chain` verifies the digest of each unit, and `seal` the digest over all lines. Both must
+ * see the same bytes that `lines.ts` has written.
  */
 
 import * as z from 'zod';

@@ -1,4 +1,7 @@
-/** Turns a result into a record with the same checks and facts as its report. */
+/**
+ * Turns the result of a finished command into its record, with the same checks and remarks as its report. `about` gets the facts of the run,
+ * such as its seed. The record has no `units`, which only a resume or a merge needs.
+ */
 
 import { remarksField } from '../../properties/results/remarks/index.ts';
 import { checksOf, conclusionOf } from '../checks.ts';

@@ -1,6 +1,9 @@
 /**
  * Digests that show whether a record was edited: one at its end over all lines, and one in every unit, because a killed
  * run has no end and is read too.
+ *
+ * A *unit* is a line that stores one finished piece of work. `lines.ts` writes the digests, and `reader.ts` verifies them, so a change here
+ * makes all stored records unreadable.
  */
 import { createHash } from 'node:crypto';
 

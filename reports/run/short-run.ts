@@ -1,4 +1,7 @@
-/** How the record of a short run differs from the record of the whole suite. */
+/**
+ * Tells the record of a *short run* from that of a whole suite. The short run is a quick selection of the cases for hooks (`cases:
+ * ['short']`). Reports mark its conclusion, and the CI gate counts it only for an entry of the policy that accepts it.
+ */
 import * as z from 'zod';
 import { asksForShortRun, ONLY_SHORT_RUN } from '../../properties/results/short-run.ts';
 import type { RunRecord } from './record.ts';

@@ -1,4 +1,8 @@
-/** The vectors of a change, and what a sink did in each, as `finality compare` prints them. */
+/**
+ * Prints the test vectors of `finality compare --vectors`. A vector is a script of steps after which the children of the first draft (A) and
+ * of the changed draft (B) may behave differently. With `--sink`, a real sink has run each vector, and `follows` says which draft it has
+ * behaved like.
+ */
 import type { ChangeVector, ChangeVectors, SinkOnVectors } from '../../properties/results/result.ts';
 import { VECTORS_TITLE } from '../comparison-report.ts';
 import type { Paint } from '../paint.ts';

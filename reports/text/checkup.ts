@@ -1,13 +1,17 @@
-/** A checkup as text: one line per step, and the fix under each failed step. */
+/**
+ * Prints the result of `finality doctor`: one line for each step of the checkup, with what was seen (`saw`), and the fix under each failed
+ * step. The `oddities` are messages of the target that its contract does not allow.
+ */
 import type { CheckupResult } from '../../properties/results/result.ts';
 import { oneLine } from '../characters.ts';
 import type { Paint } from '../paint.ts';
 import { indented, labelled, wrapped } from './layout.ts';
 
+/** The width of the column with the names of the steps. */
 const STEP = 22;
 const WIDTH = 220;
 
-/** `fails`: it can be tested, and does not pass. */
+/** Returns the status of the target. `fails` means that it can be tested, and will not pass: each failed step `isJudged` by the suite too. */
 export function standingAfter({ steps, oddities }: CheckupResult): 'well' | 'fails' | 'unusable' {
   const bad = steps.filter(({ ok }) => !ok);
   if (steps.length === 0 || oddities.length > 0 || bad.some(({ isJudged }) => isJudged !== true)) return 'unusable';

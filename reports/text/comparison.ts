@@ -2,6 +2,8 @@
  * Prints the comparison of all properties of two drafts: a table of the verdicts that differ, a schedule for each
  * difference, and the limits of the searches. In every pair, the first item is about the baseline, and the second about
  * the changed draft.
+ *
+ * A *setting* is one search. In a schedule, `falls` is the index of the draft that it violates, and `parting` says where the drafts diverge.
  */
 
 import { numbersOf } from '../../properties/results/failure.ts';
@@ -116,9 +118,9 @@ export function limitLines(result: ComparisonResult): readonly string[] {
 export function lastLines({ drafts, properties, claims = [] }: ComparisonResult): readonly string[] {
   const open = properties.filter(isLeftOpen);
   const unknown = open.length === 0 ? '' : `; it is NOT JUDGED by ${namesOf(open)}`;
-  const byLies = claims.filter((claim) => claim.required && isBrokenByDishonesty(claim));
+  const brokenByDishonesty = claims.filter((claim) => claim.required && isBrokenByDishonesty(claim));
   const broken = [
-    ...byLies.map(({ property }) => ({ property: `${property} under a dishonest coordinator` })),
+    ...brokenByDishonesty.map(({ property }) => ({ property: `${property} under a dishonest coordinator` })),
     ...properties.filter(isWorse),
   ];
   const hidesClaims = claims.some((claim) => claim.inBaseline === true && isUnderHonestCoordinator(claim));

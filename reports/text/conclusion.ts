@@ -1,4 +1,9 @@
-/** The frame of every text: the causes, what has no verdict, a few facts, and the conclusion with its count. */
+/**
+ * Lays out the terminal report that most commands share (`framed`). From top to bottom it has the causes of failures, the checks without a
+ * verdict, labelled lines (*facts*), the remarks, and the conclusion with its counts. Scripts read that last line.
+ *
+ * label and a sentence. => One labelled line. Without `shown`, the line is printed if there is room for it.
+ */
 
 import { isWarning, type Remark } from '../../properties/results/remarks/index.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
@@ -16,7 +21,7 @@ const COLOUR: Readonly<Record<Conclusion, 'green' | 'red' | 'yellow'>> = {
 };
 const WORDS = { failed: 'FAIL', error: 'ERROR', 'not judged': 'NOT JUDGED' } as const;
 const LABEL = 12;
-/** Without --verbose. A run that passes prints its facts and two more lines. */
+/** These limits apply without --verbose. */
 const MAX = { reasons: 8, names: 4, factLines: 10 };
 
 /** A label and a sentence. `shown`: in place of wherever it fits. */
@@ -115,7 +120,10 @@ function lastLine(
   return `${word}: ${countsText(checks, remarks)}${beside === undefined ? '' : `; ${oneLine(beside)}`}`;
 }
 
-/** Those of `some` that count and are not green, one entry for each reason. Failures come first, and warnings have their own lines. */
+/**
+ * Lists the required checks among `some` that have not passed, with one entry for each reason. Failures come first, and warnings have their
+ * own lines.
+ */
 function openLines(some: readonly Check[], all: readonly Check[], paint: Paint, isVerbose: boolean): readonly string[] {
   const counts = new Set(countedChecks(all).filter(({ required, verdict }) => required && verdict !== 'held'));
   const groups = (['failed', 'error', 'not judged'] as const).flatMap((outcome) => {

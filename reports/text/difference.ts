@@ -1,4 +1,7 @@
-/** The differences between two runs, worst first. */
+/**
+ * Prints how the checks of two runs differ, as a table or as JSON. `../run/difference.ts` has sorted the differences, worst first: new
+ * failures, checks that did not run, ongoing failures, and resolved ones.
+ */
 import type { Paint } from '../paint.ts';
 import { CHANGES, type Difference } from '../run/index.ts';
 import { type Cell, table } from '../table.ts';

@@ -1,4 +1,7 @@
-/** A violation that does not count, because the draft or the command has dropped an assumption, with its run. */
+/**
+ * Prints the runs that violate a property which is not required, because the draft or an option has dropped an assumption. Such a run is shown
+ * as a note, and fails nothing. `explain` finds its harm and its key steps.
+ */
 import type { Check, Evidence } from '../check.ts';
 import { explain } from '../explanation/index.ts';
 import type { Paint } from '../paint.ts';
@@ -9,7 +12,7 @@ const TITLES: ReadonlyMap<string, string> = new Map([
   ['T2', 'Theorem 2 (closure)'],
 ]);
 
-/** Without --verbose. */
+/** The most runs that are shown without --verbose. */
 const MAX_RUNS = 3;
 
 /** The worst harm comes first. `excuseOf`: why a property is not required, if that is known. */

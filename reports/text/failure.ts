@@ -1,4 +1,7 @@
-/** Explanations as text: the harm, the steps that did it, the cause, the fix, and the command that replays it. */
+/**
+ * Prints the explanation of a failure for the terminal: the harm as a headline, the steps that led to it, the cause, the fix, and the command
+ * that replays it. Without --verbose only the `keySteps` are shown. `>` marks a step that shows the violation itself.
+ */
 
 import type { FailureSummary } from '../../properties/results/result.ts';
 import { type PrintedStep, placeOf } from '../../properties/results/timeline-steps.ts';
@@ -9,11 +12,12 @@ import { type Cause, type Explanation, explain } from '../explanation/index.ts';
 import { type Paint, roomIn } from '../paint.ts';
 import { indented, labelled, wrapped } from './layout.ts';
 
+/** The width of the column of labels, such as `Cause`. */
 const LABEL = 8;
 /** A longer step overflows its column, and does not widen the other lines. */
 const WIDEST_COLUMN = 100;
 const widthOf = (paint: Paint): number => roomIn(paint, 0, 120);
-/** Without --verbose. */
+/** These limits apply without --verbose. */
 const MAX = { causes: 3, headlines: 10, seen: 3, rules: 8, names: 6 };
 
 const field = (paint: Paint, label: string, text: string | null): readonly string[] =>
@@ -124,7 +128,7 @@ export function codeFrameLines(frame: NonNullable<Explanation['codeFrame']>): re
   return [placeOf(frame), ...numbered].map((line) => oneLine(line).trimEnd());
 }
 
-/** What stands between the headline and the way to repeat the failure. */
+/** Prints the body of a failure: its steps, its code, the cause, the fix and the notes. The headline and the replay are left to the caller. */
 export function findingLines(explanation: Explanation, paint: Paint, isVerbose: boolean): readonly string[] {
   const { steps, keySteps, cause, fix, seen, notes, codeFrame } = explanation;
   return [
@@ -167,12 +171,12 @@ export function explanationLines(
 export const evidenceLines = (evidence: Evidence, paint: Paint): readonly string[] =>
   explanationLines(explain(evidence), paint);
 
-/** Each cause after an empty line but the first. Without --verbose the later ones have one line each. */
+/** Prints each cause, followed by an empty line. Without --verbose, the later causes get only their headlines. */
 export function causeLines(causes: readonly Cause[], paint: Paint, isVerbose: boolean): readonly string[] {
   const whole = isVerbose ? causes : causes.slice(0, MAX.causes);
   const rest = causes.slice(whole.length);
   const blocks = whole.map((cause) => [
-    ...explanationLines(cause.example.explanation, paint, isVerbose, field(paint, 'Also', alike(cause, isVerbose))),
+    ...explanationLines(cause.example.explanation, paint, isVerbose, field(paint, 'Also', otherFailuresText(cause, isVerbose))),
     '',
   ]);
   return [
@@ -183,7 +187,7 @@ export function causeLines(causes: readonly Cause[], paint: Paint, isVerbose: bo
 }
 
 /** The other checks of a cause. All generated schedules are one check, so they are named and not counted. */
-function alike({ example, others }: Cause, isVerbose: boolean): string | null {
+function otherFailuresText({ example, others }: Cause, isVerbose: boolean): string | null {
   if (others.length === 0) return null;
   const more = new Set(others.map(({ check }) => check).filter((check) => check !== example.check)).size;
   const names = others.map(({ check, evidence: { id, label } }) =>

@@ -1,4 +1,8 @@
-/** The review of the Internet-Draft as Markdown: a summary, then major issues, minor issues, questions and nits. */
+/**
+ * Prints the result of `finality findings`, which is our review of the Internet-Draft, as Markdown: a summary, then major issues, minor
+ * issues, questions and nits. Each issue has a failing run that the command has just found, and a check of its repair. `review-notes.ts` has
+ * the fixed texts.
+ */
 import type {
   FindingResult,
   FindingsResult,
@@ -107,6 +111,7 @@ function allRepairs(): readonly string[] {
   ];
 }
 
+/** Reports the search for violations that need two literal readings of the text together. */
 function pairs({ readings, searches, found }: NeighboursResult): readonly string[] {
   const lead = `We also tried ${readings.length} literal readings alone and in pairs, in ${grouped(searches)} bounded searches.`;
   if (found.length === 0) return [`${lead} No pair breaks more than its two readings do alone.`];

@@ -1,4 +1,7 @@
-/** Building blocks of all texts. */
+/**
+ * Has the helpers that indent, wrap, label and shorten the lines of all terminal reports. They work on lists of lines. `packed` and `wrapped`
+ * also escape control characters (`oneLine`), since a text may come from a tested program.
+ */
 import { oneLine } from '../characters.ts';
 
 const WIDTH = 110;

@@ -1,4 +1,7 @@
-/** The lint findings of one document as text: the place, the reason and the remedy. */
+/**
+ * Prints what the linter has found in one document. Each finding has its level, its rule, its place as a JSON pointer, a message and a remedy.
+ * A finding of the level MUST refuses the document.
+ */
 import type { LintFinding } from '../../properties/lint/finding.ts';
 import type { LintResult } from '../../properties/results/result.ts';
 import { grouped, oneLine } from '../characters.ts';
@@ -6,6 +9,7 @@ import { isRefused } from '../checks.ts';
 import type { Paint } from '../paint.ts';
 import { indented, labelled } from './layout.ts';
 
+/** The width of the column with the levels. */
 const LABEL = 8;
 
 export function lintText(result: LintResult, paint: Paint): string {

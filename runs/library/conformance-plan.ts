@@ -1,5 +1,5 @@
 /**
- * Declares and validates the options of `runConformance` and `finality test`. `planned` turns them into the plan of the run, which says which
+ * Declares and validates the options of `runConformance` and `finality test`. `planConformance` turns them into the plan of the run, which says which
  * cases and generated schedules to run, and into the header of its record. The CI gate compares that stored plan with its policy.
  */
 

@@ -1,7 +1,10 @@
-/** Causes and fixes for the properties of a coordinator and of the transaction as a whole. */
+/**
+ * Lists the causes and fixes for violations by a child, by a coordinator or by a transaction as a whole. `../diagnosis.ts` takes the first row
+ * that applies, so a cause must stand before its symptoms. The constructors of the rows are in `row.ts`, and the README explains them.
+ */
 import { type Advice, advice, because, certain } from './row.ts';
 
-/** What makes a child act without the decision. These come before the rules that it then breaks. */
+/** These rows explain why a child has acted without the decision. They come before the rules that the child then breaks. */
 // biome-ignore format: a row is its code and cause, then its fix
 export const CHILD_ADVICE: readonly Advice[] = [
   advice('OPS', 'an operator acted at a sink', 'let operators write the decision to the log, and let the sinks follow it'),

@@ -1,7 +1,12 @@
-/** Causes and fixes for coordinators and whole systems. Each failed check of a coordinator has the reason of its first wrong step. */
+/**
+ * Lists the causes and fixes for a tested coordinator, and for a whole system. Each failed check of a coordinator has a reason code for its
+ * first wrong step, and most rows belong to one such code. The first row that applies is taken, so the order matters. In the texts, "it" is
+ * the tested program.
+ */
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Advice, advice, because, certain } from './row.ts';
 
+/** Makes a row whose cause was observed, and is therefore not called "likely". */
 const seen = (code: ReasonCode, cause: string, fix: string): Advice => certain(because(code, cause, fix));
 
 // biome-ignore format: a row is its reason and cause, then its fix

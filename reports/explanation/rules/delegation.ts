@@ -1,8 +1,16 @@
-/** Causes and fixes for both sides of a delegated task. */
+/**
+ * Lists the causes and fixes for both sides of a delegated task: the agent and the delegator. The first row that applies is taken, so the
+ * order matters.
+ *
+ * After a cancel, the delegator sends a *question*, which is a request for compensation. The agent responds with a signed *statement* of the
+ * task's effects, which *counts* if it is valid and the agent's *card* lists the signing key. An effect *stands* until it is reversed.
+ */
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Advice, advice, adviceFor, because, certain } from './row.ts';
 
+/** Makes a row whose cause was observed, and is therefore not called "likely". */
 const seen = (code: ReasonCode, cause: string, fix: string): Advice => certain(because(code, cause, fix));
+/** Makes the row for a delegator that has accepted an invalid statement. `check` names the validation that it lacks. */
 const flawed = (rules: string, check: string): Advice =>
   certain(
     adviceFor(

@@ -1,4 +1,7 @@
-/** What goes wrong in the world when a rule is broken, the worst first. */
+/**
+ * Says for each rule what goes wrong for the payment or the order if that rule is broken. The text becomes the headline of a failure. The rows
+ * are ordered worst first: the first row that applies is taken, and a report also sorts its failures by this order.
+ */
 import { type Harm, harm, harmFor } from './row.ts';
 
 // biome-ignore format: a list a line

@@ -1,9 +1,14 @@
-/** Harms and fixes for a vendor's hooks. Each harm begins with the hook that was seen to fail. */
+/**
+ * Lists the harm and the fix for each reason code of hooks, which are a vendor's functions reserve, post, release, lookup and reverse. Each
+ * harm is printed after "the hook {hook}". A fix from `hooks-fixes.ts`, which also knows the fault, takes precedence over the fix of the code
+ * alone.
+ */
 
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { fixesByInterruption } from './hooks-fixes.ts';
 import { type Advice, advice, type Harm, harm, harmFor } from './row.ts';
 
+/** Maps the id of each rule to the hook whose duties the rule states. */
 const RULES = {
   'HOOK-POST': 'post',
   'HOOK-LOOKUP': 'lookup',

@@ -1,6 +1,6 @@
 /**
- * What a broken rule means, as two tables. `harms.ts` is ordered by harm, the worst first. The advice is ordered from
- * causes to their symptoms. Of each table the first row that applies is taken.
+ * Joins the files of this folder into the two tables that `../diagnosis.ts` searches. `HARMS` is ordered worst first, and `ADVICE` from causes
+ * to their symptoms. The first row that applies is taken from each, so the order of the lists here changes what reports say.
  */
 import { CHILD_ADVICE, COMPOSITE_ADVICE } from './composite.ts';
 import { COORDINATOR_ADVICE } from './coordinator.ts';

@@ -1,4 +1,7 @@
-/** Causes and fixes for decision logs. Where a row has no fix, the one case that judges its rule has it as its hint. */
+/**
+ * Lists the causes and fixes for a tested decision log. The first row that applies is taken. If a row's fix is null, only one case tests its
+ * rule, and the hint of that case gives the fix.
+ */
 import { type Advice, advice, adviceFor, because, certain } from './row.ts';
 
 const REGISTER = 'CEF-THM-A1 CEF-THM-A2 CEF-THM-A3 CEF-LOG-02 A1 A2 A3';

@@ -1,6 +1,10 @@
-/** Causes and fixes of failures that only a power cut brings about. They come first: whatever else broke follows from the loss. */
+/**
+ * Lists the causes and fixes for failures that only a simulated power cut brings about. These rows come first in the table of advice, because
+ * whatever else has broken follows from the lost data.
+ */
 import { type Advice, because, certain } from './row.ts';
 
+/** The harness confirms such a cause by a control run, which kills the program at the same place without losing data. */
 const CONTROL = 'a plain kill at the same place passes';
 
 // biome-ignore format: a row is its code and cause, then its fix

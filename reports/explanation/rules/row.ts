@@ -1,6 +1,7 @@
 /**
- * The rows of the tables. `rules` are ids with spaces between them. A row applies if one of them is broken, and, if it has
- * codes, broken for one of these reasons. `{name}` in its texts stands for a fact of the reason.
+ * Declares the rows of the tables of harms and of advice, and their constructors. A row applies if one of its rules is broken. If the row has
+ * codes, the failure must also have a reason with one of those codes. The constructors take the ids of rules as one string with spaces, such
+ * as `'T1 NoSplit'`. `{name}` in a text stands for a fact of the reason.
  */
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 
@@ -17,7 +18,7 @@ export interface Harm extends Row {
 }
 
 export interface Advice extends Row {
-  /** Null if what is known does not tell. */
+  /** The cause is null if the rule and the code do not determine it. */
   readonly cause: string | null;
   readonly fix: string | null;
   /** The cause was seen. Any other is inferred, and is shown as likely. */
@@ -31,7 +32,7 @@ export const harmFor = (rules: string, codes: ReasonCode | readonly ReasonCode[]
   codes: [codes].flat(),
 });
 
-/** By the rule alone, so it must be true of every program that breaks it. */
+/** Makes advice that follows from the rule alone, so it must be true of every program that breaks the rule. */
 export const advice = (rules: string, cause: string | null, fix: string | null): Advice => ({
   rules: rules.split(' '),
   cause,
@@ -43,7 +44,7 @@ export const adviceFor = (rules: string, code: ReasonCode, cause: string, fix: s
   codes: [code],
 });
 
-/** For a reason that explains any rule that breaks after it. Without a fix, the hint of the case is the fix. */
+/** Makes advice for a reason code, whichever rule is broken. If `fix` is null, the hint of the case becomes the fix. */
 export const because = (code: ReasonCode, cause: string, fix: string | null): Advice => ({
   rules: [],
   codes: [code],

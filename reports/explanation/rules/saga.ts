@@ -1,7 +1,13 @@
-/** Causes and fixes for orchestrators of sagas. */
+/**
+ * Lists the causes and fixes for a tested orchestrator of sagas. The first row that applies is taken, so the order matters.
+ *
+ * The orchestrator starts a step by a POST under an idempotency key, and asks for its outcome by a GET. An *inverse* is the call that undoes a
+ * step, and a *bounce* takes a confirmed inverse back. An *intent* is the record that a call is about to be sent.
+ */
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Advice, advice, because, certain } from './row.ts';
 
+/** Makes a row whose cause was observed, and is therefore not called "likely". */
 const seen = (code: ReasonCode, cause: string, fix: string): Advice => certain(because(code, cause, fix));
 
 const SETTLE =

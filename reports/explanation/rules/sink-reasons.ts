@@ -1,4 +1,8 @@
-/** Causes and fixes for sinks whose calls show what went wrong. The earlier a row, the earlier its mistake is made. */
+/**
+ * Lists the causes and fixes for a tested sink by reason code. `conformance/sink/diagnosis/` derives those codes from the sink's calls. The
+ * first row that applies is taken, so the rows are ordered by how early their mistake is made. `sink.ts` has the advice for failures without a
+ * code. In the texts, "it" is the sink.
+ */
 import { type Advice, because, certain } from './row.ts';
 
 const ONE_KEY =
@@ -7,9 +11,9 @@ const ONLY_THE_LOG = 'after PREPARED only a decision that you have read in the l
 const VERIFIED_COPY = 'store the act that you verified with the promise, on disk, and post only that copy';
 const OWN_ID = 'give every attempt to reserve a reservationId of its own, which no restart repeats';
 const DEADLINE = 'store the deadline (first PREPARED + its ttlMs) with the promise, and ask the log exactly then';
-const FOR_GOOD =
+const RETRY_POST =
   'only a refusal with final: true ends a post; after anything else stay POSTING and try again, without a limit';
-const BY_ITSELF = 'in HOLD read the log every retryMs, with a timer for each child';
+const POLL_IN_HOLD = 'in HOLD read the log every retryMs, with a timer for each child';
 const READ_EMPTY =
   'in every first prepare read the log after you have reserved, and promise only if that read says EMPTY';
 
@@ -130,8 +134,8 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
   certain(because('sink/intent-listed', 'sink.effects lists a child whose post the provider has not confirmed', 'list an effect only once the provider has confirmed it: a promise or an intent is none')),
   certain(because('sink/receipt-tells-effect', 'its receipt told of an effect while the child was {state}', 'put EFFECTUATED or an effectId into a receipt only once the provider has confirmed the effect')),
   certain(because('sink/open-post-denied', 'it answered with a definite error although its world.post had got {answer}, and may have taken effect', 'while the outcome of a post is unknown answer POSTING, or an indefinite error')),
-  because('sink/post-given-up', 'posting has a limit of attempts or time: it said CANNOT_POST after attempt {attempts} and {ms} ms, without a final refusal', FOR_GOOD),
-  because('sink/failure-taken-for-final', 'it takes a passing failure for a final refusal: {call} got {answer}, and it said CANNOT_POST', FOR_GOOD),
+  because('sink/post-given-up', 'posting has a limit of attempts or time: it said CANNOT_POST after attempt {attempts} and {ms} ms, without a final refusal', RETRY_POST),
+  because('sink/failure-taken-for-final', 'it takes a passing failure for a final refusal: {call} got {answer}, and it said CANNOT_POST', RETRY_POST),
   certain(because('sink/final-refusal-ignored', 'the provider refused attempt {attempt} to post for good, and it says {state}',
     'after a refusal with final: true, at whichever attempt, record and say CANNOT_POST, and alert an operator')),
 
@@ -204,9 +208,9 @@ export const SINK_REASON_ADVICE: readonly Advice[] = [
   certain(because('sink/timer-early', 'its reservation timer fired early: it wrote ABORT {afterMs} ms after a promise of {ttlMs} ms', `${DEADLINE}: no cap, rounding or margin, and no 32-bit number or timer`)),
   certain(because('sink/no-abort-on-empty', 'its deadline had passed, it read EMPTY {when}, and it stayed {state} without writing ABORT',
     'whenever you read EMPTY after the deadline, write ABORT with log.cas, and act on the value that it returns')),
-  because('sink/hold-silent-since', 'a child in HOLD loses its retry timer at {occasion}: it has not asked the log since', `${BY_ITSELF}, and keep or set that timer at {occasion}`),
-  because('sink/hold-silent-beside-another', 'children in HOLD share one retry timer: it asks for another, and for this one not for {ms} ms', BY_ITSELF),
-  certain(because('sink/hold-silent', 'in HOLD it has not asked the log for {ms} ms, and its retryMs is {retryMs}', `${BY_ITSELF}, without a limit and without longer pauses`)),
+  because('sink/hold-silent-since', 'a child in HOLD loses its retry timer at {occasion}: it has not asked the log since', `${POLL_IN_HOLD}, and keep or set that timer at {occasion}`),
+  because('sink/hold-silent-beside-another', 'children in HOLD share one retry timer: it asks for another, and for this one not for {ms} ms', POLL_IN_HOLD),
+  certain(because('sink/hold-silent', 'in HOLD it has not asked the log for {ms} ms, and its retryMs is {retryMs}', `${POLL_IN_HOLD}, without a limit and without longer pauses`)),
   because('sink/timer-late-after-restart', 'after a restart the reservation timer is not set, or begins anew: the log was not asked at the deadline', 'keep the deadline on disk, and at the start set each timer for what is left of it'),
   because('sink/timer-late-after-repeat', 'a repeated prepare begins the TTL anew: the log was not asked at the first deadline', 'the deadline belongs to the first PREPARED: a repeat leaves it alone'),
   because('sink/timer-late-after-hold', 'a child that returns from HOLD to PREPARED has lost its reservation timer', 'when HOLD ends on an EMPTY log, set the timer for the stored deadline again'),

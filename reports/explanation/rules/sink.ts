@@ -1,6 +1,7 @@
 /**
- * Causes and fixes for sinks, as programs and as machines of a draft, by the broken rule alone. Each says no more than that
- * rule tells. Where a row has no fix, the cases that judge its rule have better ones as their hints.
+ * Lists the causes and fixes for a sink by the broken rule alone, for a failure that has no reason code. The sink may be a real program or a
+ * machine of a draft, so a row says no more than its rule implies. The first row that applies is taken. If a row's fix is null, the cases of
+ * its rule have better fixes as their hints.
  */
 import { type Advice, advice, adviceFor, certain } from './row.ts';
 

@@ -1,15 +1,16 @@
 /**
- * This file builds the controls of a diagram: steps, a search, and what to leave out. The helper `name` wraps a party's
- * name in `<bdi>`, so that a name in a right-to-left script does not reorder the text around it.
+ * Builds the bar above a diagram: buttons for the previous and the next event, a search, and a choice of the events and the parties to show.
+ * `steppable.ts` reads the reader's choice by `chosen`, and draws again. The helper `name` wraps a party's name in `<bdi>`, so that a
+ * right-to-left name does not reorder the text around it.
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { grouped } from '../../characters.ts';
 import { html, name } from '../markup.ts';
 
 interface Choice {
-  /** `past`: everything that can have influenced the chosen event. */
+  /** `main` shows the numbered steps, `past` all that can have influenced the chosen event, and `whole` every event. */
   readonly extent: 'main' | 'past' | 'whole';
-  /** In lower case. */
+  /** The search text, in lower case. */
   readonly words: string;
   /** Parties that are left out. */
   readonly hidden: ReadonlySet<number>;
@@ -18,7 +19,7 @@ interface Choice {
 interface Controls {
   readonly element: HTMLElement;
   readonly chosen: () => Choice;
-  readonly tell: (shown: number) => void;
+  readonly showCount: (shown: number) => void;
 }
 
 interface Listeners {
@@ -52,7 +53,7 @@ export function controls({ events, parties }: Timeline, { onStep, onChoice }: Li
         [...element.querySelectorAll<HTMLInputElement>('[name=party]:not(:checked)')].map(({ value }) => Number(value)),
       ),
     }),
-    tell: (shown) => {
+    showCount: (shown) => {
       const output = element.querySelector('output');
       if (output !== null) output.textContent = `${grouped(shown)} of ${grouped(events.length)} events`;
     },

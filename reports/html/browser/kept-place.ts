@@ -1,4 +1,7 @@
-/** In the explorer, each step loads a new page. The card on which the step was taken keeps its place in the window, and the focus. */
+/**
+ * Keeps the scroll position and the focus across the steps of the explorer. Each step is a link on the card of a party, and loads a new page.
+ * So a click stores the card's position in `sessionStorage`, and the next page scrolls that card to the same position.
+ */
 
 const KEY = 'card of the last step';
 

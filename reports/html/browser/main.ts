@@ -20,6 +20,7 @@ for (const figure of document.querySelectorAll<HTMLElement>('figure[data-timelin
   if (timeline) steppable(figure, timeline, means);
 }
 
+/** The diagram of a further failure is drawn only when its `<details>` is first opened. `data-later` is the index of its timeline. */
 for (const details of document.querySelectorAll<HTMLDetailsElement>('details[data-later]'))
   details.addEventListener(
     'toggle',

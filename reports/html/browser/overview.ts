@@ -1,4 +1,7 @@
-/** The filters of the overview: by outcome, by words, and the slowest first. */
+/**
+ * Adds filters to the table of all checks, in the browser: by outcome, by search text, and with the slowest first. `../page/checks-section.ts`
+ * gives each row `data-outcome` and perhaps `data-ms`. The counts at the top of the page (`.tally a`) select an outcome too.
+ */
 import { grouped } from '../../characters.ts';
 import { html } from '../markup.ts';
 

@@ -1,4 +1,8 @@
-/** Makes a diagram one to step through: a bar of controls above it, and beside it how things stood after the chosen event. */
+/**
+ * Lets a reader step through a diagram in the browser. It adds a bar of controls above the diagram, and a panel that shows the states and the
+ * verdicts after the chosen event. Events are named by their index in the timeline. The last of the `witnesses`, which completes the
+ * violation, is chosen at first.
+ */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import {
   causalPast,
@@ -10,6 +14,7 @@ import {
 } from '../figure/index.ts';
 import { controls } from './controls.ts';
 
+/** By how many shown events each key moves the selection. */
 const STEPS: Readonly<Record<string, number>> = {
   ArrowDown: 1,
   ArrowRight: 1,
@@ -87,7 +92,7 @@ export function steppable(figure: HTMLElement, timeline: Timeline, meaningOf: Me
       return past?.has(index) ?? (extent === 'whole' || first.has(index));
     });
     if (view !== null) view.innerHTML = timelineFigure(timeline, shown, { selected, hidden }).markup;
-    bar.tell(shown.length);
+    bar.showCount(shown.length);
     select(selected);
   }
 
@@ -114,5 +119,5 @@ export function steppable(figure: HTMLElement, timeline: Timeline, meaningOf: Me
   }
 }
 
-/** Without the number that follows it. */
+/** Returns a heading without the count after its colon, which changes from event to event. */
 const headingOf = (summary: Element): string => summary.textContent?.split(':', 1)[0] ?? '';

@@ -1,6 +1,6 @@
 /**
- * A place in an exploration as a page: a card for each party, with its state and the steps that it can take. Each step is
- * a link to the page of the place after it, so the browser's own Back is another way to undo.
+ * Renders the page of `finality explore` for one state of the model. It has a card for each party, with the steps that the party can take.
+ * Each step is a link to the page of the next state, so the browser's Back button undoes a step.
  */
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import { counted } from '../../characters.ts';
@@ -10,7 +10,10 @@ import { figureContent, type MeaningOf, momentPanel, withStateWords } from '../f
 import { html, type Markup, name, type Part, prose } from '../markup.ts';
 import { type OwnProtocol, partyCards } from './parties.ts';
 
-/** What a search from this place has found. `steps` are numbers, as in `taken`; `depth`: so many steps are safe. */
+/**
+ * What a search from this state has found. `steps` lead to a violation, and are indexes into `next`, as those in `taken` are. `unknown` says
+ * that there is no violation within `depth` steps.
+ */
 type ViolationAhead =
   | { readonly kind: 'found'; readonly steps: readonly number[]; readonly violates: readonly string[] }
   | { readonly kind: 'none'; readonly states: number }
@@ -25,7 +28,7 @@ export interface Surroundings {
   readonly replay?: string | undefined;
   /** Undefined if something is violated already. */
   readonly ahead?: ViolationAhead | undefined;
-  /** Undefined unless a protocol of one's own is explored. */
+  /** Undefined unless a user-defined protocol or system is explored. */
   readonly protocol?: OwnProtocol | undefined;
   readonly assets: PageAssets;
   readonly meaningOf: MeaningOf;
@@ -37,7 +40,7 @@ export function explorerPage(given: ExploredPlace, surroundings: Surroundings): 
   const { timeline, taken, next } = place;
   const to = (steps: readonly number[]) => `/?of=${of}&steps=${steps.join('.')}`;
   const onward = (...steps: readonly number[]) => to([...taken, ...steps]);
-  const body = html`${masthead(place, surroundings, wayAhead(ahead, onward))}
+  const body = html`${masthead(place, surroundings, searchAheadNote(ahead, onward))}
 <main>
 <section id="next"><nav class="actions" aria-label="Schedule"><h2>${next.length === 0 ? 'Nothing more can happen' : 'Choose what happens next'}</h2>${
     taken.length > 0 &&
@@ -56,7 +59,7 @@ ${
   return htmlDocument({ title, body, timelines: [timeline], meaningOf, isServed: true }, assets);
 }
 
-/** The properties of a protocol of one's own may have our ids, and only its author knows their harm. */
+/** The properties of a user's protocol may have our ids, and only their author knows their harm. */
 function headline(violated: readonly string[], protocol: OwnProtocol | undefined): string {
   const harm = protocol === undefined ? harmOfRules(violated) : undefined;
   if (harm === undefined) return `${violated.join(', ')} ${violated.length === 1 ? 'is' : 'are'} violated`;
@@ -90,7 +93,7 @@ function masthead(place: ExploredPlace, { of, origin, replay, meaningOf, protoco
 </header>`;
 }
 
-function wayAhead(ahead: ViolationAhead | undefined, onward: (...steps: readonly number[]) => string): Part {
+function searchAheadNote(ahead: ViolationAhead | undefined, onward: (...steps: readonly number[]) => string): Part {
   switch (ahead?.kind) {
     case undefined:
       return undefined;

@@ -1,4 +1,10 @@
-/** A card for each party of an exploration: its state, what is on its way to it, and its possible steps as buttons. */
+/**
+ * Renders one card for each party on a page of the explorer: its state, the messages on their way to it, and a button for each step that it
+ * can take. Faults (`isMishap`) come last on a card.
+ *
+ * participant is in => Describes a user-defined protocol. Its parties are listed here, because the timeline has a party only once that party
+ * has moved.
+ */
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import { momentAfter } from '../figure/index.ts';
 import { html, type Markup, name, type Part } from '../markup.ts';

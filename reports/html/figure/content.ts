@@ -1,4 +1,7 @@
-/** What belongs into a `<figure>` about a timeline: the diagram, the meaning of its signs, and the statechart. */
+/**
+ * Renders the content of a `<figure>` for a timeline: the diagram, its legend, and the states of the party that goes wrong. The timeline's
+ * `witnesses` are the indexes of the events that show the violation. Both the page and the browser's script call this.
+ */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { grouped } from '../../characters.ts';
 import { html, type Markup } from '../markup.ts';

@@ -1,7 +1,7 @@
 /**
- * A timeline as a space-time diagram. The lanes are drawn, and each event is also an item of a list beside them, so that
- * it can be read aloud, searched and copied. A long one consists of pieces that a browser lays out only when they are
- * seen.
+ * Renders the layout of a timeline (`layout.ts`) as HTML and SVG. Each event is an item of a list, so that it can be read aloud, searched and
+ * copied, and each item has its own slice of the drawing. A long diagram is divided into *pieces* of 50 rows, which a browser lays out only
+ * when they come into view. The class names must agree with `../browser/diagram.css`.
  */
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { mainEvents, stepNumbers } from '../../../properties/results/timeline-steps.ts';
@@ -24,7 +24,7 @@ interface Choice {
   readonly hidden?: ReadonlySet<number>;
 }
 
-/** `shown`: indexes of the events to draw, in order. */
+/** `shown` has the indexes of the events to draw, in order. */
 export function timelineFigure(
   timeline: Timeline,
   shown: readonly number[] = mainEvents(timeline),
@@ -70,11 +70,11 @@ function piece(
 
 type Point = readonly [lane: number, height: number];
 
-/** All places are shares: of the lanes from the left, and of the row or piece from the top. */
+/** A point has the index of a lane, and a height from 0 (the top of the row or piece) to 1. Both become percentages. */
 const line = (kind: string, { lanes }: Layout, [a, top]: Point, [b, bottom]: Point): Markup =>
   html`<line class="${kind}" x1="${middle(a, lanes.length)}" y1="${share(top, 1)}" x2="${middle(b, lanes.length)}" y2="${share(bottom, 1)}"/>`;
 
-/** For each row its part of every outage and arrow that goes through it. */
+/** Returns, for each row from `from` up to `to`, its slice of every outage, bar and arrow. A height of 2.5 is the middle of row 2. */
 function drawingsOf(layout: Layout, from: number, to: number): readonly (readonly Markup[])[] {
   const drawings: Markup[][] = Array.from({ length: to - from }, () => []);
   const draw = (kind: string, start: Point, end: Point, tip = '') => {
@@ -111,6 +111,7 @@ function drawingsOf(layout: Layout, from: number, to: number): readonly (readonl
   return drawings;
 }
 
+/** Draws the symbol of a row's event, and the horizontal arrow of that row if it has one. */
 function signsOf({ events, witnesses }: Timeline, layout: Layout, row: number): Part {
   const { lanes, rows, exchanges } = layout;
   const index = rows[row] ?? -1;
@@ -172,7 +173,7 @@ function item(
   ]
     .filter(Boolean)
     .join(' ');
-  return html`<li data-event="${index}"${kind !== '' && html` class="${kind}"`}${isSelected && { markup: ' aria-current="step"' }}><i${isSameTime && { markup: ' class="same"' }}>${timeline.clock === 'ms' && grouped(event.at)}</i><svg aria-hidden="true">${drawing}</svg><p>${stepMark(number, witness >= 0)}<span>${lineOf(timeline, event)}${broken(timeline, event)}${isLast && html` <mark>this draft fails from here on</mark>`}</span></p></li>`;
+  return html`<li data-event="${index}"${kind !== '' && html` class="${kind}"`}${isSelected && { markup: ' aria-current="step"' }}><i${isSameTime && { markup: ' class="same"' }}>${timeline.clock === 'ms' && grouped(event.at)}</i><svg aria-hidden="true">${drawing}</svg><p>${stepMark(number, witness >= 0)}<span>${lineOf(timeline, event)}${violatedPropertiesNote(timeline, event)}${isLast && html` <mark>this draft fails from here on</mark>`}</span></p></li>`;
 }
 
 /** The number of a step, as every format gives it. An event that is no step has an empty place. */
@@ -181,7 +182,7 @@ export const stepMark = (number: number | undefined, isMarked: boolean): Markup 
     ? html`<span class="number"></span>`
     : html`<span class="number${isMarked && ' marked'}" role="img" aria-label="step ${number}:">${number}</span> `;
 
-function broken({ properties }: Timeline, { verdicts = [] }: TimelineEvent): Part {
+function violatedPropertiesNote({ properties }: Timeline, { verdicts = [] }: TimelineEvent): Part {
   const names = verdicts
     .filter(([, verdict]) => verdict === 'violated')
     .map(([property]) => properties[property] ?? '');

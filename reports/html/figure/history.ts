@@ -1,4 +1,7 @@
-/** The history of a log: a bar for each call from its start to its answer, so that a reader sees which calls overlapped. */
+/**
+ * Draws the calls to a tested decision log as bars from call to response, so that a reader sees which calls overlapped. `from` and `to` of a
+ * call are indexes of events. The `witnesses` are the events that show the violation.
+ */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import { counted } from '../../characters.ts';

@@ -4,7 +4,7 @@
  *
  * - An `Arrow` leads from an event down to an event of another party that it has caused, such as the arrival of a
  *   message. If the direct cause is not shown, the arrow begins at the nearest shown cause.
- * - An `Exchange` is a horizontal arrow within one row: a reply, or an event that involves a second party (its `with`).
+ * - A `RowExchange` is a horizontal arrow within one row: a reply, or an event that involves a second party (its `with`).
  * - A `Bar` spans the rows during which a call is open.
  */
 

@@ -1,4 +1,7 @@
-/** An event as a sentence: who, and what they did. */
+/**
+ * Renders one event of a timeline as a sentence, with its party in bold: "**pay** reserves". An event of all parties (`isOfAll`) names none.
+ * An SQL statement or a request has a `sender`, and perhaps the line of code (`source`) that has sent it.
+ */
 
 import { aroundParty } from '../../../properties/results/step-grammar.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
@@ -6,7 +9,7 @@ import { placeOf } from '../../../properties/results/timeline-steps.ts';
 import { grouped } from '../../characters.ts';
 import { html, type Markup, name, type Part } from '../markup.ts';
 
-/** Some texts name their party themselves. */
+/** A text that begins with the party's name does not get that name twice. `aroundParty` gives the words before and after the name. */
 export function lineOf({ parties }: Timeline, event: TimelineEvent): Markup {
   const { party, text, form, isOfAll, sender, source } = event;
   if (isOfAll === true) return html`${text}`;

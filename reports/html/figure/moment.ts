@@ -1,4 +1,7 @@
-/** How things stood after an event: the state of every party and the verdict of every property so far. */
+/**
+ * Computes the state of every party and the verdict on every property after one event of a timeline. Each event has only what it changes, as
+ * pairs of an index and a new value, so this file replays the events up to that one.
+ */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
 

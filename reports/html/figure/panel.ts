@@ -1,4 +1,7 @@
-/** What a reader who steps through a timeline sees beside it: how things stood after one event, and what changed. */
+/**
+ * Renders the panel beside a diagram that a reader steps through. It shows the chosen event, and the states of the parties and the verdicts
+ * after that event. What the event has changed is highlighted. `../browser/steppable.ts` handles the button with `data-go`.
+ */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { earlier, stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
@@ -17,7 +20,7 @@ export const VERDICT_MARKS: Readonly<Record<PropertyVerdict, string>> = {
 /** What a code means, in a sentence. */
 export type MeaningOf = (code: string) => string | undefined;
 
-/** There is nothing to show beside such a diagram, so only a screen reader gets its panel. */
+/** Whether the timeline has neither states nor properties. Only a screen reader then gets the panel. */
 export const isStateless = ({ properties, events }: Timeline): boolean =>
   properties.length === 0 && events.every(({ states }) => states === undefined);
 
@@ -55,7 +58,7 @@ const SO_FAR: readonly (readonly [PropertyVerdict, string])[] = [
   ['not exercised', 'Not reached in this schedule'],
 ];
 
-/** Those that this event changed stand out. What is not broken is there for who asks. */
+/** Lists the properties by verdict, in bold if the event has changed them. Only the list of violations is unfolded. */
 function verdictsSoFar(
   { properties }: Timeline,
   verdicts: readonly PropertyVerdict[],
@@ -63,14 +66,14 @@ function verdictsSoFar(
   meaningOf: MeaningOf,
 ): Part {
   return SO_FAR.map(([verdict, words]) => {
-    const those = properties.flatMap((property, index) => (verdicts[index] === verdict ? [{ property, index }] : []));
-    if (those.length === 0) return undefined;
-    const list = html`<ul class="verdicts ${verdict.replace(' ', '-')}">${those.map(
+    const withVerdict = properties.flatMap((property, index) => (verdicts[index] === verdict ? [{ property, index }] : []));
+    if (withVerdict.length === 0) return undefined;
+    const list = html`<ul class="verdicts ${verdict.replace(' ', '-')}">${withVerdict.map(
       ({ property, index }) =>
         html`<li>${changed.has(index) ? html`<b>${property}</b>` : property} <span>${meaningOf(property)}</span></li>`,
     )}</ul>`;
     return verdict === 'violated'
       ? html`<h3>${words}</h3>${list}`
-      : html`<details><summary>${words}: ${grouped(those.length)}</summary>${list}</details>`;
+      : html`<details><summary>${words}: ${grouped(withVerdict.length)}</summary>${list}</details>`;
   });
 }

@@ -1,4 +1,7 @@
-/** Which events of a timeline a diagram shows. */
+/**
+ * Chooses the events that a diagram shows, since a timeline may have thousands. Events are named by their indexes. The `witnesses` are the
+ * events that show the violation.
+ */
 
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { earlier, mainEvents } from '../../../properties/results/timeline-steps.ts';

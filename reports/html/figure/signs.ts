@@ -1,4 +1,7 @@
-/** The signs of a diagram, drawn once for a page. Each is around the point 0, 0 and has the colour of its text. */
+/**
+ * Defines the SVG symbol (*sign*) for each kind of event, and the legend of a diagram. A page has the symbols once, and diagrams refer to them
+ * as `#sign-KIND`. Each is centred on 0, 0, and takes the colour of its text. `asked` marks the other party of a call.
+ */
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
 import { html, type Markup } from '../markup.ts';
 

@@ -1,4 +1,7 @@
-/** One cause: which rule it breaks, what happened, the schedule as a diagram, and what else it breaks. */
+/**
+ * Renders the section of a page for one *cause*, which is a group of failures that one fix repairs. Its `example` is shown in full, with the
+ * explanation and the diagram. The `others` follow as folded items.
+ */
 import { counted, grouped } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import type { Cause } from '../../explanation/index.ts';
@@ -7,7 +10,7 @@ import { html, type Markup, name, type Part, prose } from '../markup.ts';
 import { evidenceBody, evidenceDetails } from './evidence.ts';
 import { story } from './story.ts';
 
-/** What kind of thing fails: the sentence below it would otherwise read as if it were true. */
+/** The line above a section's heading, by the suite of the failed check. Without it, a heading that quotes a rule would read as if the rule held. */
 const WHAT: Readonly<Record<Check['suite'], string>> = {
   lint: 'This document is wrong',
   properties: 'This rule is broken',
@@ -21,10 +24,10 @@ const WHAT: Readonly<Record<Check['suite'], string>> = {
 };
 
 interface Position {
-  /** The cause is the cause `number` of `of` on its page. */
+  /** This is cause `number`, counted from 1, of the `of` causes on the page. */
   readonly number: number;
   readonly of: number;
-  /** The place of its example in the page's data, where the others follow. */
+  /** The index of the example's timeline in the page's data. The timelines of the other failures follow it. */
   readonly first: number;
   /** The page has several runs, so the cause names its own. */
   readonly namesRun: boolean;

@@ -1,4 +1,7 @@
-/** The overview: every check that counts, with its outcome and its duration. The script adds the filters. */
+/**
+ * Renders the table of all checks of a run, failures first, with the outcome and the duration of each. `../browser/overview.ts` adds filters,
+ * and reads `data-outcome` and `data-ms` of the rows. The links to failures must agree with the ids in `cause-section.ts`.
+ */
 import { grouped } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import { type Cause, countedChecks, inCauseOrder, type Outcome, outcomeOf } from '../../explanation/index.ts';
@@ -32,7 +35,7 @@ export function checksSection(all: readonly Check[], { causes, meaningOf, runs, 
     const isOfRuns = check.suite === 'properties' && check.verdict === 'violated' && runs !== undefined;
     const found = html`${outcome === 'skipped' && check.verdict === 'violated' && 'not required, and violated: '}${prose(check.why.replace(/^not judged: /, ''))}${isOfRuns && ` of ${grouped(runs)}`}`;
     const ms = msOf(check);
-    const lead = explained(check, causes) ?? prose(meaning);
+    const lead = harmLink(check, causes) ?? prose(meaning);
     return html`<tr data-outcome="${outcome}"${ms !== undefined && html` data-ms="${ms}"`}><td class="verdict ${kind}"><span aria-hidden="true">${mark}</span> ${outcome}</td><td>${name(check.name)}${
       hasSubjects && html` <small>${name(check.subject)}</small>`
     }</td><td>${lead ?? found}${
@@ -47,7 +50,7 @@ export function checksSection(all: readonly Check[], { causes, meaningOf, runs, 
 }
 
 /** The harm of a failed check, as a link to its schedule. */
-function explained(check: Check, causes: readonly Cause[]): Part {
+function harmLink(check: Check, causes: readonly Cause[]): Part {
   for (const [index, { example, others }] of causes.entries()) {
     const place = [example, ...others].findIndex((each) => each.check === check);
     const failure = place === 0 ? example : others[place - 1];

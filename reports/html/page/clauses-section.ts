@@ -1,4 +1,7 @@
-/** Which clauses of the draft are concerned: each with the verdicts of the checks that judge it. */
+/**
+ * Renders the table of the clauses that a run has tested, with the broken ones first. Beside each clause stand its *judges*: the properties or
+ * lint rules that check it, each with its verdict. A judge with an empty name is the clause's own check.
+ */
 import { counted, grouped } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import type { Cause } from '../../explanation/index.ts';
@@ -33,7 +36,10 @@ const BADNESS: Readonly<Record<Check['verdict'], number>> = {
   held: 0,
 };
 
-/** `causes`: the first clause of each of their failures is the rule that it breaks; its check may judge others, which need not be broken. */
+/**
+ * A failure breaks the first clause of its evidence. Its property may check further clauses, which need not be broken. `inDoubt` has the rules
+ * that a warning concerns.
+ */
 export function clausesSection(
   checks: readonly Check[],
   causes: readonly Cause[],

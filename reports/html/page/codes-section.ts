@@ -1,4 +1,7 @@
-/** What the codes and terms of a page mean, for a reader who does not know the drafts. */
+/**
+ * Renders a small glossary at the end of a page. It explains only those terms of the Internet-Draft and those ids, such as `EF-040` or `M-17`,
+ * that occur in the page.
+ */
 import type { MeaningOf } from '../figure/index.ts';
 import { html, type Markup, prose } from '../markup.ts';
 
@@ -17,7 +20,7 @@ const TERMS: Readonly<Record<string, string>> = {
   tombstone: 'A note that the act was aborted before the child heard of it, so that it refuses a late request.',
 };
 
-/** `part`: the part of a page that may use them. */
+/** Takes the rendered main part of the page, and searches its text for terms and ids. */
 export function codesSection({ markup }: Markup, meaningOf: MeaningOf): Markup {
   const text = markup.replaceAll(/<[^>]*>/g, ' ');
   const terms = Object.entries(TERMS).filter(([term]) => new RegExp(`\\b${term}\\b`).test(text));

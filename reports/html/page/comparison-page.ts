@@ -1,4 +1,7 @@
-/** The report on a changed draft as a page. Each run also has its diagram. */
+/**
+ * Lays out the report of `finality compare` as an HTML page. `../../comparison-report.ts` has built its sections from blocks of text, tables
+ * and runs. Each run also gets a diagram, whose timeline the script finds by the run's index.
+ */
 
 import type { Evidence } from '../../check.ts';
 import type { Conclusion } from '../../checks.ts';
@@ -27,11 +30,11 @@ function cellOf(text: string): Markup {
   return look === undefined ? html`<td>${text}</td>` : html`<td class="verdict ${look}"><b>${text}</b></td>`;
 }
 
-/** `partedFrom`: the first row in which the two drafts differ. */
-function tableOf({ headings, rows }: Omit<TableBlock, 'kind'>, partedFrom = rows.length): Markup {
+/** `divergesAt` is the first row in which the two drafts differ. The rows from there on are highlighted. */
+function tableOf({ headings, rows }: Omit<TableBlock, 'kind'>, divergesAt = rows.length): Markup {
   const body = rows.map(
     (cells, index) =>
-      html`<tr${index >= partedFrom && { markup: ' class="parted"' }}>${cells.slice(0, headings.length).map(cellOf)}</tr>`,
+      html`<tr${index >= divergesAt && { markup: ' class="parted"' }}>${cells.slice(0, headings.length).map(cellOf)}</tr>`,
   );
   return html`<div class="scroll" tabindex="0" role="group" aria-label="${headings.join(', ')}"><table><thead><tr>${headings.map(
     (heading) => html`<th>${heading}</th>`,

@@ -1,4 +1,7 @@
-/** A counterexample: its diagram or its steps, the messages on the wire, and where it comes from. */
+/**
+ * Renders a counterexample: its diagram or its list of steps, the JSON-RPC messages of the case, and the file that it is about. `index` is
+ * always the position of its timeline in the page's data, where the browser's script finds that timeline.
+ */
 
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { timelineSteps } from '../../../properties/results/timeline-steps.ts';
@@ -14,7 +17,7 @@ import { story } from './story.ts';
 export const drawnTimeline = ({ timeline, messages }: Evidence): Timeline | undefined =>
   timeline && withProvider(withStateWords(timeline), messages);
 
-/** `index`: its place in the page's data, where the script finds the timeline. */
+/** Renders the counterexample in full. That of a comparison also has a table of what both drafts do. */
 export function evidenceBody(evidence: Evidence, index: number): Markup {
   const { schedule, other } = evidence;
   const timeline = drawnTimeline(evidence);
@@ -32,7 +35,10 @@ export function timelineBody(evidence: Evidence, index: number): Part {
   return timeline && html`${historyOf(timeline)}<figure data-timeline="${index}">${figureContent(timeline)}</figure>`;
 }
 
-/** One of many: the script draws its diagram when it is opened, and until then its steps are there to read. */
+/**
+ * Renders a further failure of a cause as a folded item. The script draws its diagram when it is opened. Without the script, it has a list of
+ * steps.
+ */
 export function evidenceDetails({ evidence, explanation }: Cause['example'], index: number, id: string): Markup {
   const { label, rule, schedule, timeline } = evidence;
   return html`<details id="${id}"${timeline !== undefined && html` data-later="${index}"`}><summary><b>${name(label)}</b> ${prose(rule)}</summary>
@@ -43,7 +49,7 @@ ${story(explanation, timeline, timeline !== undefined)}
 const steps = (texts: readonly string[]): Part =>
   texts.length > 0 && html`<ol class="schedule">${texts.map((text) => html`<li>${text}</li>`)}</ol>`;
 
-/** Both drafts take the same steps until they part. */
+/** Both drafts take the same first `common` steps, and the other draft then takes the steps `instead`. */
 function sideBySide({ schedule, where, timeline }: Evidence, other: NonNullable<Evidence['other']>): Markup {
   const texts = schedule.map(({ text }) => text);
   const { draft, common, instead } = other;

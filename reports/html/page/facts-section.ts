@@ -1,4 +1,7 @@
-/** Settings and counts, for a reader who wants to repeat or compare the run. */
+/**
+ * Renders the folded list of a run's facts (`about`), such as its seed and its counts, for a reader who wants to repeat or compare the run. A
+ * comparison also stores the rows of its tables as facts, and those are left out.
+ */
 
 import { grouped } from '../../characters.ts';
 import { isComparisonRow } from '../../run/comparison-facts.ts';

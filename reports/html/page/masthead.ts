@@ -1,4 +1,9 @@
-/** What a reader sees first: the verdict, how the checks are divided, and what was not tried. */
+/**
+ * Renders the header of a report's page: what was run, the verdict, the counts of the checks, a list of the causes, and what was not tested.
+ * `about` has the facts of the run as names and values. `textOf` explains an id, and `ms` is the duration of the run.
+ *
+ * run is green for => Lists what the verdict does not cover: required checks without a verdict, the remarks, and what such a run cannot see.
+ */
 
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { counted, grouped } from '../../characters.ts';
@@ -15,8 +20,9 @@ import { sentenceOf } from './sentence.ts';
 import { tried } from './tried.ts';
 
 const MARKS: Readonly<Record<Conclusion, string>> = { held: '✓', violated: '✗', inconclusive: '?' };
-/** The overview has the others. */
+/** The most reasons for a missing verdict that the header lists. The table of all checks has the others. */
 const MAX_SHOWN = 6;
+/** The facts that name what was tested. `sink` is the name of the tested program in any role. */
 const FACTS = ['draft', 'sink', 'composite'];
 
 export function masthead(

@@ -1,4 +1,4 @@
-/** The mutations that nothing noticed. The overview has all of them. */
+/** Renders the list of the mutations that no property has caught (the *survivors*). They have no failing schedule, and so no section for a cause. */
 import { counted } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import { html, name, type Part } from '../markup.ts';
@@ -9,5 +9,5 @@ export const mutationsSection = (survivors: readonly Check[]): Part =>
 <p>A rule was changed here, and what should notice it did not. Either a check is missing, or the rule changes nothing.</p>
 <ul class="survivors">${survivors.map((check) => html`<li><b>${name(check.name)}</b> ${check.why}</li>`)}</ul></section>`;
 
-/** Several properties may each have to notice the same one. */
+/** Takes the id of a mutation from the name of a check, as `checks.ts` and `matrix-checks.ts` word it. One mutation may have several checks. */
 const mutationOf = ({ name: text }: Check): string => text.replace(/ is (noticed|caught by .*)$/, '');

@@ -1,4 +1,7 @@
-/** How an outcome and a duration look on a page. An outcome has a sign and a word, so it can be read without colour. */
+/**
+ * Gives each outcome of a check its CSS class (`kind`) and its symbol (`mark`), so that a page can be read without colour. It also formats
+ * durations.
+ */
 import { grouped } from '../../characters.ts';
 import type { Outcome } from '../../explanation/index.ts';
 

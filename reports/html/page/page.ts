@@ -1,4 +1,7 @@
-/** A whole run as one page: whether to merge, why not, and what shows it. */
+/**
+ * Assembles the HTML report of a run, or of several runs, from the sections in this folder. The page has the verdict, a section for each cause
+ * of failures, and the tables of checks, clauses and facts.
+ */
 
 import type { Check, Evidence } from '../../check.ts';
 import { conclusionOf } from '../../checks.ts';
@@ -24,7 +27,7 @@ import { warningsSection } from './warnings-section.ts';
 
 export interface PageMeans extends DraftTexts {
   readonly assets: PageAssets;
-  /** Has the durations. */
+  /** The times of the run, of which the page shows only the durations. */
   readonly envelope?: RunEnvelope | null;
 }
 
@@ -50,6 +53,7 @@ function pageOf(run: RunRecord, several: readonly NamedRun[] | undefined, means:
   /** The same bug in two services needs two repairs, so no cause spans several runs. */
   const checksByRun = several?.map(({ name }) => checks.filter(({ subject }) => subject === name)) ?? [checks];
   const causes = checksByRun.flatMap((ofRun) => causesOf(ofRun));
+  /** The script finds a diagram's timeline by its index in this list, so each section is told the index of its first one. */
   const shown: Evidence[] = [];
   const sections = causes.map((cause, index): Part => {
     const first = shown.length;
@@ -60,6 +64,7 @@ function pageOf(run: RunRecord, several: readonly NamedRun[] | undefined, means:
       meaningOf,
     );
   });
+  /** A check that has passed has evidence only if there is something to point out, such as a warning. */
   const warned = checks.flatMap(({ verdict, shows }) => (verdict === 'held' ? shows : []));
   const warnings = warningsSection(warned, shown.length);
   shown.push(...warned);

@@ -1,4 +1,7 @@
-/** Several runs as one record, for one page. The subject of each check is then the name of its run. */
+/**
+ * Merges the records of several runs into one made-up record, so that `page.ts` can render them as one page. The subject of each check becomes
+ * the name of its run, and that name also precedes each remark and each gap.
+ */
 import { counted } from '../../characters.ts';
 import { conclusionOf } from '../../checks.ts';
 import { judgedChecks } from '../../formats/judged-checks.ts';

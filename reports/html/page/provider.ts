@@ -1,7 +1,7 @@
 /**
  * Shows the calls that a tested sink has made to its provider (the bank), as a lane of the diagram and as a table.
  *
- * In a test, the harness plays the provider. The calls are read from the JSON-RPC messages of the failed case, in which
+ * In a test, the harness simulates the provider. The calls are read from the JSON-RPC messages of the failed case, in which
  * `<` marks a line from the sink, `>` marks a line to it, and the methods of the provider begin with `world.`:
  *
  *     < {"id":7,"method":"world.post","params":{"childId":"pay","idempotencyKey":"k1",…}}

@@ -1,4 +1,4 @@
-/** The remarks of a run at the top of its page: the warnings in the open, and the others folded. */
+/** Renders the remarks of a run for the top of its page. The warnings are always visible, and the notes and the gaps (`not tested`) are folded. */
 import { isWarning, type Remark } from '../../../properties/results/remarks/index.ts';
 import { counted } from '../../characters.ts';
 import { warningText } from '../../remarks.ts';

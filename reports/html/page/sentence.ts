@@ -1,4 +1,4 @@
-/** The verdict as a sentence: what a reviewer reads first, and perhaps only. */
+/** Words the heading of a report's page, such as "Violated: 5 checks failed, with 2 causes." A reviewer may read nothing else. */
 
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { counted } from '../../characters.ts';

@@ -32,8 +32,8 @@ export const FAULT_COUNTS: Nouns = {
 };
 
 export function tried(about: RunRecord['about']): Part {
-  /** `test effects` plays many schedules for each of its few cases, so the schedules say how much it has tried. */
-  const byDepth = about.filter(isPlayedAtDepth);
+  /** `test effects` runs many schedules for each of its few cases, so the schedules say how much it has tried. */
+  const byDepth = about.filter(isCountAtDepth);
   const schedules = byDepth.reduce((sum, { value }) => sum + Number(value), 0);
   const amounts = byDepth.length > 0 ? [`${counted(schedules, 'schedule')} with faults`] : countsIn(about, AMOUNTS);
   const faults = countsIn(about, FAULT_COUNTS);
@@ -44,10 +44,10 @@ export function tried(about: RunRecord['about']): Part {
 }
 
 /**
- * The fact `schedules of depth 2` counts the played schedules that have two faults. If more were planned, the run also
+ * The fact `schedules of depth 2` counts the schedules with two faults that have run. If more were planned, the run also
  * has the fact `schedules of depth 2, planned`, which must not be added.
  */
-const isPlayedAtDepth = ({ name }: Named): boolean => name.startsWith(DEPTH_FACT) && !name.endsWith(PLANNED);
+const isCountAtDepth = ({ name }: Named): boolean => name.startsWith(DEPTH_FACT) && !name.endsWith(PLANNED);
 
 function countsIn(about: RunRecord['about'], nouns: Nouns): readonly string[] {
   return about.flatMap(({ name, value }) => {

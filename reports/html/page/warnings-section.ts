@@ -1,9 +1,9 @@
-/** Cases that hold, and show something all the same that people must know. */
+/** Renders a section for each case that has passed and still has evidence to show, such as a warning. `seen` has what was observed. */
 import type { Evidence } from '../../check.ts';
 import { html, type Markup, name, type Part, prose } from '../markup.ts';
 import { evidenceBody } from './evidence.ts';
 
-/** `first`: the place of the first one in the page's data. */
+/** `first` is the index of the first evidence's timeline in the page's data, where the browser's script finds it. */
 export const warningsSection = (warned: readonly Evidence[], first: number): Part =>
   warned.map(
     (evidence, index): Markup => html`<section class="cause">

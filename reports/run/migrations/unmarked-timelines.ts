@@ -1,10 +1,14 @@
-/** Records of 0.1.0 and 0.2.0 say only in words which events are replies, calls to a provider and answers of the log. */
+/**
+ * Migrates the timelines in records of the releases 0.1 and 0.2. Those say only in the text of an event whether it is a reply, a call to the
+ * provider or an access to the log. This file derives the fields `reply`, `providerCall`, `wrote` and `read` from that text, since diagrams
+ * are drawn from those fields.
+ */
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
 import type { Check } from '../../check.ts';
 
 const UNMARKED = /^0\.[12]\./;
 
-/** The words of those releases. They are fixed. */
+/** These patterns match what those releases have written, so they must never follow a change of today's wording. */
 const ANSWERS = /^(?:answers|accepts its inverse|refuses its inverse|has made a task)\b/;
 const RESULT_ARRIVES = /(?:^|; )(?:answered |the reply was (?:\d|slow)|it was declined)/;
 const RESULT_IS_LOST = /the reply was (?:lost|cut)|before the reply|waited for the reply|had hung up/;

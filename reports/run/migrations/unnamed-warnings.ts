@@ -1,8 +1,11 @@
-/** Before release 0.11.0, a record had no remarks, and its warnings had no ids. */
+/**
+ * Reads the warnings of a record from before release 0.11.0. Such a record has no remarks, and its warnings have no ids, so each becomes a
+ * remark with the id `unnamed`.
+ */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Named, RunRecord } from '../record.ts';
 
-/** These facts have no id, and some of them are only notes. */
+/** Whether this is a fact such as `warning 1`. Those facts have no id, and some of them are only notes. */
 export const isWarningFact = ({ name }: Named): boolean => /^warning \d+$/.test(name);
 
 /** An earlier release has stored a warning as a fact, as the evidence of a case that holds, or as both. */

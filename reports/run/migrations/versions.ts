@@ -1,4 +1,7 @@
-/** What `reader.ts` must know of each version of the format. Behind the reader, a record has the newest form. */
+/**
+ * Tells `reader.ts` how to read each version of the format of records. Every header and unit is converted to the newest form, so no other code
+ * sees an old version. The header of a version 3 record keeps the mark `migratedFrom: 3`.
+ */
 import * as z from 'zod';
 import { headerSchema } from '../header-schema.ts';
 import { EVENTS_VERSION, type RunHeader, type RunUnit } from '../record.ts';
