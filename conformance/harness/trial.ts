@@ -60,7 +60,7 @@ export interface TrialOptions<Tested extends TargetBase = Target> extends TrialS
   /** The trial of the same case that has just ended, if there is one. A role can take from it what that trial has seen. */
   readonly previousTrial?: Trial | undefined;
   /** The set-up that an earlier trial of this case has asked for, by throwing `RerunRequest`. */
-  readonly play?: object | undefined;
+  readonly runSetup?: object | undefined;
   /** The time at which the trial's clock begins. The default is 0. */
   readonly clockStartMs?: number;
   /** True if an earlier trial has shown that the target has no virtual clock. */

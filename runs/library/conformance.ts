@@ -247,7 +247,7 @@ export class ConformanceRun {
     /** A saved schedule has only the options of the target, and not those that judge. */
     const schedules = savedSchedules({ ...result, options: targetOptionsIn(options, conceal.command) ?? '' });
     const outcome = finishTest(record, { result, schedules }, options);
-    /** A case that has passed may have a log of an earlier play, which shows no failure. */
+    /** A case that has passed may have a log of an earlier run, which shows no failure. */
     const logs = outcome.ok ? [] : [...this.logs.values()];
     if (record.isStored) for (const each of logs) writeOrNotice(logPath(each.id), logText(each));
     return { ...outcome, logs, schedules };

@@ -43,7 +43,7 @@ export interface CaseContext {
   /** True in a retry, which gets longer timeouts. */
   readonly hasMoreTime?: boolean;
   /** The set-up that an earlier trial of this case has asked for by a `RerunRequest`. Only the role knows its fields. */
-  readonly play?: object | undefined;
+  readonly runSetup?: object | undefined;
 }
 
 /** A case that comes from a generated schedule has that schedule's fault injector, which also chooses the power cuts. */
@@ -131,7 +131,7 @@ const nameOfTrial = ({ id }: CaseRow, number: number): string => (number === 1 ?
 
 function trialOptionsOf(
   name: string,
-  { settings, facts, previous, hasMoreTime, play }: CaseContext,
+  { settings, facts, previous, hasMoreTime, runSetup }: CaseContext,
   power: PowerSupply | undefined,
 ): TrialOptions<TargetBase> {
   // A target that cannot be restarted has lived through the earlier cases, so its clock goes on from where they ended.
@@ -143,7 +143,7 @@ function trialOptionsOf(
     timeoutFactor: hasMoreTime === true ? SLOWER : 1,
     isInRealTime: !facts.hasVirtualClock,
     previousTrial: previous?.trial,
-    play,
+    runSetup,
   };
 }
 

@@ -25,7 +25,7 @@ export async function runWithReruns(source: CaseSource, context: CaseContext): P
       settings,
       facts: outcome.facts,
       previous: outcome,
-      play: nextSetup,
+      runSetup: nextSetup,
     });
   }
   return outcome;

@@ -41,10 +41,10 @@ export async function runWithRetries(
   const retryAfter = async (previous: TrialOutcome): Promise<TrialOutcome> => {
     await reuse?.end();
     const facts = withFactsOfOthers(previous.facts);
-    // `play` is the set-up of the last trial, which the retry keeps.
-    const { play } = previous.trial.options;
+    // `runSetup` is the set-up of the last trial, which the retry keeps.
+    const { runSetup } = previous.trial.options;
     const again = { first: source.again(), again: () => source.again() };
-    return runWithReruns(again, { ...context, settings, facts, previous, hasMoreTime: true, play });
+    return runWithReruns(again, { ...context, settings, facts, previous, hasMoreTime: true, runSetup });
   };
 
   const first = await lock.shared(() => runWithReruns(source, { ...context, facts: withFactsOfOthers(context.facts) }));

@@ -65,7 +65,7 @@ export function rerunUnlessSettled(trial: TrialOnReplicas): void {
   }
   /** This run has made only one attempt, so what it has left out does not belong under `Not tested`. */
   if (trial.runSetup.onlyAttempt !== undefined) trial.findings.gaps.clear();
-  trial.rerun('the failure of an earlier play has not come again', changes);
+  trial.rerun('the failure of an earlier run has not come again', changes);
 }
 
 /** Gives the warning of the stage, if it has one. Call this once a trial has got past the point at which an earlier one may have gone wrong on the replicas. */

@@ -3,7 +3,7 @@
  * otherwise a table of those that need a person. The counts and the journal's problems follow.
  *
  * `paint` colours a text, and a `brush` is one of its functions. `oneLine` makes a text from the journal safe to print on one line. The
- * result also serves as the `Clock`, since it has the present time (`at`) and says whether times are dates.
+ * result also serves as the `ReportClock`, since it has the present time (`at`) and says whether times are dates.
  */
 import type { Recovery, RecoveryCommand, RecoverySaga } from '../../../properties/results/recovery.ts';
 import { counted, grouped, oneLine } from '../../../reports/characters.ts';

@@ -36,13 +36,13 @@ export const SUITE_REMARKS = {
     'The program fails only if it runs in two processes, or its second process cannot start.',
   ),
   'failed-on-moved-clock': warning(
-    'Hooks break a rule while their clock is some seconds ahead, and not in a second play in real time. The subject is the case.',
+    'Hooks break a rule while their clock is some seconds ahead, and not in a second run in real time. The subject is the case.',
   ),
   'violated-once': warning(
     'A case has failed in a way that lateness does not explain, and has passed when it was repeated. The subject is the rule.',
   ),
   'money-missing-once': warning(
-    'Money of hooks is missing after a fault in a store. A second play, which looks for a job that moves the money, does not repeat that.',
+    'Money of hooks is missing after a fault in a store. A second run, which looks for a job that moves the money, does not repeat that.',
   ),
   'balance-after-restart': warning(
     'A service that may be killed has a wrong balance after the restart that puts it behind the relays to its stores.',

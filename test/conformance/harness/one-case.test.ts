@@ -129,13 +129,13 @@ const asksFor = (from: string, to: string) =>
 test('a trial that asks for another set-up gets it, under a new name and with the same timeouts', async () => {
   const { verdict, trial, facts } = await verdictOf(asksFor('real', 'hooks'), asksFor('hooks', 'all'), true);
   expect([verdict, facts.remarks]).toEqual([{ verdict: 'passed' }, []]);
-  expect(trial.options).toMatchObject({ play: { clock: 'all' }, timeoutFactor: 1, name: 'a-case-trial-3' });
+  expect(trial.options).toMatchObject({ runSetup: { clock: 'all' }, timeoutFactor: 1, name: 'a-case-trial-3' });
 });
 
 test('a change of set-up does not use up the retry with more time, which keeps that set-up', async () => {
   const { verdict, trial } = await verdictOf(asksFor('real', 'all'), false, true);
   expect(verdict).toEqual({ verdict: 'passed' });
-  expect(trial.options).toMatchObject({ play: { clock: 'all' }, timeoutFactor: 4 });
+  expect(trial.options).toMatchObject({ runSetup: { clock: 'all' }, timeoutFactor: 4 });
 });
 
 test('no set-up is tried twice', async () => {

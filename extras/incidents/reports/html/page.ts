@@ -1,7 +1,7 @@
 /**
  * This file renders the result of `finality saga` as an HTML page that is readable on a phone, with a card for each saga that is not
  * settled. The tag `html` escapes its values, except an object with `markup`, and leaves out those that are false or undefined. The result
- * also serves as the `Clock`, since it has the present time (`at`) and says whether times are dates.
+ * also serves as the `ReportClock`, since it has the present time (`at`) and says whether times are dates.
  */
 import type { Recovery, RecoverySaga, RecoveryStep } from '../../../../properties/results/recovery.ts';
 import { counted, grouped } from '../../../../reports/characters.ts';

@@ -159,7 +159,7 @@ test(
   },
 );
 
-test('a broken invariant fails the first play, since a second play would ignore it', KNOWN, async () => {
+test('a broken invariant fails the first run, since a second run would ignore it', KNOWN, async () => {
   const { provider, received } = await serviceFor('fetch,retries');
   const always = (): boolean => !received.some(({ isRetry }) => isRetry);
   const run = await runConformance('hooks', createHooks, { provider, always, cases: ['hooks-post-meets-silence'] });
