@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { Command } from 'commander';
 import {
   baselineSchema,
-  decided,
+  decideGate,
   decisionJson,
   decisionText,
   EMPTY_BASELINE,
@@ -15,7 +15,7 @@ import {
   policyOf,
   policySchema,
   standingOf,
-  updated,
+  updatedBaseline,
 } from '../../reports/index.ts';
 import { placedChecksOf, splitByPlace } from '../../reports/policy/baseline.ts';
 import { withBugs } from '../../reports/policy/known-bugs.ts';
@@ -27,7 +27,7 @@ import { jsonFrom } from '../../runs/inputs/documents.ts';
 import { GivenRuns } from '../../runs/store/given-runs.ts';
 import { refuseForeign, writeOrRefuse } from '../../runs/store/results.ts';
 import { runsFrom } from '../../runs/store/run-file.ts';
-import { tellCiOfDecision, tellCiOfError } from '../output/ci.ts';
+import { reportDecisionToCi, reportErrorToCi } from '../output/ci.ts';
 import { note, paint, print } from '../output/terminal.ts';
 
 interface GateOptions {
@@ -91,7 +91,7 @@ Accept a failure for some time:
       try {
         process.exitCode = gate(new GivenRuns(runsFrom(runs), options.writePolicy ?? options.policy ?? ''), options);
       } catch (error) {
-        if (error instanceof InputError) tellCiOfError('The CI gate cannot decide', error);
+        if (error instanceof InputError) reportErrorToCi('The CI gate cannot decide', error);
         throw error;
       }
     });
@@ -130,11 +130,11 @@ function gate(given: GivenRuns, options: GateOptions): number {
   );
   const today = dayFrom('--today', options.today ?? new Date().toISOString().slice(0, 10));
   const all = given.all();
-  const decision = decided(policy, baseline, all, today, job);
+  const decision = decideGate(policy, baseline, all, today, job);
   print(options.json === true ? decisionJson(decision) : decisionText(decision, paint()));
   if (dryRun) return 0;
   const judged = all.filter((run) => !isMerged(run, all) && decision.reasons.some((reason) => reason.run === run.path));
-  tellCiOfDecision(decision, judged, options.summary);
+  reportDecisionToCi(decision, judged, options.summary);
   given.settle(decision);
   return exitCodeOfDecision(decision);
 }
@@ -174,7 +174,7 @@ function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {
   const checks = placedChecksOf(records);
   const before = splitByPlace(jsonFrom(path, baselineSchema, EMPTY_BASELINE), checks);
   const words = { reason: reason ?? '', owner: owner ?? '', expires: dayFrom('--expires', expires ?? '9999-12-31') };
-  const after = withBugs(updated(before, checks, words), before, records);
+  const after = withBugs(updatedBaseline(before, checks, words), before, records);
   const isNew = after.accepted.some((each) => !before.accepted.includes(each));
   if (isNew && (!reason || !owner || !expires))
     throw usageError(

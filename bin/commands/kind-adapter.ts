@@ -7,7 +7,7 @@ import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { SavedRunFailure } from '../../sims/run/failures/failure.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
-import type { Output } from '../output/conclude.ts';
+import type { CommandOutputOptions } from '../output/conclude.ts';
 import type { Exploration } from './explore/exploration.ts';
 import type { OpenedFailure } from './explore/failure-origin.ts';
 
@@ -39,7 +39,7 @@ export interface KindAdapter {
   /** Returns the exit code. `isPatient` is true if the user has given `--max-states`. */
   mutate(
     file: string,
-    options: Output & RunPlace & { readonly maxStates: string; readonly only?: string },
+    options: CommandOutputOptions & RunPlace & { readonly maxStates: string; readonly only?: string },
     isPatient: boolean,
   ): Promise<number | undefined>;
 }

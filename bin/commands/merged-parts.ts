@@ -4,7 +4,7 @@
  */
 
 import { problemsOf } from '../../model/json/schema-problems.ts';
-import { jobOfParts, joined, type RunHeader } from '../../reports/index.ts';
+import { jobOfParts, joinShards, type RunHeader } from '../../reports/index.ts';
 import { InputError, usageError } from '../../runs/input-error.ts';
 import { finishTest } from '../../runs/library/test-run.ts';
 import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
@@ -28,7 +28,7 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
   /** `.finality/runs` also has the record that this very command has begun. */
   const runs = given.filter(({ record }) => record.header.kind !== 'command');
   const parts = runs.length > 0 ? runs : given;
-  const whole = joined(parts);
+  const whole = joinShards(parts);
   if (!whole.ok) {
     throw new InputError(
       '',

@@ -2,10 +2,10 @@
 
 import { type Command, Option } from 'commander';
 import type { RunPlace } from '../../runs/store/open-run.ts';
-import type { Output } from '../output/conclude.ts';
+import type { CommandOutputOptions } from '../output/conclude.ts';
 
 /** The options that say where a result and its record are written. */
-export type Reporting = Output & RunPlace;
+export type Reporting = CommandOutputOptions & RunPlace;
 
 const REPORTS = 'Reports:';
 const WARNINGS = 'Warnings:';

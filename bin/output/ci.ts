@@ -53,7 +53,7 @@ export function inRepository(run: RunRecord): RunRecord {
   };
 }
 
-export function tellCi(run: RunRecord): void {
+export function reportRunToCi(run: RunRecord): void {
   if (ciSystem() !== 'github') return;
   /** The formats are pure functions, so they are given the colours, the look-ups in the registry of clauses, and the assets of a page. */
   const means = { paint: PLAIN, clauseText, clausesOf, meaningOf, pageAssets };
@@ -62,7 +62,7 @@ export function tellCi(run: RunRecord): void {
 }
 
 /** Reports the decision of `finality gate`. The summary is also written to `file`, in any CI system. */
-export function tellCiOfDecision(decision: Decision, given: readonly NamedRecord[], file: string | undefined): void {
+export function reportDecisionToCi(decision: Decision, given: readonly NamedRecord[], file: string | undefined): void {
   const runs = given.map(({ path, record }) => ({ path, record: inRepository(record), envelope: envelopeOf(path) }));
   if (file !== undefined) writeOrNotice(file, decisionMarkdown(decision, runs));
   if (ciSystem() !== 'github') return;
@@ -70,7 +70,7 @@ export function tellCiOfDecision(decision: Decision, given: readonly NamedRecord
   summarize(decisionMarkdown(decision, runs));
 }
 
-export function tellCiOfError(title: string, { message }: Error): void {
+export function reportErrorToCi(title: string, { message }: Error): void {
   if (ciSystem() === 'github') annotate(errorAnnotation(title, message.split('\n')));
 }
 

@@ -14,14 +14,14 @@ import { OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
 import { blockKey, readBlock } from '../../sims/run/campaign/block-journal.ts';
 import { blocksOf } from '../../sims/run/campaign/parts.ts';
 import type { ReadPlan } from '../../sims/run/campaign/stored-plan.ts';
-import { type Output, runAndShow } from './conclude.ts';
+import { type CommandOutputOptions, runAndShow } from './conclude.ts';
 
 /** Prints the result and returns the exit code. `source` names the origin of the units in errors. `named` loads the model that the plan names. */
 export async function addUpCampaign(
   source: string,
   header: RunHeader,
   units: readonly RunUnit[],
-  settings: Output & RunPlace & WorkerOptions,
+  settings: CommandOutputOptions & RunPlace & WorkerOptions,
   named: typeof systemFrom = systemFrom,
 ): Promise<number> {
   checkRelease(header);

@@ -5,10 +5,10 @@ import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import type { LintError } from '../../runs/inputs/composite-file.ts';
 import { OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
 import { headerOf } from '../../runs/store/run-header.ts';
-import { conclude, type Output } from './conclude.ts';
+import { type CommandOutputOptions, conclude } from './conclude.ts';
 import { note, paint } from './terminal.ts';
 
-export interface LintOptions extends Output, RunPlace {
+export interface LintOptions extends CommandOutputOptions, RunPlace {
   /** The value of `--draft` as it was typed, which may be a file. */
   readonly draft?: string;
 }

@@ -3,10 +3,10 @@ import { partJson, type Report, resultJson } from '../../reports/index.ts';
 import { finish, type Outcome, type ReportOptions, type RunOptions } from '../../runs/library/outcome.ts';
 import type { OpenRun } from '../../runs/store/open-run.ts';
 import { attended } from './attended.ts';
-import { tellCi } from './ci.ts';
+import { reportRunToCi } from './ci.ts';
 import { paint, print } from './terminal.ts';
 
-export interface Output extends ReportOptions {
+export interface CommandOutputOptions extends ReportOptions {
   readonly json?: boolean;
 }
 
@@ -16,18 +16,18 @@ export const asCommand = (): RunOptions => ({ store: true, paint: paint() });
 /** Prints an outcome, and returns its exit code. The outcome of a shard has a `part` in place of a `record`. */
 export function show(
   { kind, result, text, record, part, exitCode }: Outcome<Report['result']>,
-  { json }: Output,
+  { json }: CommandOutputOptions,
 ): number {
   /** Set first, so that the exit code is right even if the output cannot be written. */
   process.exitCode = exitCode;
   print(json !== true ? text : part === null ? resultJson(kind, result) : partJson(part));
-  if (record !== null) tellCi(record);
+  if (record !== null) reportRunToCi(record);
   return exitCode;
 }
 
 /** Calls a function of the library that takes long, and shows its outcome. */
 export async function runAndShow<O extends Outcome<Report['result']>>(
-  output: Output,
+  output: CommandOutputOptions,
   call: (options: RunOptions) => Promise<O>,
 ): Promise<O> {
   const outcome = await attended((control) => call({ ...asCommand(), ...control }));
@@ -40,6 +40,6 @@ export const conclude = (
   run: OpenRun,
   report: Report & { readonly interrupted?: boolean },
   text: () => string,
-  output: Output,
+  output: CommandOutputOptions,
   plan?: unknown,
 ): number => show(finish(run, report, text, output, plan), output);

@@ -6,16 +6,16 @@ import type { Check, Evidence } from '../check.ts';
 import { type Explanation, explain } from './explain.ts';
 import { countedChecks, outcomeOf } from './tally.ts';
 
-export interface Failure {
+export interface ExplainedFailure {
   readonly check: Check;
   readonly evidence: Evidence;
   readonly explanation: Explanation;
 }
 
 export interface Cause {
-  readonly example: Failure;
+  readonly example: ExplainedFailure;
   /** Failures that the same fix is likely to repair. */
-  readonly others: readonly Failure[];
+  readonly others: readonly ExplainedFailure[];
 }
 
 /** Whether a check belongs to a cause. The evidence of a mutation shows a planted bug, which needs no explanation. */
@@ -34,7 +34,7 @@ export function causesOf(checks: readonly Check[]): readonly Cause[] {
         stepsToRead(a) - stepsToRead(b) ||
         indirectness(a) - indirectness(b),
     );
-  const causes: { readonly example: Failure; readonly others: Failure[] }[] = [];
+  const causes: { readonly example: ExplainedFailure; readonly others: ExplainedFailure[] }[] = [];
   for (const failure of failures) {
     const cause = causes.find(({ example }) => isSameCause(example, failure));
     if (cause === undefined) causes.push({ example: failure, others: [] });
@@ -44,21 +44,22 @@ export function causesOf(checks: readonly Check[]): readonly Cause[] {
 }
 
 /** Among a program's failures with the same harm, a failure with a reason code comes before one without. */
-const vagueness = ({ check, explanation }: Failure): number =>
+const vagueness = ({ check, explanation }: ExplainedFailure): number =>
   Number((check.suite === 'cases' || check.suite === 'schedules') && explanation.code === undefined);
 
 /** A failure that names a line of the user's code comes before one that does not. */
-const lackOfLine = ({ explanation }: Failure): number => Number(explanation.codeFrame === undefined);
+const lackOfLine = ({ explanation }: ExplainedFailure): number => Number(explanation.codeFrame === undefined);
 
 /** A schedule whose beginning is missing, or that has no steps, comes after all others. */
-const stepsToRead = ({ evidence, explanation: { steps } }: Failure): number =>
+const stepsToRead = ({ evidence, explanation: { steps } }: ExplainedFailure): number =>
   steps.length === 0 || (evidence.timeline?.omitted ?? 0) > 0 ? Number.MAX_SAFE_INTEGER : steps.length;
 
 /** Of equally short schedules, take the one of the property that the harm is about. */
-const indirectness = ({ evidence, explanation }: Failure): number => Number(explanation.rules[0] !== evidence.label);
+const indirectness = ({ evidence, explanation }: ExplainedFailure): number =>
+  Number(explanation.rules[0] !== evidence.label);
 
 /** Whether the fix for the example is likely to repair this failure too. The first test that can tell decides. */
-export function isSameCause(example: Failure, failure: Failure): boolean {
+export function isSameCause(example: ExplainedFailure, failure: ExplainedFailure): boolean {
   const [known, other] = [example.explanation, failure.explanation];
   const hasSameHarm = known.harm === other.harm;
   if (failure.evidence.finding !== undefined) {

@@ -2,12 +2,12 @@
 import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import type { Evidence } from '../check.ts';
 import { isOfModel, isOfUsersModel, isOfWholeCase } from './origin.ts';
-import { ADVICE, HARMS, type Row } from './rules/index.ts';
+import { ADVICE, type ExplanationRow, HARMS } from './rules/index.ts';
 import { POWER_ADVICE } from './rules/power.ts';
-import type { Advice, Harm } from './rules/row.ts';
+import type { AdviceRow, Harm } from './rules/row.ts';
 
 /** A row that applies to a failure. */
-export interface Match<R extends Row> {
+export interface Match<R extends ExplanationRow> {
   readonly row: R;
   /** The broken rules that the row is about. */
   readonly rules: readonly string[];
@@ -19,7 +19,7 @@ export interface Diagnosis {
   /** The ids of the properties and clauses that the failure itself breaks. */
   readonly broken: readonly string[];
   readonly harm: Match<Harm> | undefined;
-  readonly advice: Match<Advice> | undefined;
+  readonly advice: Match<AdviceRow> | undefined;
 }
 
 export function diagnose(evidence: Evidence): Diagnosis {
@@ -30,7 +30,7 @@ export function diagnose(evidence: Evidence): Diagnosis {
   /** The cause is often another rule, which was broken earlier in the same schedule. */
   const everBroken = isOfModel(evidence) ? violatedAt(evidence, timeline?.events.keys()) : broken;
 
-  function firstMatch<R extends Row>(table: readonly R[], ids: readonly string[]): Match<R> | undefined {
+  function firstMatch<R extends ExplanationRow>(table: readonly R[], ids: readonly string[]): Match<R> | undefined {
     const row = table.find((each) => applies(each, ids, evidence));
     if (row === undefined) return undefined;
     const reasons = reasonsFor(row, evidence);
@@ -39,11 +39,11 @@ export function diagnose(evidence: Evidence): Diagnosis {
   }
 
   /** A finding brings its own cause and fix. Only the advice on data that a power cut has lost replaces them. */
-  const adviceTable: readonly Advice[] = finding === undefined ? ADVICE : POWER_ADVICE;
+  const adviceTable: readonly AdviceRow[] = finding === undefined ? ADVICE : POWER_ADVICE;
   return { broken, harm: firstMatch(HARMS, broken), advice: firstMatch(adviceTable, everBroken) };
 }
 
-function applies(row: Row, broken: readonly string[], evidence: Evidence): boolean {
+function applies(row: ExplanationRow, broken: readonly string[], evidence: Evidence): boolean {
   const hasRule = row.rules.length === 0 || row.rules.some((id) => broken.includes(id));
   if (!hasRule) return false;
   const hasCode = row.codes === undefined || reasonsFor(row, evidence).length > 0;
@@ -51,11 +51,11 @@ function applies(row: Row, broken: readonly string[], evidence: Evidence): boole
   return hasCode && hasFacts;
 }
 
-const hasFactsOf = ({ when = {} }: Row, { facts }: RuleReason): boolean =>
+const hasFactsOf = ({ when = {} }: ExplanationRow, { facts }: RuleReason): boolean =>
   Object.entries(when).every(([name, values]) => values.includes(String(facts[name])));
 
 /** The reasons that have a code of the row: first those of the case, then those of the properties on its trace. */
-const reasonsFor = (row: Row, { reasons = [], timeline }: Evidence): readonly RuleReason[] =>
+const reasonsFor = (row: ExplanationRow, { reasons = [], timeline }: Evidence): readonly RuleReason[] =>
   [...reasons, ...(timeline?.reasons ?? [])].filter(
     ({ rule, code }) =>
       row.codes?.some((each) => each === code) && (row.rules.length === 0 || row.rules.includes(rule)),

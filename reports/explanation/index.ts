@@ -2,4 +2,4 @@
 export { type Cause, causesOf, inCauseOrder, isExplained } from './causes.ts';
 export { harmOfRules } from './diagnosis.ts';
 export { type Explanation, explain, lineInProject } from './explain.ts';
-export { countedChecks, OUTCOMES, type Outcome, outcomeOf, summedClauses, tallyOf, tallyText } from './tally.ts';
+export { type CheckOutcome, countedChecks, OUTCOMES, outcomeOf, summedClauses, tallyOf, tallyText } from './tally.ts';

@@ -3,13 +3,13 @@ import { counted, grouped } from '../characters.ts';
 import type { Check } from '../check.ts';
 
 export const OUTCOMES = ['failed', 'passed', 'skipped', 'not judged', 'error'] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+export type CheckOutcome = (typeof OUTCOMES)[number];
 
 /**
  * A check is `skipped` if it does not apply or is not required, and an `error` if it could not run. `not judged` includes a check that was not
  * exercised.
  */
-export function outcomeOf({ required, verdict, errorOf }: Check): Outcome {
+export function outcomeOf({ required, verdict, errorOf }: Check): CheckOutcome {
   if (verdict === 'held') return 'passed';
   if (!required) return 'skipped';
   if (verdict === 'violated') return 'failed';
@@ -35,7 +35,7 @@ export function summedClauses(checks: readonly Check[]): readonly Check[] {
   return checks.filter((check) => !counts.has(check));
 }
 
-export function tallyOf(checks: readonly Check[]): Readonly<Record<Outcome, number>> {
+export function tallyOf(checks: readonly Check[]): Readonly<Record<CheckOutcome, number>> {
   const tally = { failed: 0, passed: 0, skipped: 0, 'not judged': 0, error: 0 };
   for (const check of countedChecks(checks)) tally[outcomeOf(check)]++;
   return tally;

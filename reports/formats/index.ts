@@ -28,7 +28,7 @@ export const RUN_FORMATS = [
 export type RunFormat = (typeof RUN_FORMATS)[number];
 
 /** What the formats need besides the record. The caller passes these in, because this folder reads no file and imports no registry. */
-export interface Means {
+export interface FormatContext {
   readonly paint: Paint;
   /** For text: every step and fact. */
   readonly isVerbose?: boolean;
@@ -44,7 +44,7 @@ export function formatted(
   format: RunFormat,
   run: RunRecord,
   envelope: RunEnvelope | null,
-  { paint, isVerbose, clauseText, clausesOf, meaningOf, pageAssets }: Means,
+  { paint, isVerbose, clauseText, clausesOf, meaningOf, pageAssets }: FormatContext,
 ): string {
   switch (format) {
     case 'text':

@@ -13,13 +13,13 @@ import type { RunRecord, TimedRun } from '../run/record.ts';
 import { shortRunCaveat } from '../run/short-run.ts';
 import { annotations } from './annotations.ts';
 import { ctrfOfRuns } from './ctrf.ts';
-import { formatted, type Means, type RunFormat } from './index.ts';
+import { type FormatContext, formatted, type RunFormat } from './index.ts';
 import { judgedChecks } from './judged-checks.ts';
 import { junitOfRuns } from './junit.ts';
 import { markdown } from './markdown.ts';
 import { sarifOfRuns } from './sarif.ts';
 
-export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], means: Means): string {
+export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], means: FormatContext): string {
   const records = runs.map(({ record }) => record);
   const each = () => runs.map(({ record, envelope }) => formatted(format, record, envelope, means).trimEnd());
   switch (format) {

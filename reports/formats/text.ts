@@ -26,7 +26,10 @@ export function runText(run: RunRecord, envelope: RunEnvelope | null, paint: Pai
       ...conclusionLines(checks, PLAIN, undefined, remarks),
     ].join('\n');
   const facts: readonly Fact[] = [
-    ['Run', `${kind}${artifact === null ? '' : ` of ${artifact}`} (composite-finality ${release}${durationSuffix(envelope)})`],
+    [
+      'Run',
+      `${kind}${artifact === null ? '' : ` of ${artifact}`} (composite-finality ${release}${durationSuffix(envelope)})`,
+    ],
     ...run.about
       .filter((fact) => !isWarningFact(fact))
       .map(({ name, value }): Fact => [name, typeof value === 'number' ? grouped(value) : value]),

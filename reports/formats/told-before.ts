@@ -20,6 +20,8 @@ export function newCauses(causes: readonly Cause[], run: RunRecord, earlier: rea
   if (run.header.kind !== 'conformance') return causes;
   const earlierCauses = earlier.filter((each) => isOfSameProgram(each, run)).flatMap(({ checks }) => causesOf(checks));
   const isReportedEarlier = ({ example }: Cause): boolean =>
-    earlierCauses.some((each) => each.example.check.subject === example.check.subject && isSameCause(each.example, example));
+    earlierCauses.some(
+      (each) => each.example.check.subject === example.check.subject && isSameCause(each.example, example),
+    );
   return causes.filter((cause) => !isReportedEarlier(cause));
 }

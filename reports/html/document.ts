@@ -5,7 +5,7 @@
 import type { Timeline } from '../../properties/results/timeline.ts';
 import type { MeaningOf } from './figure/panel.ts';
 import { signs } from './figure/signs.ts';
-import { html, type Part } from './markup.ts';
+import { type HtmlPart, html } from './markup.ts';
 
 /** What `browser/` is bundled to. */
 export interface PageAssets {
@@ -22,7 +22,7 @@ export interface PageData {
 
 export interface DocumentParts {
   readonly title: string;
-  readonly body: Part;
+  readonly body: HtmlPart;
   /** The timelines of the diagrams. The script finds them as JSON in the element `data`, by the index in a figure's `data-timeline`. */
   readonly timelines: readonly (Timeline | null)[];
   /** A sentence for a property of the timelines, if there is one. */

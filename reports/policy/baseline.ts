@@ -9,8 +9,8 @@ import * as z from 'zod';
 import type { Check } from '../check.ts';
 import { checksOfRun, type RunRecord } from '../run/index.ts';
 import { isShortRun } from '../run/short-run.ts';
-import { noneTwice } from './none-twice.ts';
-import { isForPlace, type Place, placeOf, suiteInFileOf } from './place.ts';
+import { refuseDuplicateKeys } from './none-twice.ts';
+import { isForPlace, placeOf, type RunLocation, suiteInFileOf } from './place.ts';
 
 const text = z.string().min(1).max(4_096);
 
@@ -45,7 +45,7 @@ export const baselineSchema = z.strictObject({
     .array(acceptedSchema)
     .max(10_000)
     .superRefine(
-      noneTwice(
+      refuseDuplicateKeys(
         ({ suite, subject, check, folder = '', testSuite = '' }) => [suite, subject, check, folder, testSuite],
         'Keep one of them: a check has one excuse.',
       ),
@@ -55,12 +55,15 @@ export type Baseline = z.infer<typeof baselineSchema>;
 
 export const EMPTY_BASELINE: Baseline = { format: BASELINE_FORMAT, version: 1, accepted: [] };
 
-export function isOf(accepted: Accepted, { suite, subject, name }: Pick<Check, 'suite' | 'subject' | 'name'>): boolean {
+export function isEntryForCheck(
+  accepted: Accepted,
+  { suite, subject, name }: Pick<Check, 'suite' | 'subject' | 'name'>,
+): boolean {
   return accepted.suite === suite && accepted.subject === subject && accepted.check === name;
 }
 
 /** The entries that may excuse a run in this place. Those that name its suite come first, then those that name its folder. */
-export function entriesFor(place: Place, { accepted }: Baseline): readonly Accepted[] {
+export function entriesFor(place: RunLocation, { accepted }: Baseline): readonly Accepted[] {
   const precision = ({ folder, testSuite }: Accepted): number =>
     2 * Number(testSuite !== undefined) + Number(folder !== undefined);
   return accepted.filter((entry) => isForPlace(entry, place)).toSorted((a, b) => precision(b) - precision(a));
@@ -68,9 +71,9 @@ export function entriesFor(place: Place, { accepted }: Baseline): readonly Accep
 
 /** A check with the place of its run. */
 export type PlacedCheck = Check & {
-  readonly place: Place;
+  readonly place: RunLocation;
   /** What a new entry says of the place. */
-  readonly placeInEntry: Place;
+  readonly placeInEntry: RunLocation;
 };
 
 /**
@@ -95,14 +98,18 @@ export function placedChecksOf(records: readonly RunRecord[]): readonly PlacedCh
 }
 
 const isEntryOf = (accepted: Accepted, check: PlacedCheck): boolean =>
-  isOf(accepted, check) && isForPlace(accepted, check.place);
+  isEntryForCheck(accepted, check) && isForPlace(accepted, check.place);
 
 const isFailing = ({ required, verdict }: Check): boolean => required && verdict === 'violated';
 
 /** The places in which this entry excuses a failure, and no more precise entry does. */
-export function placesExcusedBy(entry: Accepted, baseline: Baseline, checks: readonly PlacedCheck[]): readonly Place[] {
+export function placesExcusedBy(
+  entry: Accepted,
+  baseline: Baseline,
+  checks: readonly PlacedCheck[],
+): readonly RunLocation[] {
   const isExcused = (check: PlacedCheck): boolean =>
-    isEntryOf(entry, check) && entriesFor(check.place, baseline).find((each) => isOf(each, check)) === entry;
+    isEntryOf(entry, check) && entriesFor(check.place, baseline).find((each) => isEntryForCheck(each, check)) === entry;
   const places = checks.filter((check) => isFailing(check) && isExcused(check)).map((check) => check.placeInEntry);
   const byKey = new Map(places.map((place) => [`${place.folder}\n${place.testSuite ?? ''}`, place]));
   return [...byKey].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, place]) => place);
@@ -112,7 +119,7 @@ export function placesExcusedBy(entry: Accepted, baseline: Baseline, checks: rea
 export function splitByPlace(baseline: Baseline, checks: readonly PlacedCheck[]): Baseline {
   const accepted = baseline.accepted.flatMap((entry) => {
     const { suite, subject, check, folder: _, testSuite, ...terms } = entry;
-    const entryFor = (place: Place): Accepted => ({
+    const entryFor = (place: RunLocation): Accepted => ({
       suite,
       subject,
       check,
@@ -135,7 +142,7 @@ export function isExpired({ expires }: Accepted, today: string): boolean {
  * Implements `--update-baseline`: drops the entries whose check ran and did not fail, and adds one with `words` for each new violation.
  * Existing entries keep their text.
  */
-export function updated(
+export function updatedBaseline(
   { accepted }: Baseline,
   checks: readonly PlacedCheck[],
   words: Pick<Accepted, 'reason' | 'owner' | 'expires'>,

@@ -16,7 +16,7 @@ import { reasonsForStaleExcuses, warningsOfSharedExcuses } from './stale-excuses
 import type { GivenRun } from './standing.ts';
 
 /** `today` is written as 2027-01-31. `job` is the CI job in which the gate runs, or null outside of CI. */
-export function decided(
+export function decideGate(
   policy: Policy,
   baseline: Baseline,
   given: readonly GivenRun[],

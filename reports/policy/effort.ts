@@ -14,7 +14,7 @@ import { misspeltName } from '../../properties/results/unknown-name.ts';
 import type { RunRecord } from '../run/index.ts';
 import { SHARE_PLAYED } from './member-efforts.ts';
 import { scriptsLeftOpen } from './migration.ts';
-import { type Members, PLAN_MEMBERS } from './plan-members.ts';
+import { PLAN_MEMBERS, type PlanFieldTable } from './plan-members.ts';
 
 /** Each field of the run's plan may add to the effort, as the table `PLAN_MEMBERS` says. */
 export function effortOf(record: RunRecord): Effort {
@@ -23,7 +23,7 @@ export function effortOf(record: RunRecord): Effort {
   return withoutEmptyFields({ ...ofPlan, ...(test && { tests: [test] }) });
 }
 
-function effortsOfMembers(members: Members, plan: unknown, record: RunRecord): readonly Effort[] {
+function effortsOfMembers(members: PlanFieldTable, plan: unknown, record: RunRecord): readonly Effort[] {
   return Object.entries(members).flatMap(([name, treatment]) => {
     const value: unknown = Object(plan)[name];
     if ('members' in treatment) return effortsOfMembers(treatment.members, value, record);

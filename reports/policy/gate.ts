@@ -8,7 +8,7 @@ import { type Job, type NamedRecord, planKeyOf, type RunRecord } from '../run/in
 import type { Baseline } from './baseline.ts';
 import type { PolicyEntry } from './policy.ts';
 import { isCommand } from './refused-commands.ts';
-import { type GivenRun, type Standing, standingOf } from './standing.ts';
+import { type GivenRun, type RunStanding, standingOf } from './standing.ts';
 
 /** The baseline, and the date by which its excuses expire. */
 export interface Excuses {
@@ -20,7 +20,7 @@ export interface Excuses {
 /** A run that cannot prove a pass of the present code. Its standing says why not. */
 export interface SetAsideRun {
   readonly run: GivenRun;
-  readonly standing: Exclude<Standing, { readonly kind: 'counts' }>;
+  readonly standing: Exclude<RunStanding, { readonly kind: 'counts' }>;
 }
 
 /** Everything that the steps of the decision read. */

@@ -3,8 +3,8 @@
  * `bin/commands/gate.ts` reads the files and prints.
  */
 
-export { type Baseline, baselineSchema, EMPTY_BASELINE, updated } from './baseline.ts';
-export { decided } from './decision.ts';
+export { type Baseline, baselineSchema, EMPTY_BASELINE, updatedBaseline } from './baseline.ts';
+export { decideGate } from './decision.ts';
 export { isMerged } from './gate.ts';
 export { policyOf, policySchema, testsSameSubject } from './policy.ts';
 export type { Decision } from './reason.ts';

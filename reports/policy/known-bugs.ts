@@ -11,7 +11,7 @@
 
 import type { Check } from '../check.ts';
 import { checksOfRun, type RunHeader, type RunRecord } from '../run/index.ts';
-import { type Accepted, type Baseline, entriesFor, isOf } from './baseline.ts';
+import { type Accepted, type Baseline, entriesFor, isEntryForCheck } from './baseline.ts';
 import { isForPlace, placeOf } from './place.ts';
 
 const isTestOfHooks = ({ plan }: RunHeader): boolean => Object(plan).role === 'hooks';
@@ -22,7 +22,7 @@ const violationsIn = (record: RunRecord): readonly Check[] =>
 const excusesHooksIn = (excuse: Accepted, record: RunRecord): boolean =>
   isTestOfHooks(record.header) &&
   isForPlace(excuse, placeOf(record.header)) &&
-  violationsIn(record).some((check) => isOf(excuse, check));
+  violationsIn(record).some((check) => isEntryForCheck(excuse, check));
 
 /**
  * The name of a bug is the hook to repair and the code of its mistake, such as `post hooks/twice`. After a failure, the
@@ -40,7 +40,7 @@ function bugsOf(checks: readonly Check[]): readonly string[] {
  */
 function bugsKnownTo(excuse: Accepted, record: RunRecord): readonly string[] {
   if (excuse.bugs !== undefined) return excuse.bugs[targetOf(record.header)] ?? [];
-  return bugsOf(violationsIn(record).filter((check) => check.suite === 'cases' && isOf(excuse, check)));
+  return bugsOf(violationsIn(record).filter((check) => check.suite === 'cases' && isEntryForCheck(excuse, check)));
 }
 
 /**
@@ -52,7 +52,7 @@ export function excuseFor(baseline: Baseline, check: Check, record: RunRecord): 
   const bugs = check.verdict === 'violated' ? bugsOf([check]) : [];
   const knowsAllBugs = (excuse: Accepted): boolean =>
     bugs.length > 0 && excusesHooksIn(excuse, record) && bugs.every((bug) => bugsKnownTo(excuse, record).includes(bug));
-  return accepted.find((excuse) => isOf(excuse, check)) ?? accepted.find(knowsAllBugs);
+  return accepted.find((excuse) => isEntryForCheck(excuse, check)) ?? accepted.find(knowsAllBugs);
 }
 
 /** Whether these excuses may cover each bug of the check. Returns undefined if the check shows no bug of hooks. */

@@ -5,7 +5,7 @@
 import type * as z from 'zod';
 
 /** `keyOf` returns the parts of an item's key, in which 1 and "1" are equal. `remedy` is shown with the error. */
-export const noneTwice =
+export const refuseDuplicateKeys =
   <Item>(keyOf: (item: Item) => readonly (string | number)[], remedy: string) =>
   (items: readonly Item[], context: z.core.$RefinementCtx): void => {
     const first = new Map<string, number>();

@@ -5,14 +5,14 @@
 import * as z from 'zod';
 import type { RunHeader } from '../run/index.ts';
 
-export interface Place {
+export interface RunLocation {
   readonly folder: string;
   /** Which suite of the folder the run is. Only a test of a real program has one. */
   readonly testSuite?: string | undefined;
 }
 
 /** What an entry of a baseline says of a place. What it leaves out matches every run. */
-export type PlacePattern = { readonly [Name in keyof Place]?: Place[Name] | undefined };
+export type PlacePattern = { readonly [Name in keyof RunLocation]?: RunLocation[Name] | undefined };
 
 /** The working directory of a run, from the root of the repository. */
 export const folderOf = ({ folder }: RunHeader): string => folder ?? '.';
@@ -27,12 +27,12 @@ const planOf = ({ kind, plan }: RunHeader): z.infer<typeof planSchema> =>
 export const suiteInFileOf = (header: RunHeader): string | undefined => planOf(header).testSuite;
 
 /** The suite of a command is known by its target. Hooks need no such name, because an excuse lists their bugs by target. */
-export function placeOf(header: RunHeader): Place {
+export function placeOf(header: RunHeader): RunLocation {
   const { role, target, testSuite } = planOf(header);
   return { folder: folderOf(header), testSuite: testSuite ?? (role === 'hooks' ? undefined : target) };
 }
 
-export const isForPlace = (pattern: PlacePattern, { folder, testSuite }: Place): boolean =>
+export const isForPlace = (pattern: PlacePattern, { folder, testSuite }: RunLocation): boolean =>
   (pattern.folder ?? folder) === folder && (pattern.testSuite ?? testSuite) === testSuite;
 
 /** Whether two runs are known to be of different suites in test files. */

@@ -34,14 +34,14 @@ import {
   withPastOrdersAsSeen,
 } from './member-efforts.ts';
 
-export type Members = Readonly<Record<string, Treatment>>;
+export type PlanFieldTable = Readonly<Record<string, Treatment>>;
 
 /** A member adds to the effort, or is compared in another way, or is harmless, or has members of its own. */
 type Treatment =
   | { readonly effortOf: (value: unknown, record: RunRecord) => Effort }
   | { readonly comparedThrough: 'facts' | 'checks' | 'the normal form of the test' | 'the member effort' }
   | { readonly harmlessBecause: string }
-  | { readonly members: Members };
+  | { readonly members: PlanFieldTable };
 
 /** The member adds to the effort of a run. A value of another shape, as from an earlier release, adds nothing. */
 const compared = <Value>(schema: z.ZodType<Value>, effortOf: (value: Value, record: RunRecord) => Effort) => ({
@@ -237,7 +237,7 @@ export const PLAN_MEMBERS = {
   },
   findings: {},
   command: {},
-} satisfies Record<RunHeader['kind'], Members>;
+} satisfies Record<RunHeader['kind'], PlanFieldTable>;
 
 export type PlanKind = keyof typeof PLAN_MEMBERS;
 

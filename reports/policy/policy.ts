@@ -11,7 +11,7 @@ import { KINDS, type Named, planKeyOf, type RunRecord } from '../run/index.ts';
 import { hasAllCases, isShortRun, SHORT_RUN_FACT } from '../run/short-run.ts';
 import { commonEffort, effortOf } from './effort.ts';
 import { migratedEntry } from './migration.ts';
-import { noneTwice } from './none-twice.ts';
+import { refuseDuplicateKeys } from './none-twice.ts';
 import { areOtherSuites, folderOf, suiteInFileOf } from './place.ts';
 
 const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
@@ -57,7 +57,7 @@ export const policySchema = z.strictObject({
     .min(1)
     .max(1_000)
     .superRefine(
-      noneTwice(
+      refuseDuplicateKeys(
         ({ kind, facts }) => [kind, ...Object.entries(facts).sort(byName).flat()],
         'Merge them into one entry; "runs" says how many different runs must be there.',
       ),

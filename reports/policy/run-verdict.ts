@@ -12,7 +12,7 @@ import { repeatedFailures } from '../explanation/causes.ts';
 import { warningCount } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
 import { checksOfRun, type NamedRecord, type RunRecord } from '../run/index.ts';
-import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
+import { type Accepted, type Baseline, isEntryForCheck, isExpired } from './baseline.ts';
 import { effortOf } from './effort.ts';
 import { type Excuses, isViolated } from './gate.ts';
 import { excuseFor, unknownBugs } from './known-bugs.ts';
@@ -85,7 +85,7 @@ function objectionToCheck(
 
 /** The baseline may excuse the check in another folder or suite, or under the name that the tested program had before. */
 function nearExcuseText(check: Check, { accepted }: Baseline): string {
-  const places = accepted.filter((excuse) => isOf(excuse, check)).map(placeText);
+  const places = accepted.filter((excuse) => isEntryForCheck(excuse, check)).map(placeText);
   if (places.length > 0) return ` (the baseline accepts it only in ${places.join(', ')})`;
   const renamed = accepted.find((excuse) => excuse.suite === check.suite && excuse.check === check.name);
   return renamed === undefined ? '' : ` by ${check.subject} (the baseline accepts it only of ${renamed.subject})`;

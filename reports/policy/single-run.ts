@@ -4,7 +4,7 @@
  */
 import type { Check } from '../check.ts';
 import type { RunHeader, RunRecord } from '../run/index.ts';
-import { type Baseline, entriesFor, isExpired, isOf } from './baseline.ts';
+import { type Baseline, entriesFor, isEntryForCheck, isExpired } from './baseline.ts';
 import { hasOnlyKnownBugs } from './known-bugs.ts';
 import { placeOf } from './place.ts';
 import { matchesEntry, type PolicyEntry } from './policy.ts';
@@ -36,7 +36,7 @@ export function objectionsToPart(header: RunHeader, checks: readonly Check[], te
     if (check.verdict !== 'violated' || entries.length === 0) return false;
     /** A search does not count if it finds only what a case has found, and that case may be in another part. */
     if (check.suite === 'schedules') return true;
-    return hasOnlyKnownBugs(entries, check, header) ?? entries.some((entry) => isOf(entry, check));
+    return hasOnlyKnownBugs(entries, check, header) ?? entries.some((entry) => isEntryForCheck(entry, check));
   }
   return checks
     .filter((check) => check.required && check.verdict !== 'held' && !mayBeAccepted(check))

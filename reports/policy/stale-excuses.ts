@@ -6,16 +6,16 @@
 import { nearestText } from '../../properties/results/unknown-name.ts';
 import type { Check } from '../check.ts';
 import { isShortRun } from '../run/short-run.ts';
-import { type Accepted, isExpired, isOf, placedChecksOf, placesExcusedBy } from './baseline.ts';
+import { type Accepted, isEntryForCheck, isExpired, placedChecksOf, placesExcusedBy } from './baseline.ts';
 import { type Gate, isShard } from './gate.ts';
-import { isForPlace, type Place, placeOf, placeText } from './place.ts';
+import { isForPlace, placeOf, placeText, type RunLocation } from './place.ts';
 import type { Reason } from './reason.ts';
 
 /** A check, with the path of its record and the place of its run. */
 interface CheckOfRun {
   readonly check: Check;
   readonly path: string;
-  readonly place: Place;
+  readonly place: RunLocation;
 }
 
 const staleExcuse = (run: string | null, why: string): Reason => ({ about: 'baseline', run, answer: 'no', why });
@@ -29,7 +29,7 @@ export function reasonsForStaleExcuses({ counting, baseline, today }: Gate): rea
     record.checks.map((check): CheckOfRun => ({ check, path, place: placeOf(record.header) })),
   );
   return baseline.accepted.flatMap((excuse): readonly Reason[] => {
-    const excused = allChecks.filter(({ check, place }) => isForPlace(excuse, place) && isOf(excuse, check));
+    const excused = allChecks.filter(({ check, place }) => isForPlace(excuse, place) && isEntryForCheck(excuse, check));
     const [first] = excused;
     if (first === undefined) return reasonsForUnusedExcuse(excuse, allChecks, today);
     if (excused.some(({ check }) => check.verdict !== 'held')) return [];

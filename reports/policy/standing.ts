@@ -53,7 +53,7 @@ export type GivenRun = NamedRecord &
     readonly isLeftToGate?: boolean;
   };
 
-export type Standing =
+export type RunStanding =
   | { readonly kind: 'counts' }
   /** The code has changed since the run. */
   | { readonly kind: 'outdated'; readonly why: string }
@@ -74,7 +74,7 @@ function haveChanged(files: readonly string[]): string {
 }
 
 /** `job` is the CI job of the gate. Outside of CI it is null, and the gate accepts the records of every job. */
-export function standingOf(run: GivenRun, job: Job | null): Standing {
+export function standingOf(run: GivenRun, job: Job | null): RunStanding {
   const isOfThisJob = job !== null && isSameJob(run.record.header.job, job);
   return (
     ifOutdated(run, { isOfThisJob }) ??
@@ -85,7 +85,7 @@ export function standingOf(run: GivenRun, job: Job | null): Standing {
   );
 }
 
-function ifOutdated(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: boolean }): Standing | undefined {
+function ifOutdated(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: boolean }): RunStanding | undefined {
   const { path, repository, unfetchedSubmodule } = run;
   if (unfetchedSubmodule !== undefined) {
     const why = `${path} names files of the submodule ${unfetchedSubmodule}, which is not fetched here: run "git submodule update --init --recursive" before the gate`;
@@ -101,7 +101,7 @@ function ifOutdated(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: bool
   return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again${advice}` };
 }
 
-function ifOfOtherRelease({ path, otherRelease, gateRelease }: GivenRun): Standing | undefined {
+function ifOfOtherRelease({ path, otherRelease, gateRelease }: GivenRun): RunStanding | undefined {
   if (otherRelease === undefined) return undefined;
   const why = `${path} is of finality ${otherRelease}, which judged other things than this gate's ${gateRelease ?? 'release'}: test and gate with the same release`;
   return { kind: 'other release', why };
@@ -109,14 +109,14 @@ function ifOfOtherRelease({ path, otherRelease, gateRelease }: GivenRun): Standi
 
 const firstLookSchema = z.object({ warningRules: z.object({ fails: z.literal(false) }) });
 
-function ifFirstLook({ path, record }: GivenRun): Standing | undefined {
+function ifFirstLook({ path, record }: GivenRun): RunStanding | undefined {
   if (!firstLookSchema.safeParse(record.header.plan).success) return undefined;
   const why = `${path} ran with failOnWarnings: false or --no-fail-on-warnings. Run it without, and accept each warning that you mean by its id`;
   return { kind: 'first look', why };
 }
 
 /** The run of another job counts only if git shows that it has tested the present code. */
-function ifForeign(run: GivenRun, job: Job): Standing | undefined {
+function ifForeign(run: GivenRun, job: Job): RunStanding | undefined {
   const { path, record, repository } = run;
   const isOfKnownCode = record.header.build !== 'unknown' && repository?.namesTrackedFile === true;
   if (isOfKnownCode) return undefined;
@@ -132,7 +132,7 @@ function ifForeign(run: GivenRun, job: Job): Standing | undefined {
  * `header.build` is `files` if the named files identify the tested program, `unknown` for a program such as a URL, and
  * `changed` if the named files changed during the run. An unknown program is trusted only within the gate's own job.
  */
-function ifUnidentified(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: boolean }): Standing | undefined {
+function ifUnidentified(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: boolean }): RunStanding | undefined {
   const { path } = run;
   const { kind, build, plan } = run.record.header;
   const { role, only: savedFailures } = Object(plan);

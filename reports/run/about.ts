@@ -43,10 +43,10 @@ function partyFacts({ party }: ConformanceResult): readonly Named[] {
 
 export const remarksOfRun = (run: RunRecord): readonly Remark[] => run.end?.remarks ?? warningsWithoutIds(run);
 
-export function aboutOf(report: Report): readonly Named[] {
+export function factsOfReport(report: Report): readonly Named[] {
   switch (report.kind) {
     case 'main':
-      return aboutOf({ kind: 'campaign', result: report.result.campaign });
+      return factsOfReport({ kind: 'campaign', result: report.result.campaign });
     case 'campaign': {
       const { draft, composite, scenarios, seed, runs, requested, distinct, events, minimum, witnesses } =
         report.result;
@@ -124,7 +124,9 @@ export function aboutOf(report: Report): readonly Named[] {
         named('level', level),
         named('cases', cases.length),
         named('cases judged', judged),
-        ...(random === null ? [] : [named('seed', random.seed), ...countFacts(RANDOM_FACT, random.runs, random.planned)]),
+        ...(random === null
+          ? []
+          : [named('seed', random.seed), ...countFacts(RANDOM_FACT, random.runs, random.planned)]),
         ...(report.result.search?.levels ?? [])
           .slice(1)
           .flatMap(({ faults, ran, planned }) => countFacts(`${DEPTH_FACT} ${faults}`, ran, planned)),

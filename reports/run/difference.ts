@@ -4,10 +4,10 @@ import { checksOfRun, type RunRecord } from './record.ts';
 
 /** `not run`: the check was judged before and is not now, which needs attention whatever its verdict was. */
 export const CHANGES = ['new', 'not run', 'ongoing', 'resolved'] as const;
-export type Change = (typeof CHANGES)[number];
+export type CheckChange = (typeof CHANGES)[number];
 
 export interface Difference {
-  readonly change: Change;
+  readonly change: CheckChange;
   readonly suite: string;
   readonly subject: string;
   readonly check: string;
@@ -34,7 +34,7 @@ const required = (run: RunRecord): readonly (readonly [string, Check])[] =>
     .filter((check) => check.required)
     .map((check) => [JSON.stringify([check.suite, check.subject, check.name]), check]);
 
-function changeOf(was: Check | undefined, is: Check | undefined): Change | null {
+function changeOf(was: Check | undefined, is: Check | undefined): CheckChange | null {
   const [failed, fails] = [was?.verdict === 'violated', is?.verdict === 'violated'];
   if (fails) return failed ? 'ongoing' : 'new';
   if (is?.verdict !== 'held') return 'not run';

@@ -8,7 +8,7 @@ export { envelopeJson, readEnvelope } from './envelope.ts';
 export { KINDS } from './header-schema.ts';
 export { type Build, isOfSameCode, isSameJob, type Job, jobOfParts, jobText } from './identity.ts';
 export { headerLine, INTERRUPTED_LINE, planKeyOf, runLines, unitLine } from './lines.ts';
-export { joined, type NamedRecord } from './parts.ts';
+export { joinShards, type NamedRecord } from './parts.ts';
 export { type ReadRun, RunReader } from './reader.ts';
 export {
   type AskedFile,

@@ -19,7 +19,7 @@ export type Joined =
   | { readonly ok: true; readonly header: RunHeader; readonly units: readonly RunUnit[] }
   | { readonly ok: false; readonly problems: readonly (InputProblem & { readonly path: string })[] };
 
-export function joined(parts: readonly NamedRecord[]): Joined {
+export function joinShards(parts: readonly NamedRecord[]): Joined {
   const [first] = parts;
   if (first === undefined) return { ok: false, problems: [] };
   const whole = { ...first.record.header, shard: null };

@@ -12,7 +12,7 @@ const STEP = 22;
 const WIDTH = 220;
 
 /** Returns the status of the target. `fails` means that it can be tested, and will not pass: each failed step `isJudged` by the suite too. */
-export function standingAfter({ steps, oddities }: CheckupResult): 'well' | 'fails' | 'unusable' {
+export function statusAfterCheckup({ steps, oddities }: CheckupResult): 'well' | 'fails' | 'unusable' {
   const bad = steps.filter(({ ok }) => !ok);
   if (steps.length === 0 || oddities.length > 0 || bad.some(({ isJudged }) => isJudged !== true)) return 'unusable';
   return bad.length === 0 ? 'well' : 'fails';
@@ -41,6 +41,6 @@ export function checkupText(result: CheckupResult, paint: Paint, command?: strin
       well: paint.green(`it can be tested${next}`),
       fails: paint.red(`it can be tested, and what is BAD above fails there too${next}`),
       unusable: paint.red('it cannot be tested yet'),
-    }[standingAfter(result)],
+    }[statusAfterCheckup(result)],
   ].join('\n');
 }

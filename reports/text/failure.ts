@@ -176,7 +176,12 @@ export function causeLines(causes: readonly Cause[], paint: Paint, isVerbose: bo
   const whole = isVerbose ? causes : causes.slice(0, MAX.causes);
   const rest = causes.slice(whole.length);
   const blocks = whole.map((cause) => [
-    ...explanationLines(cause.example.explanation, paint, isVerbose, field(paint, 'Also', otherFailuresText(cause, isVerbose))),
+    ...explanationLines(
+      cause.example.explanation,
+      paint,
+      isVerbose,
+      field(paint, 'Also', otherFailuresText(cause, isVerbose)),
+    ),
     '',
   ]);
   return [

@@ -6,14 +6,14 @@ import { counted, grouped } from '../characters.ts';
 
 const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000];
 
-export interface Clock {
+export interface ReportClock {
   /** The present time, for which the report is made. */
   readonly at: number;
   readonly clock: 'calendar' | 'counter';
 }
 
 /** `02:14:07`, with the date if it is another day than that of the reader; `1,500 ms` of a journal that counts from 0. */
-export function timeText(ms: number, { at, clock }: Clock): string {
+export function timeText(ms: number, { at, clock }: ReportClock): string {
   if (clock === 'counter') return `${grouped(ms)} ms`;
   const isSameDay = Math.floor(ms / DAY) === Math.floor(at / DAY);
   const time = [(ms % DAY) / HOUR, (ms % HOUR) / MINUTE, (ms % MINUTE) / SECOND].map((each) =>
@@ -38,11 +38,11 @@ export function dateText(ms: number): string {
 }
 
 /** The time of the reader, in full. */
-export const nowText = (clock: Clock): string =>
+export const nowText = (clock: ReportClock): string =>
   clock.clock === 'calendar' ? `${dateText(clock.at)} ${timeText(clock.at, clock)} UTC` : timeText(clock.at, clock);
 
 /** `47 min`, `3 h 5 min`, `12 days`. */
-export function lengthText(ms: number, { clock }: Pick<Clock, 'clock'>): string {
+export function lengthText(ms: number, { clock }: Pick<ReportClock, 'clock'>): string {
   if (clock === 'counter') return `${grouped(ms)} ms`;
   if (ms < MINUTE) return `${Math.floor(ms / SECOND)} s`;
   if (ms < HOUR) return `${Math.floor(ms / MINUTE)} min`;
@@ -53,7 +53,7 @@ export function lengthText(ms: number, { clock }: Pick<Clock, 'clock'>): string 
 }
 
 /** `47 min ago`, `in 12 min`. */
-export const distanceText = (ms: number, clock: Clock): string =>
+export const distanceText = (ms: number, clock: ReportClock): string =>
   ms <= clock.at ? `${lengthText(clock.at - ms, clock)} ago` : `in ${lengthText(ms - clock.at, clock)}`;
 
 const padded = (number: number): string => String(number).padStart(2, '0');

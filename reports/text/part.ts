@@ -10,7 +10,7 @@ import { howToAccept, warningText } from '../remarks.ts';
 import type { Shard } from '../run/record.ts';
 import { indented, labelled } from './layout.ts';
 
-export interface Part {
+export interface ShardSummary {
   readonly shard: Shard;
   /** The work that was done, as a phrase. */
   readonly did: string;
@@ -26,7 +26,7 @@ export interface Part {
 const LABEL = 10;
 
 /** `failing` are the warnings that keep the run from passing. */
-export function partText(part: Part, paint: Paint, failing: readonly Remark[] = []): string {
+export function partText(part: ShardSummary, paint: Paint, failing: readonly Remark[] = []): string {
   const { shard, did, violated, warnings = [], path } = part;
   const { index, of } = shard;
   const failingIds = [...new Set(failing.map(({ id }) => id))];
@@ -51,7 +51,7 @@ export function partText(part: Part, paint: Paint, failing: readonly Remark[] = 
 }
 
 /** Ends with a line break. */
-export function partJson({ shard: { index, of }, did, violated, warnings, path }: Part): string {
+export function partJson({ shard: { index, of }, did, violated, warnings, path }: ShardSummary): string {
   const checks = violated.map(({ suite, subject, name, why }) => ({ suite, subject, name, why }));
   const document = { format: 'composite-finality/result', version: 1, kind: 'part', part: { index, of }, did };
   return `${JSON.stringify({ ...document, violated: checks, warnings, record: path }, null, 2)}\n`;

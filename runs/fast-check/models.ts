@@ -8,7 +8,7 @@ import type { TaskPlanEntry } from '../../sims/systems/delegation/plan-entries.t
 import { usageError } from '../input-error.ts';
 import { simulationInputFrom } from '../kinds/index.ts';
 import { PlanRun, type PlanSubject, planSubjectOf } from '../library/fault-plan.ts';
-import { type DraftInput, given, type Input } from '../library/given.ts';
+import { type DraftInput, type Input, resolveInputs } from '../library/given.ts';
 import { plansOf } from './plans.ts';
 
 export interface ModelOptions {
@@ -57,7 +57,7 @@ function modelOf<Id extends string, Entry>(
 ): Model<Id, Entry> {
   const [unknown] = Object.keys(others);
   if (unknown !== undefined) throw usageError(`a model has no option "${unknown}"`, 'It has draft and despiteLint.');
-  const asked = given(document, { draft });
+  const asked = resolveInputs(document, { draft });
   const input = simulationInputFrom(asked.file, { ...asked, faults: 'main', despiteLint });
   const subject = planSubjectOf(input) as PlanSubject<Entry>;
   if (input.kind !== kind) throw usageError(`${asked.file} is a ${input.kind}, not a ${kind}`);

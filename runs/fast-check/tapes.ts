@@ -8,7 +8,7 @@ import type { AnyScenario } from '../../sims/system.ts';
 import { usageError } from '../input-error.ts';
 import { simulationInputFrom } from '../kinds/index.ts';
 import type { SimulationInput } from '../kinds/kind.ts';
-import { type DraftInput, given, type Input } from '../library/given.ts';
+import { type DraftInput, type Input, resolveInputs } from '../library/given.ts';
 import { beginWithOptions } from '../library/option-names.ts';
 import { Schedules } from './arbitrary.ts';
 import type { ModelOptions } from './models.ts';
@@ -27,7 +27,8 @@ export function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(
   beginWithOptions('an arbitrary of schedules', options);
   const { draft = 'reference', faults = 'main', despiteLint = false } = options;
   const subjectUnder = (under: Input): SimulationInput => {
-    const asked = kind.name === 'system' ? given(under, {}) : given(document, { draft: under as DraftInput });
+    const asked =
+      kind.name === 'system' ? resolveInputs(under, {}) : resolveInputs(document, { draft: under as DraftInput });
     const subject = simulationInputFrom(asked.file, { ...asked, faults, despiteLint });
     if (subject.kind !== kind.name) throw usageError(`${asked.file} is a ${subject.kind}, not a ${kind.name}`);
     return subject;

@@ -50,7 +50,7 @@ import { changeOf, compositeChange, focusOfChange } from '../inputs/drafts/draft
 import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
-import { type Given, refuseIdle } from '../library/given.ts';
+import { type ResolvedInputs, refuseIdle } from '../library/given.ts';
 import type { ProveOptions } from '../library/prove-options.ts';
 import { mostGraphStatesOf, ORDERS, VERIFY_DEFAULTS, type VerifySettings } from '../library/verify-options.ts';
 import { notice, withoutNotices } from '../notices.ts';
@@ -179,7 +179,7 @@ function closureFrom({ liveness, closure, without }: VerifySettings, composites:
 }
 
 async function compositeProof(
-  { file, draft: name, inline }: Given,
+  { file, draft: name, inline }: ResolvedInputs,
   options: ProveOptions,
   loadGeneric: LoadGeneric,
 ): Promise<AskedProof> {

@@ -32,7 +32,7 @@ import type { VerifiedChange } from '../authors/verification/change.ts';
 import type { Proved } from '../authors/verification/proof.ts';
 import type { FileWarnings } from '../inputs/drafts/file-details.ts';
 import type { CompareOptions, Comparison } from '../library/compare-options.ts';
-import type { Given } from '../library/given.ts';
+import type { ResolvedInputs } from '../library/given.ts';
 import type { ProveOptions } from '../library/prove-options.ts';
 import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
 
@@ -101,9 +101,9 @@ export type ComparedFamily = FamilyComparison & {
 
 export interface Searches {
   /** Refuses the options that would do nothing for this kind. */
-  verifier(asked: Given, options: VerifyOptions): Verifier;
+  verifier(asked: ResolvedInputs, options: VerifyOptions): Verifier;
   /** Refuses a model that cannot be proved. */
-  proof(asked: Given, options: ProveOptions): AskedProof | Promise<AskedProof>;
+  proof(asked: ResolvedInputs, options: ProveOptions): AskedProof | Promise<AskedProof>;
   /** `system` is the one that was asked for, which may be of another kind. */
   walkable(saved: SavedPath, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
   /** For a kind with a family of drafts. */

@@ -21,7 +21,7 @@ import { changeOf, familyChange } from '../inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../inputs/drafts/family-draft.ts';
 import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
 import { EVERY_KIND_OF_TASK } from '../inputs/examples.ts';
-import { type Given, refuseIdle } from '../library/given.ts';
+import { type ResolvedInputs, refuseIdle } from '../library/given.ts';
 import { OF_COMPOSITES, type ProveOptions } from '../library/prove-options.ts';
 import { mostGraphStatesOf, refuseAllBut, type VerifySettings } from '../library/verify-options.ts';
 import type { AskedComparison, AskedProof, ComparedFamily, PreparedVerification, Searches } from './searches.ts';
@@ -58,7 +58,7 @@ function taskSearch(options: VerifySettings, limits: Limits, mostGraphStates: nu
   };
 }
 
-function taskProof({ file, draft, inline }: Given, options: ProveOptions): AskedProof {
+function taskProof({ file, draft, inline }: ResolvedInputs, options: ProveOptions): AskedProof {
   refuseIdle(options, 'a delegated task', (option) => OF_COMPOSITES.includes(option));
   const tasks = (options.document === undefined ? EVERY_KIND_OF_TASK : [file]).map((each) =>
     delegationFrom(each, inline.document),

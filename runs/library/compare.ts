@@ -98,7 +98,11 @@ interface ParsedArguments {
   readonly workers: number;
 }
 
-async function compareReadDrafts(drafts: ComparedDrafts, asked: ParsedArguments, options: CompareOptions): Promise<Comparison> {
+async function compareReadDrafts(
+  drafts: ComparedDrafts,
+  asked: ParsedArguments,
+  options: CompareOptions,
+): Promise<Comparison> {
   const { change, file, better, composites } = drafts;
   const { children, mostStates, workers } = asked;
   const { on, allow, accept } = options;

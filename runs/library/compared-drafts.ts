@@ -84,7 +84,9 @@ export async function comparedDrafts(
     // Beside a draft that needs the generic engine, the other one runs there too.
     const needsGenericEngine = read.some(({ open }) => open !== undefined);
     const withCharts = (draft: Draft, name: string) =>
-      needsGenericEngine && draft.open === undefined && draft.written !== undefined ? draftFrom(name, undefined, true) : draft;
+      needsGenericEngine && draft.open === undefined && draft.written !== undefined
+        ? draftFrom(name, undefined, true)
+        : draft;
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
     const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
     const generic = needsGenericEngine ? await (await COMPOSITE_KIND.searches()).genericComparison?.() : undefined;

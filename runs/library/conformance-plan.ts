@@ -93,7 +93,7 @@ export const unknownCaseIn = (role: Role, cases: ConformanceOptions['cases']): s
  * Throws a usage error for options that the role cannot obey. The header is a function, since the *effort* (how hard the run tries) is known
  * only once the target is open. The header has digests of the target's files, by which the CI gate sees that a record is out of date.
  */
-export function planned(
+export function planConformance(
   role: Role,
   { name, shown, conceal, isInProcess }: Naming,
   shard: RunHeader['shard'],

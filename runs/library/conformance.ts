@@ -35,7 +35,7 @@ import { isGated } from '../store/job.ts';
 import type { OpenRun } from '../store/open-run.ts';
 import { refuseOverwriting, writeOrNotice } from '../store/results.ts';
 import { VERSION } from '../version.ts';
-import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './conformance-plan.ts';
+import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planConformance } from './conformance-plan.ts';
 import { checkOptionNames } from './option-names.ts';
 import type { AsRole, OptionsFor } from './options-for.ts';
 import type { Outcome } from './outcome.ts';
@@ -144,7 +144,7 @@ export class ConformanceRun {
   private readonly options: ConformanceOptions;
   private readonly name: string;
   private readonly limits: ReturnType<typeof limitsOf>;
-  private readonly planned: ReturnType<typeof planned>;
+  private readonly planned: ReturnType<typeof planConformance>;
   private readonly workflow: WorkflowDocument | undefined;
   /** Where the suite is in its test file. It is set only under a test runner. */
   private readonly place: SuitePlace | undefined;
@@ -171,7 +171,7 @@ export class ConformanceRun {
     this.shown = naming.shown;
     this.conceal = naming.conceal;
     this.limits = limitsOf(options);
-    this.planned = planned(this.role, naming, this.limits.shard, options);
+    this.planned = planConformance(this.role, naming, this.limits.shard, options);
     this.workflow = options.workflow === undefined ? undefined : workflowDocumentFrom(options.workflow);
     const { level, powerLoss, probe, only } = this.planned.plan;
     this.question = {

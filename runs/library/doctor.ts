@@ -8,7 +8,7 @@ import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { CheckupResult } from '../../properties/results/result.ts';
 import { quoted, withOptions } from '../../reports/evidence.ts';
-import { checkupText, PLAIN, standingAfter } from '../../reports/index.ts';
+import { checkupText, PLAIN, statusAfterCheckup } from '../../reports/index.ts';
 import { EXIT } from '../exit.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
 import { VERSION } from '../version.ts';
@@ -65,7 +65,7 @@ export async function doctor(
     const more = { ...(probe !== undefined && { probe }), ...(signal !== undefined && { signal }) };
     const launchOptions = { target, dataDir: scratch.folder(), responseTimeoutMs, version: VERSION, ...more };
     const result = { ...conceal(await examine(role.checkup(launchOptions), launchOptions)), target: target.name };
-    const exitCode = signal?.aborted === true ? EXIT.interrupted : CODES[standingAfter(result)];
+    const exitCode = signal?.aborted === true ? EXIT.interrupted : CODES[statusAfterCheckup(result)];
     const command = typeof input === 'string' ? commandToTest(roleName, input, options, conceal.command) : undefined;
     return { ok: exitCode === EXIT.held, exitCode, result, text: checkupText(result, options.paint ?? PLAIN, command) };
   });

@@ -31,13 +31,13 @@ export const isPath = (input: unknown): input is string | URL => typeof input ==
 export const pathOf = (path: string | URL): string => (typeof path === 'string' ? path : fileURLToPath(path));
 
 /** The name of a draft or protocol, and its definition if it was given as a value. */
-export function draftGiven(draft: Input): { readonly name: string; readonly definition?: object } {
+export function resolveDraftInput(draft: Input): { readonly name: string; readonly definition?: object } {
   if (isPath(draft)) return { name: pathOf(draft) };
   if (isSystem(draft)) return { name: INLINE_SYSTEM, definition: draft };
   return { name: isProtocol(draft) ? INLINE_PROTOCOL : INLINE_DRAFT, definition: draft };
 }
 
-export interface Given {
+export interface ResolvedInputs {
   readonly file: string;
   readonly draft: string;
   readonly inline: Inline;
@@ -45,11 +45,11 @@ export interface Given {
   readonly files: readonly string[];
 }
 
-export function given(
+export function resolveInputs(
   input: Input,
   options: { readonly draft?: DraftInput; readonly faults?: string; readonly corpus?: string } & SettingOptions,
-): Given {
-  const { name: draft, definition } = draftGiven(options.draft ?? 'reference');
+): ResolvedInputs {
+  const { name: draft, definition } = resolveDraftInput(options.draft ?? 'reference');
   const others = filesOfOptions({ ...options, draft: definition === undefined ? draft : '' });
   if (isPath(input)) {
     const file = pathOf(input);
@@ -64,7 +64,7 @@ export function given(
   const kind = /^composite-finality\/(task|workflow)$/.exec(String(Object(input).format))?.[1] ?? 'composite';
   /** A composite has a `coordinator` too. */
   const isOwn = (isProtocol(input) || isSystem(input)) && !('format' in input);
-  const file = isOwn ? draftGiven(input).name : `inline.${kind}.json`;
+  const file = isOwn ? resolveDraftInput(input).name : `inline.${kind}.json`;
   return { file: nameWith(file, options.set), draft, inline: { document: input, definition }, files: others };
 }
 

@@ -17,7 +17,7 @@ import {
   type RunRecord,
 } from '../../reports/index.ts';
 import { failingWarnings, remarksOf } from '../../reports/remarks.ts';
-import type { Part } from '../../reports/text/part.ts';
+import type { ShardSummary } from '../../reports/text/part.ts';
 import { clausesOf, clauseText, meaningOf } from '../clause-text.ts';
 import { EXIT, type ExitCode, exitCode, exitCodeAfterFailedWrite } from '../exit-code.ts';
 import { notice } from '../notices.ts';
@@ -63,7 +63,7 @@ export interface Outcome<Result> {
   /** The checks, as `finality gate` and `finality report` read them. It is null for a shard, which is one part of a split run. */
   readonly record: RunRecord | null;
   /** What a shard did. It is null for a whole run. */
-  readonly part: Part | null;
+  readonly part: ShardSummary | null;
 }
 
 type Finished = Report & { readonly interrupted?: boolean };

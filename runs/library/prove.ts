@@ -23,7 +23,7 @@ import type { AskedProof } from '../kinds/searches.ts';
 import { notice } from '../notices.ts';
 import { refuseOverwriting, saveFailures, saveTraces, writeOrRefuse } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
-import { type Given, given } from './given.ts';
+import { type ResolvedInputs, resolveInputs } from './given.ts';
 import { beginWithOptions } from './option-names.ts';
 import { finish, type Outcome, openRun } from './outcome.ts';
 import type { ProveOptions } from './prove-options.ts';
@@ -44,7 +44,7 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
   if (typeof options !== 'object' || options instanceof URL)
     throw usageError('prove takes options: write prove({ draft, document })');
   beginWithOptions('prove', options);
-  const asked = given(options.document ?? STRICT_EXAMPLE, options);
+  const asked = resolveInputs(options.document ?? STRICT_EXAMPLE, options);
   const mostViews = integerFrom('--max-views', options.maxViews ?? MAX_VIEWS, 1, 100_000_000);
   const runs = integerFrom('--runs', options.runs ?? CROSS_CHECK_RUNS, 0, 1_000_000);
   refuseOverwriting(asked.file, options);
@@ -88,7 +88,7 @@ function writeTables(path: string, tables: AskedProof['tables']): void {
 
 /** Proves only the properties `ids`, and stores no record. */
 export async function proofOf(ids: readonly string[], options: ProveOptions): Promise<ProofResult> {
-  const { provable } = await prepareProof(given(options.document ?? STRICT_EXAMPLE, options), options);
+  const { provable } = await prepareProof(resolveInputs(options.document ?? STRICT_EXAMPLE, options), options);
   const { value } = await underControl(
     (control) => proofOfDraft(provable, { maxViews: Number(MAX_VIEWS), only: ids }, control),
     () => 'proving',
@@ -98,7 +98,7 @@ export async function proofOf(ids: readonly string[], options: ProveOptions): Pr
 }
 
 /** The file of a draft tells its kind only once it has run, so wrong faults of a composite are refused before that. */
-async function prepareProof(asked: Given, options: ProveOptions): Promise<AskedProof> {
+async function prepareProof(asked: ResolvedInputs, options: ProveOptions): Promise<AskedProof> {
   const { file, draft, inline } = asked;
   if (modelKindOf(file, draft) === COMPOSITE_KIND) refuseUnknownFaults(options.allow);
   const family = isOwnModel(file) ? undefined : familyFrom(draft, inline.definition);

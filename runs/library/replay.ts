@@ -22,7 +22,7 @@ import { draftOf, systemFrom, systemUnder } from '../inputs/recorded-system.ts';
 import { readAnyFailure, systemNamed } from '../kinds/engines.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
-import { draftGiven, type Input, isPath, pathOf } from './given.ts';
+import { type Input, isPath, pathOf, resolveDraftInput } from './given.ts';
 import { beginWithOptions } from './option-names.ts';
 import { type Control, finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 
@@ -43,7 +43,7 @@ export async function replay(failure: Input, options: ReplayOptions = {}): Promi
   beginWithOptions('replay', options);
   refuseOverwriting(undefined, options);
   const { path, json } = isPath(failure) ? failureJson(pathOf(failure)) : { path: undefined, json: parsed(failure) };
-  const draft = options.draft === undefined ? undefined : draftGiven(options.draft);
+  const draft = options.draft === undefined ? undefined : resolveDraftInput(options.draft);
   const rerun = json.ok ? await rerunFailure(json.value, draft) : json;
   if (!rerun.ok) throw cannotReplay(path ?? 'the failure', rerun.problems, json.ok ? json.value : undefined);
   const { system, trace } = rerun.value;
@@ -67,7 +67,10 @@ interface Rerun {
   readonly trace: readonly Observation[];
 }
 
-async function rerunFailure(value: unknown, draft: ReturnType<typeof draftGiven> | undefined): Promise<Parsed<Rerun>> {
+async function rerunFailure(
+  value: unknown,
+  draft: ReturnType<typeof resolveDraftInput> | undefined,
+): Promise<Parsed<Rerun>> {
   let asked: System | undefined;
   /** A failure file may come from anywhere, so a draft file that it names runs only if the caller names it too. */
   const named: Named = (recorded, kind) => {

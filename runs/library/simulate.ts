@@ -43,7 +43,7 @@ import { freshSeed, MOST_RUNS, refuseOverwriting, saveFailures } from '../store/
 import { headerOf } from '../store/run-header.ts';
 import { onDemandPool } from '../workers/worker-pool.ts';
 import { PLAN_FILE, PlanRun, planSubjectOf } from './fault-plan.ts';
-import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
+import { type DraftInput, type Input, type ResolvedInputs, refuseIdle, resolveInputs } from './given.ts';
 import { beginWithOptions } from './option-names.ts';
 import { finish, finishPart, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { type WarningOptions, warningRulesFrom } from './warning-rules.ts';
@@ -107,7 +107,7 @@ export async function simulate(input: Input, options: SimulateOptions = {}): Pro
     throw usageError(
       '--shard cannot be used with --time-budget: parts that end by the clock do not make one campaign; use --runs',
     );
-  const asked = given(input, options);
+  const asked = resolveInputs(input, options);
   refuseOverwriting(asked.file, options);
   const planned = planFrom(asked, options);
   const header = {
@@ -125,7 +125,7 @@ export async function simulate(input: Input, options: SimulateOptions = {}): Pro
  */
 export function traceOfRun(input: Input, run: Count, options: TraceOptions = {}): readonly string[] {
   const index = integerFrom('--trace', run, 0, 999_999_999);
-  const { system, act, scenarios } = subjectOf(given(input, options), options);
+  const { system, act, scenarios } = subjectOf(resolveInputs(input, options), options);
   const scenario = scenarioOf({ scenarios }, index);
   const choices = new SeededChoices(`${options.seed ?? SIMULATE_DEFAULTS.seed}/${index}`);
   const simulation = system.simulation(act, scenario);
@@ -142,7 +142,7 @@ export function runOfPlan(
   path: string,
   options: TraceOptions = {},
 ): { readonly lines: readonly string[]; readonly exitCode: ExitCode } {
-  const subject = planSubjectOf(subjectOf(given(input, options), options));
+  const subject = planSubjectOf(subjectOf(resolveInputs(input, options), options));
   const run = new PlanRun(subject, fileFrom(path, PLAN_FILE), shownName(path));
   const ending = (exitCode: ExitCode, verdict: string) => ({ exitCode, lines: [...String(run).split('\n'), verdict] });
   const violation = run.violation();
@@ -157,7 +157,7 @@ export function runOfPlan(
   return ending(EXIT.held, `held: this one run violates no property that is required of ${subject.system.name}`);
 }
 
-function subjectOf(asked: Given, options: TraceOptions): SimulationInput {
+function subjectOf(asked: ResolvedInputs, options: TraceOptions): SimulationInput {
   const kind = modelKindOf(asked.file, asked.draft);
   refuseIdle(options, kind.called, (option) => kind.idleInSimulation.includes(option));
   return kind.simulation(asked.file, { ...options, ...asked, faults: options.faults ?? SIMULATE_DEFAULTS.faults });
@@ -174,7 +174,7 @@ function fileOf(kind: SimulationInput['kind'], system: System): FileWarnings | u
   return kindRecordedAs(kind).fileOf?.(system) ?? FILE_DETAILS.get(draftIn(system));
 }
 
-export function planFrom(asked: Given, options: PlanOptions): PlannedCampaign {
+export function planFrom(asked: ResolvedInputs, options: PlanOptions): PlannedCampaign {
   const runs = integerFrom('--runs', options.runs ?? SIMULATE_DEFAULTS.runs, 1, MOST_RUNS);
   const minimum = integerFrom('--minimum', options.minimum ?? SIMULATE_DEFAULTS.minimum, 1, 1_000_000_000);
   const seed = freshSeed(String(options.seed ?? SIMULATE_DEFAULTS.seed));

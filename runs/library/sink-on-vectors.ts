@@ -12,7 +12,7 @@ import { classified } from '../../reports/policy/plan-members.ts';
 import { sinkVerdict, verdictOnError, verdictOnHooks } from '../authors/change-vectors/sink-verdict.ts';
 import { formOfScripts } from '../fingerprints/script-form.ts';
 import { VERSION } from '../version.ts';
-import { type ConformanceOptions, planned } from './conformance-plan.ts';
+import { type ConformanceOptions, planConformance } from './conformance-plan.ts';
 import { effortOfOptions } from './suite-options.ts';
 import { namingOf, roleFrom, type TargetInput, withTarget } from './target.ts';
 import { limitsOf, untilEnded } from './test-run.ts';
@@ -26,7 +26,7 @@ export type SinkOptions = Pick<
 export function headerWithSink(ofComparison: RunHeader, input: string, options: SinkOptions): RunHeader {
   const role = roleFrom('sink', input);
   const naming = namingOf(role, input, options);
-  const ofTest = planned(role, naming, null, options).header(effortOfOptions(role.name, options));
+  const ofTest = planConformance(role, naming, null, options).header(effortOfOptions(role.name, options));
   const { probe, effort } = Object(ofTest.plan);
   const isNew = ({ path }: RunHeader['files'][number]): boolean =>
     !ofComparison.files.some((each) => each.path === path);

@@ -154,7 +154,12 @@ export function concealed(error: unknown, conceal: Conceal): Error {
   return Object.assign(new Error(), conceal({ name, message, stack }));
 }
 
-async function openTarget(role: Role, input: AnyTarget, name: string, commands: HttpCommands): Promise<Parsed<TargetBase>> {
+async function openTarget(
+  role: Role,
+  input: AnyTarget,
+  name: string,
+  commands: HttpCommands,
+): Promise<Parsed<TargetBase>> {
   const file = typeof input === 'string' ? role.file?.of(input) : undefined;
   if (file !== undefined) return parsed(fileFrom(file.path, file.kind));
   if (typeof input === 'string') return targetNamed(role, input, commands);

@@ -5,7 +5,7 @@
 
 import type { Count } from '../inputs/documents.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
-import { type DraftInput, type Given, refuseIdle } from './given.ts';
+import { type DraftInput, type ResolvedInputs, refuseIdle } from './given.ts';
 import type { RunOptions } from './outcome.ts';
 import type { WarningOptions } from './warning-rules.ts';
 
@@ -73,7 +73,7 @@ const SPECIAL = [
   ...['closure', 'proofs', 'liveness', 'deadlock', 'without', 'runs', 'despiteLint'],
 ];
 
-export type VerifySettings = Given &
+export type VerifySettings = ResolvedInputs &
   Omit<VerifyOptions, 'draft'> &
   Required<Pick<VerifyOptions, keyof typeof VERIFY_DEFAULTS>>;
 

@@ -16,7 +16,7 @@ import type { PreparedVerification, Verifier } from '../kinds/searches.ts';
 import { notice } from '../notices.ts';
 import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
-import { type Given, given, type Input } from './given.ts';
+import { type Input, type ResolvedInputs, resolveInputs } from './given.ts';
 import { beginWithOptions } from './option-names.ts';
 import { finish, type Outcome, openRun } from './outcome.ts';
 import { remarksOfUnrequired } from './unrequired-violations.ts';
@@ -31,12 +31,16 @@ export interface Verification extends Outcome<VerificationResult> {
   readonly failures: readonly { readonly id: string; readonly property: string }[];
 }
 
-async function verifierFor(asked: Given, options: VerifyOptions): Promise<Verifier> {
+async function verifierFor(asked: ResolvedInputs, options: VerifyOptions): Promise<Verifier> {
   const searches = await modelKindOf(asked.file, asked.draft).searches();
   return searches.verifier(asked, options);
 }
 
-async function prepareSearch(search: Verifier, asked: Given, options: VerifyOptions): Promise<PreparedVerification> {
+async function prepareSearch(
+  search: Verifier,
+  asked: ResolvedInputs,
+  options: VerifyOptions,
+): Promise<PreparedVerification> {
   const chosen = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
   const settings: VerifySettings = { ...VERIFY_DEFAULTS, ...chosen, ...asked };
   return search(settings, {
@@ -47,21 +51,29 @@ async function prepareSearch(search: Verifier, asked: Given, options: VerifyOpti
 
 /** The result alone, without a record, files or notices. */
 export async function verificationOf(input: Input, options: VerifyOptions): Promise<VerificationResult> {
-  const asked = given(input, options);
+  const asked = resolveInputs(input, options);
   const search = await prepareSearch(await verifierFor(asked, options), asked, options);
   return (await underControl(search.verify, progressText, options)).value.result;
 }
 
 export async function verify(input: Input, options: VerifyOptions = {}): Promise<Verification> {
   beginWithOptions('verify', options);
-  const asked = given(input, options);
+  const asked = resolveInputs(input, options);
   const search = await verifierFor(asked, options);
   refuseOverwriting(asked.file, options);
   /**
    * `plan` and `test` go into the record's header. `file` has the remarks of the user's file, `unchecked` names the handlers that nothing can
    * trigger, and `reported` lets the kind of model adjust the result.
    */
-  const { plan, test, model, verify: verifyModel, unchecked, file, reported } = await prepareSearch(search, asked, options);
+  const {
+    plan,
+    test,
+    model,
+    verify: verifyModel,
+    unchecked,
+    file,
+    reported,
+  } = await prepareSearch(search, asked, options);
   refuseIdleEdits(file);
   const header = withWarningRules(
     { ...headerOf('verification', asked.files, plan), test },

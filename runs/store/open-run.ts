@@ -29,7 +29,7 @@ import {
   unitLine,
 } from '../../reports/index.ts';
 import { isWarningCheck } from '../../reports/remarks.ts';
-import { aboutOf } from '../../reports/run/about.ts';
+import { factsOfReport } from '../../reports/run/about.ts';
 import type { WorkJournal } from '../../sims/run/campaign/journal.ts';
 import { systemReason, writeWhole } from '../files.ts';
 import { isAsItWas } from '../fingerprints/asked-files.ts';
@@ -146,7 +146,7 @@ export class OpenRun implements WorkJournal {
   keepChecksSoFar(report: Report): void {
     const { file, header } = this;
     if (file.path === '' || isDeviceOrPipe(file.path)) return;
-    const lines = runLines({ header, units: [], about: aboutOf(report), checks: checksOf(report), end: null });
+    const lines = runLines({ header, units: [], about: factsOfReport(report), checks: checksOf(report), end: null });
     file.replace(`${[...lines, INTERRUPTED_LINE].join('\n')}\n`);
   }
 

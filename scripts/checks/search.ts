@@ -6,7 +6,7 @@
  */
 import { RECORDED, saveCase } from './found-cases.ts';
 import { runSearch, type SearchOutcome } from './run-search.ts';
-import { roundOf, type Search } from './searches.ts';
+import { roundOf, type SeededSearch } from './searches.ts';
 import { print, tableLines } from './table.ts';
 
 const SEARCHES_AT_ONCE = 2;
@@ -24,7 +24,7 @@ const interrupt = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interrupt.abort());
 
 /** When every search has had its turn, they all begin again with the next seed. */
-function* searchesInOrder(): Generator<Search> {
+function* searchesInOrder(): Generator<SeededSearch> {
   for (let seed = Number(firstSeed); ; seed++) {
     const round = roundOf(lanes, seed);
     if (round.length === 0) return;
@@ -33,10 +33,10 @@ function* searchesInOrder(): Generator<Search> {
 }
 
 const waiting = searchesInOrder();
-const done: (Search & SearchOutcome)[] = [];
+const done: (SeededSearch & SearchOutcome)[] = [];
 const savedPaths: string[] = [];
 
-async function run(search: Search): Promise<void> {
+async function run(search: SeededSearch): Promise<void> {
   const began = Date.now();
   const limitMs = Math.min(deadline - began, Math.max(SHORTEST_MS, Math.round(budgetMs * LONGEST_SHARE)));
   const stop = new AbortController();
@@ -58,7 +58,7 @@ async function run(search: Search): Promise<void> {
 }
 
 /** A race in real time must not share the cores with another search. */
-const needsIdleMachine = ({ files }: Search): boolean => files.some((path) => path.endsWith('.realtime.test.ts'));
+const needsIdleMachine = ({ files }: SeededSearch): boolean => files.some((path) => path.endsWith('.realtime.test.ts'));
 const hasTimeLeft = (): boolean => deadline - Date.now() >= SHORTEST_MS && !interrupt.signal.aborted;
 
 const running = new Set<Promise<void>>();

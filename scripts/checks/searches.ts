@@ -7,7 +7,7 @@ import { shuffled } from './shuffled.ts';
 import { importsAnyOf } from './test-imports.ts';
 
 /** One run of vitest. */
-export interface Search {
+export interface SeededSearch {
   readonly lane: string;
   readonly name: string;
   readonly files: readonly string[];
@@ -22,7 +22,7 @@ export const variesWithSeed = (testFile: string): boolean => importsAnyOf(testFi
 const isQuick = (path: string): boolean => !/\.(slow|full|realtime)\.test\.ts$/.test(path);
 
 /** The quick files come first, and share one run of vitest. Each other file is a search of its own. */
-function searchesOf(lane: string, seed: number): readonly Search[] {
+function searchesOf(lane: string, seed: number): readonly SeededSearch[] {
   const files = shuffled(testFilesOf(lane).filter(variesWithSeed), seed);
   const quickFiles = files.filter(isQuick);
   return [
@@ -32,7 +32,7 @@ function searchesOf(lane: string, seed: number): readonly Search[] {
 }
 
 /** Every search of these lanes once. The lanes take turns, so that a short run reaches each of them. */
-export function roundOf(lanes: readonly string[], seed: number): readonly Search[] {
+export function roundOf(lanes: readonly string[], seed: number): readonly SeededSearch[] {
   const withTurns = lanes.flatMap((lane) => searchesOf(lane, seed).map((search, turn) => ({ search, turn })));
   return withTurns.sort((a, b) => a.turn - b.turn).map(({ search }) => search);
 }

@@ -1,5 +1,5 @@
 /** For tests that write a policy, edit a file in place, and ask the gate. */
-import { decided, EMPTY_BASELINE, policyOf, policySchema, type RunRecord } from '../../reports/index.ts';
+import { decideGate, EMPTY_BASELINE, policyOf, policySchema, type RunRecord } from '../../reports/index.ts';
 import { fileChangesSince } from '../../runs/fingerprints/asked-files.ts';
 
 export type Run = { readonly record: RunRecord | null };
@@ -14,7 +14,7 @@ export function gate({ record: before }: Run, { record }: Run): string {
     ...fileChangesSince('now', record),
     repository: { changed: [], namesTrackedFile: true },
   };
-  const { answer, reasons } = decided(policy, EMPTY_BASELINE, [given], '2027-01-01');
+  const { answer, reasons } = decideGate(policy, EMPTY_BASELINE, [given], '2027-01-01');
   return `${answer}: ${reasons.map(({ why }) => why).join('; ')}`;
 }
 

@@ -1,7 +1,7 @@
 /** The decision of the gate against the model. What git and the store would say is taken from the model here. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decided, EMPTY_BASELINE, policyOf, type RunRecord } from '../../reports/index.ts';
+import { decideGate, EMPTY_BASELINE, policyOf, type RunRecord } from '../../reports/index.ts';
 import { objectionsToRun } from '../../reports/policy/single-run.ts';
 import { runsOf } from '../level.ts';
 import {
@@ -51,7 +51,7 @@ function isGreen(state: State): boolean {
       repository: { changed: changedSince(run, state), namesTrackedFile: true },
       isLeftToGate: run.told !== 'nothing' && run.job === state.job,
     }));
-  return decided(POLICY, EMPTY_BASELINE, given, '2027-01-01', jobOf(state.job)).answer === 'yes';
+  return decideGate(POLICY, EMPTY_BASELINE, given, '2027-01-01', jobOf(state.job)).answer === 'yes';
 }
 
 test('a job is green exactly when the rules say so', async () => {

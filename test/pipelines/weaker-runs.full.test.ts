@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import { decided, EMPTY_BASELINE, policyOf, policySchema, type RunRecord } from '../../reports/index.ts';
+import { decideGate, EMPTY_BASELINE, policyOf, policySchema, type RunRecord } from '../../reports/index.ts';
 import { type EffectsOptions, testEffects } from '../../runs/extras/effects.ts';
 import { runConformance } from '../../runs/library/conformance.ts';
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
@@ -30,7 +30,7 @@ function gate(before: Run, now: Run, edit: (key: string, value: unknown) => unkn
     absent: [],
     repository: { changed: [], namesTrackedFile: true },
   };
-  const { answer, reasons } = decided(policy, EMPTY_BASELINE, [given], '2027-01-01');
+  const { answer, reasons } = decideGate(policy, EMPTY_BASELINE, [given], '2027-01-01');
   return `${answer}: ${reasons.map(({ why }) => why).join('; ')}`;
 }
 

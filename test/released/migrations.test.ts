@@ -2,7 +2,7 @@
 import { test } from '@fast-check/vitest';
 import * as fc from 'fast-check';
 import { describe, expect } from 'vitest';
-import { joined, RunReader, type RunRecord, runLines } from '../../reports/run/index.ts';
+import { joinShards, RunReader, type RunRecord, runLines } from '../../reports/run/index.ts';
 import { Seal } from '../../reports/run/seal.ts';
 import { readAnyFailure } from '../../runs/kinds/engines.ts';
 import { anyRun } from '../reports/formats/any-run.ts';
@@ -75,7 +75,7 @@ describe('a record of version 3', () => {
       const text = storedFiles(path).get(`records/shard-${index + 1}.events.ndjson`) ?? '';
       return { path, record: read(text.trimEnd().split('\n')) as RunRecord };
     });
-    expect(joined(parts)).toMatchObject({ problems: [{ reason: expect.stringContaining('events version 3') }] });
+    expect(joinShards(parts)).toMatchObject({ problems: [{ reason: expect.stringContaining('events version 3') }] });
   });
 });
 

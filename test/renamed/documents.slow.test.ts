@@ -10,12 +10,12 @@ import { DOCUMENT_MUTATIONS } from '../../properties/lint/document-mutations.ts'
 import { lint } from '../../properties/lint/index.ts';
 import {
   baselineSchema,
-  decided,
+  decideGate,
   EMPTY_BASELINE,
   policyOf,
   policySchema,
   type RunRecord,
-  updated,
+  updatedBaseline,
 } from '../../reports/index.ts';
 import { placedChecksOf } from '../../reports/policy/baseline.ts';
 import { storedFiles } from '../released/stored.ts';
@@ -70,12 +70,16 @@ test('no gate says yes to a weaker run, or to a violation whose excuse has expir
     const [policy, baseline] = [policySchema.safeParse(files.policy), baselineSchema.safeParse(files.baseline)];
     const given = [{ path: 'run', record, changed: [], absent: [] }];
     return (
-      policy.success && baseline.success && decided(policy.data, baseline.data, given, '2027-01-01').answer === 'yes'
+      policy.success && baseline.success && decideGate(policy.data, baseline.data, given, '2027-01-01').answer === 'yes'
     );
   };
   const excused = (expires: string) => ({
     policy: policyOf([violated]),
-    baseline: updated(EMPTY_BASELINE, placedChecksOf([violated]), { reason: 'known', owner: 'payments', expires }),
+    baseline: updatedBaseline(EMPTY_BASELINE, placedChecksOf([violated]), {
+      reason: 'known',
+      owner: 'payments',
+      expires,
+    }),
   });
   const asking = { policy: policyOf([tried(4)]), baseline: EMPTY_BASELINE };
   expect([isYes(asking, tried(4)), isYes(excused('2027-01-01'), violated)]).toEqual([true, true]);

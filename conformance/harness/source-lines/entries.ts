@@ -36,7 +36,7 @@ export interface SqliteEntry {
 }
 
 /** Each traced process writes `start` once, by which the harness knows that tracing works. */
-export type Entry = SendEntry | SqliteEntry | { readonly type: 'start' };
+export type SourceLogEntry = SendEntry | SqliteEntry | { readonly type: 'start' };
 
 /** The variable in which a process of Node gets the path of the log. */
 export const LOG_VARIABLE = 'FINALITY_SOURCE_LOG';

@@ -6,7 +6,7 @@ import { closeSync, openSync, writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { fieldsOf } from '../../io/fields.ts';
-import type { Entry, SqliteEntry } from './entries.ts';
+import type { SourceLogEntry, SqliteEntry } from './entries.ts';
 import { Origins } from './origins.ts';
 
 type Method = (this: object, ...values: unknown[]) => unknown;
@@ -57,7 +57,7 @@ export class NodeTracer {
     closeSync(this.log);
   }
 
-  private add(entry: Entry): void {
+  private add(entry: SourceLogEntry): void {
     if (!this.isClosed) writeSync(this.log, `${JSON.stringify(entry)}\n`);
   }
 
@@ -106,12 +106,22 @@ export class NodeTracer {
     );
     for (const method of ['run', 'get', 'all'])
       this.wrap(Statement.prototype, method, (statement, _values, proceed) =>
-        this.executeAndLog(this.databases.get(statement), method, () => (statement as StatementSync).expandedSQL, proceed),
+        this.executeAndLog(
+          this.databases.get(statement),
+          method,
+          () => (statement as StatementSync).expandedSQL,
+          proceed,
+        ),
       );
   }
 
   /** Executes a statement by `proceed`, and logs it with its result or its error. `textOf` has the parameters only after the execution. */
-  private executeAndLog(database: DatabaseSync | undefined, method: string, textOf: () => string, proceed: () => unknown) {
+  private executeAndLog(
+    database: DatabaseSync | undefined,
+    method: string,
+    textOf: () => string,
+    proceed: () => unknown,
+  ) {
     if (database?.isOpen !== true) return proceed();
     const isInTransaction = database.isTransaction;
     const add = (result: Partial<SqliteEntry>): void => {

@@ -10,7 +10,7 @@ import { attempt } from '../../io/launch/tree.ts';
 import { builtFile, IS_SOURCE, packaged } from '../../io/package-files.ts';
 import { withPreload } from '../fence/node-starts.ts';
 import { ownScript } from '../process/targets/own-program.ts';
-import { type Entry, type Frame, LOG_VARIABLE, type SendEntry, type SqliteEntry } from './entries.ts';
+import { type Frame, LOG_VARIABLE, type SendEntry, type SourceLogEntry, type SqliteEntry } from './entries.ts';
 import { NodeTracer } from './node-tracer.ts';
 
 const SOURCES = 'conformance/harness/source-lines';
@@ -92,11 +92,11 @@ export class SourceLog {
     for (let size = readMore(); size > 0; size = readMore()) {
       const lines = (this.rest + this.decoder.write(this.buffer.subarray(0, size))).split('\n');
       this.rest = lines.pop() ?? '';
-      for (const line of lines) this.take(attempt((): Entry => JSON.parse(line)));
+      for (const line of lines) this.take(attempt((): SourceLogEntry => JSON.parse(line)));
     }
   }
 
-  private take(entry: Entry | undefined): void {
+  private take(entry: SourceLogEntry | undefined): void {
     if (entry?.type === 'start') this.starts++;
     if (entry?.type === 'send') this.latest.set(entry.port, entry);
     if (entry?.type === 'sqlite') this.ofSqlite.push(entry);

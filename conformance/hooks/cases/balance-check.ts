@@ -5,7 +5,7 @@
 
 import { NotReached } from '../../io/could-not-run.ts';
 import type { Order } from '../record/facts.ts';
-import { RULE_OF, type Violation } from '../record/violation.ts';
+import { type HookViolation, RULE_OF } from '../record/violation.ts';
 import { confirmedAfterLag } from '../trial/retried.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { Account, WritingHook } from './account.ts';
@@ -94,7 +94,7 @@ export class BalanceCheck {
   }
 
   /** Returns what the invariants, or else the measured funds, show to be wrong. */
-  private async findingWithoutLedger(blamed: WritingHook): Promise<Omit<Violation, 'hook' | 'code'> | undefined> {
+  private async findingWithoutLedger(blamed: WritingHook): Promise<Omit<HookViolation, 'hook' | 'code'> | undefined> {
     const { measuredFunds } = this;
     const broken = await brokenInvariant(this.trial);
     if (broken !== undefined) return { saw: broken, isOfInvariant: true };

@@ -13,7 +13,7 @@ import type { Fence } from '../../harness/fence/fence.ts';
 import { hasInterfered, ignoredText, violationBehindFence } from '../../harness/fence/verdicts.ts';
 import { RerunRequest } from '../../harness/trial.ts';
 import { CannotStart, NotApplicable } from '../../io/could-not-run.ts';
-import type { Failure } from '../record/counterexample.ts';
+import type { HookFailure } from '../record/counterexample.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { rerunOnOneProcess } from '../trial/one-process.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -45,7 +45,7 @@ function giveUp(trial: HooksTrial, why: string): never {
 }
 
 /** Call this if the hooks have broken a rule. It returns if the case gets a retry with more time first. */
-function warnOfViolation(trial: HooksTrial, fence: Fence, failure: Failure, error: unknown): void {
+function warnOfViolation(trial: HooksTrial, fence: Fence, failure: HookFailure, error: unknown): void {
   if (failure.mayBeLate && trial.timeoutFactor === 1) return;
   rerunOnOneProcess(trial, error);
   /** What has gone wrong on the replicas has come again. */

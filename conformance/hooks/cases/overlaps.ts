@@ -6,7 +6,7 @@
 import { sleep } from '../../io/clock.ts';
 import { transitionIn, transitionsIn } from '../order/machine.ts';
 import { untilIdle } from '../pause-points/idle.ts';
-import type { Call, Order } from '../record/facts.ts';
+import type { CallToMake, Order } from '../record/facts.ts';
 import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { DELAYED_WRITES } from './races.ts';
@@ -27,7 +27,7 @@ export async function endTogether(
   ends: ReadonlyMap<Order, 'post' | 'release'>,
   copies: number,
 ): Promise<void> {
-  const send = (calls: readonly Call[]) =>
+  const send = (calls: readonly CallToMake[]) =>
     trial.calls.together(calls.flatMap(([hook, order]) => new Array(copies).fill([hook, order, DELAYED_WRITES])));
   const toReserve = [...ends.keys()].filter(({ parent }) => trial.canReserve && parent === undefined);
   await send(toReserve.map((order) => ['reserve', order]));

@@ -6,7 +6,7 @@
  */
 
 import { interruptedBy } from '../record/circumstances.ts';
-import type { Failure } from '../record/counterexample.ts';
+import type { HookFailure } from '../record/counterexample.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { explainByInterruption } from './interruption-control.ts';
 import { explainByReplicas } from './replica-control.ts';
@@ -14,7 +14,7 @@ import { explainByRestart } from './restart-control.ts';
 import { explainByWaitOrVolume } from './wait-control.ts';
 
 /** Call this once the case has ended. It changes what a failure shows and advises, and never whether there is one. */
-export async function withCause(trial: HooksTrial, found: Failure): Promise<Failure> {
+export async function withCause(trial: HooksTrial, found: HookFailure): Promise<HookFailure> {
   const { violation, trace, order } = found;
   const { after } = found.circumstances;
   /** If the kills are power cuts, the runner makes control runs of its own. */

@@ -7,7 +7,7 @@
  */
 
 import { interruptedBy } from '../record/circumstances.ts';
-import { type Failure, withSimplerRun } from '../record/counterexample.ts';
+import { type HookFailure, withSimplerRun } from '../record/counterexample.ts';
 import { hasDefiniteOutcome, retried } from '../trial/retried.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
@@ -22,13 +22,13 @@ async function startAnew({ driver, canKill, freeFunds }: HooksTrial): Promise<vo
   await freeFunds?.startOver();
 }
 
-function withInterruptionBlamed(failure: Failure): Failure {
+function withInterruptionBlamed(failure: HookFailure): HookFailure {
   const { trace, violation, order } = failure;
   return { ...failure, circumstances: interruptedBy(trace, violation.hook, order) };
 }
 
 /** Returns the failure with the interruption as its cause if the control run passes, and with the simpler run if that fails too. */
-export async function explainByInterruption(trial: HooksTrial, failure: Failure): Promise<Failure> {
+export async function explainByInterruption(trial: HooksTrial, failure: HookFailure): Promise<HookFailure> {
   const twins = new Twins(trial);
   const { hasPassed, counterexamples } = await trial.controlRun(async () => {
     await startAnew(trial);

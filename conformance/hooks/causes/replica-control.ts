@@ -7,16 +7,16 @@
  */
 
 import { isTracePlain } from '../record/circumstances.ts';
-import type { Counterexample, Failure } from '../record/counterexample.ts';
+import type { HookCounterexample, HookFailure } from '../record/counterexample.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { type Finding, passesOnOneReplica, triesUntilViolation } from './replica-evidence.ts';
+import { type ControlFinding, passesOnOneReplica, triesUntilViolation } from './replica-evidence.ts';
 import { callsToRepeat, Twins } from './twins.ts';
 
 /** The work of a control run. It resolves with false if it has not got to its pause point. */
 type Work = () => Promise<boolean>;
 
 /** Makes the work a control run, and returns what that run has shown. */
-async function findingOf(trial: HooksTrial, work: Work): Promise<Finding> {
+async function findingOf(trial: HooksTrial, work: Work): Promise<ControlFinding> {
   let hasReachedPoint = false;
   const { hasPassed, counterexamples } = await trial.controlRun(async () => {
     hasReachedPoint = await work();
@@ -27,14 +27,14 @@ async function findingOf(trial: HooksTrial, work: Work): Promise<Finding> {
 }
 
 /** The workers of two replicas may take the same job without any interruption. That is a matter of luck, which a repeat may not have. */
-function mayBeRaceOfJobs({ jobs }: HooksTrial, { violation, trace }: Counterexample): boolean {
+function mayBeRaceOfJobs({ jobs }: HooksTrial, { violation, trace }: HookCounterexample): boolean {
   /** `moved` says whether too much or too little money has moved. `jobs.areKnown` is true once a background job was seen to move money. */
   const mayBeOfJob = violation.moved === 'too much' || (violation.code === 'hooks/wrong-balance' && jobs.areKnown);
   return mayBeOfJob && isTracePlain(trace) && !trace.state.hasManyOrders;
 }
 
 /** Returns the failure with `needs: 'another replica'` if it comes again on two replicas and not on one. Otherwise it returns the failure unchanged. */
-export async function explainByReplicas(trial: HooksTrial, failure: Failure): Promise<Failure> {
+export async function explainByReplicas(trial: HooksTrial, failure: HookFailure): Promise<HookFailure> {
   const { fixture } = trial.driver;
   const process = fixture.service?.process;
   const hasReplicas = process !== undefined && process.urls().length > 1;

@@ -6,7 +6,7 @@
  */
 
 import { hasKilledService, interruptedBy } from '../record/circumstances.ts';
-import { type Counterexample, type Failure, withSimplerRun } from '../record/counterexample.ts';
+import { type HookCounterexample, type HookFailure, withSimplerRun } from '../record/counterexample.ts';
 import type { Code, Suspect } from '../record/violation.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { Twins } from './twins.ts';
@@ -17,7 +17,7 @@ const ENDS_EARLY: Suspect = { hook: 'reserve', code: 'hooks/hold-ends-early' };
 const OF_REFUSED_CALL: readonly Code[] = ['hooks/half-done', 'hooks/refused-without-reason'];
 
 /** True if the trace has a kill, and the last call of the order was refused although the order had a hold. */
-function isHoldRefusedAfterKill({ violation, trace, order }: Counterexample): boolean {
+function isHoldRefusedAfterKill({ violation, trace, order }: HookCounterexample): boolean {
   const last = trace.calls.findLast((called) => called.order === order);
   const isRefusal = OF_REFUSED_CALL.includes(violation.code) && last?.outcome === 'refused';
   const hasKill = trace.events.some((event) => event.type === 'note' && event.kind === 'crash');
@@ -25,14 +25,14 @@ function isHoldRefusedAfterKill({ violation, trace, order }: Counterexample): bo
 }
 
 /** The balance of the control run was right until its restart. */
-function withRestartBlamed(failure: Failure, lostHold: Counterexample): Failure {
+function withRestartBlamed(failure: HookFailure, lostHold: HookCounterexample): HookFailure {
   const simpler = withSimplerRun(failure, lostHold);
   const { foundAs } = simpler.circumstances;
   const restart = interruptedBy(lostHold.trace, ENDS_EARLY.hook, lostHold.order);
   return { ...simpler, circumstances: { ...restart, ...(foundAs !== undefined && { foundAs }) } };
 }
 
-export async function explainByRestart(trial: HooksTrial, failure: Failure): Promise<Failure> {
+export async function explainByRestart(trial: HooksTrial, failure: HookFailure): Promise<HookFailure> {
   const { driver } = trial;
   const { trace, order } = failure;
   const reserve = trace.calls.find((called) => called.order === order && called.hook === 'reserve');

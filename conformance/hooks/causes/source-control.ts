@@ -10,10 +10,10 @@ import type { SourceLine } from '../../../properties/results/timeline.ts';
 import { linesAround, SourceFiles } from '../../harness/source-lines/source-files.ts';
 import { within } from '../../io/clock.ts';
 import { isWithoutInterruption } from '../record/circumstances.ts';
-import type { Counterexample, Failure } from '../record/counterexample.ts';
+import type { HookCounterexample, HookFailure } from '../record/counterexample.ts';
 import type { CallRecord } from '../record/facts.ts';
 import { markedLineOf, type Repeat, tracedSourcesOf } from '../record/sources.ts';
-import { isStatement, type Step, type StepList, stepListOf } from '../record/step-list.ts';
+import { isStatement, type ReportStep, type StepList, stepListOf } from '../record/step-list.ts';
 import { type TraceEvent, traceSince } from '../record/trace.ts';
 import { mayEnterService } from '../trial/first-run-setup.ts';
 import type { HooksTrial, ShownFailure } from '../trial/trial.ts';
@@ -44,7 +44,7 @@ function isWorthRepeating({ driver, canKill, options, findings }: HooksTrial): b
 }
 
 /** Repeats a note of the trace if it is a kill (the kind `crash`) or a jump of the clocks (it has `skippedMs`). */
-async function repeatNote(trial: HooksTrial, note: Note, { violation }: Failure): Promise<void> {
+async function repeatNote(trial: HooksTrial, note: Note, { violation }: HookFailure): Promise<void> {
   const { driver, jobs, money } = trial;
   if (note.kind === 'crash') {
     await (note.isOfService === true && trial.mayKillService ? driver.killService() : driver.kill());
@@ -62,7 +62,7 @@ async function repeatNote(trial: HooksTrial, note: Note, { violation }: Failure)
 }
 
 /** Makes the calls of the failure one after the other, with its kills and its waits between them. */
-async function repeatCalls(trial: HooksTrial, failure: Failure): Promise<void> {
+async function repeatCalls(trial: HooksTrial, failure: HookFailure): Promise<void> {
   const twins = new Twins(trial, { keepsNames: true });
   const all = callsToRepeat(failure);
   const orders = new Set([failure.order, ...all.slice(-MOST_CALLS / 4).map(({ order }) => order)]);
@@ -78,11 +78,11 @@ async function repeatCalls(trial: HooksTrial, failure: Failure): Promise<void> {
  * Returns the function that repeats the failed attempt, if there is one. The death of one replica needs a route to that replica, which the repeat of an
  * attempt lacks.
  */
-const attemptOf = (trial: HooksTrial, { order, circumstances }: Failure) =>
+const attemptOf = (trial: HooksTrial, { order, circumstances }: HookFailure) =>
   circumstances.killed === 'one replica' ? undefined : order && trial.repeatsOfAttempts.get(order);
 
 /** Returns the violation that the repeat has found, if any. */
-async function repeatTraced(trial: HooksTrial, failure: Failure): Promise<Counterexample | undefined> {
+async function repeatTraced(trial: HooksTrial, failure: HookFailure): Promise<HookCounterexample | undefined> {
   const { driver } = trial;
   const { fixture, history } = driver;
   const ordersBefore = history.orders.length;
@@ -104,18 +104,18 @@ async function repeatTraced(trial: HooksTrial, failure: Failure): Promise<Counte
 }
 
 /** True if the repeat has had the interruption of the failure, so that the circumstances of the failure are its own. */
-function hasRepeatedAll(trial: HooksTrial, failure: Failure): boolean {
+function hasRepeatedAll(trial: HooksTrial, failure: HookFailure): boolean {
   const { circumstances } = failure;
   const isWaitOrRestart = circumstances.after === 'wait' || circumstances.after === 'restart';
   return attemptOf(trial, failure) !== undefined || isWithoutInterruption(circumstances) || isWaitOrRestart;
 }
 
 /** Returns the line of code of each step. A statement without a traced line may name its line in a comment, or may stand once in the code. */
-function sourcesOf(stepList: StepList, failure: Failure, repeat: Repeat): ReadonlyMap<Step, SourceLine> {
+function sourcesOf(stepList: StepList, failure: HookFailure, repeat: Repeat): ReadonlyMap<ReportStep, SourceLine> {
   const traced = tracedSourcesOf(stepList, failure.trace, repeat);
   const files = new SourceFiles(process.cwd());
   const written = new Map<string, SourceLine | undefined>();
-  function writtenLineOf(step: Step): SourceLine | undefined {
+  function writtenLineOf(step: ReportStep): SourceLine | undefined {
     const text = isStatement(step) ? step.owned.contents.text : undefined;
     return text === undefined ? undefined : written.getOrInsertComputed(text, () => files.placeOf(text));
   }
@@ -128,19 +128,19 @@ function sourcesOf(stepList: StepList, failure: Failure, repeat: Repeat): Readon
 }
 
 /** Returns the innermost line of the stack if the hook has thrown. */
-function lineOfException({ violation: { thrown } }: Failure): SourceLine | undefined {
+function lineOfException({ violation: { thrown } }: HookFailure): SourceLine | undefined {
   const [, file, line, column] = /^(.+):(\d+):(\d+)$/.exec(thrown?.stack[0] ?? '') ?? [];
   return file === undefined ? undefined : { file, line: Number(line), column: Number(column) };
 }
 
 /** Call this last, once the failure has its cause. It changes only what the report shows. */
-export async function withSourceLines(trial: HooksTrial, found: Failure): Promise<ShownFailure> {
+export async function withSourceLines(trial: HooksTrial, found: HookFailure): Promise<ShownFailure> {
   const { history, fixture } = trial.driver;
   const factsBefore = history.facts.length;
   const again = isWorthRepeating(trial) ? await within(repeatTraced(trial, found), LONGEST_REPEAT_MS) : undefined;
   fixture.stopTracing();
   const hasFailedToo = again?.violation.hook === found.violation.hook && again.violation.code === found.violation.code;
-  const hasStatements = (each: Counterexample): boolean => stepListOf(each).steps.some(isStatement);
+  const hasStatements = (each: HookCounterexample): boolean => stepListOf(each).steps.some(isStatement);
   const showsMore = hasFailedToo && hasRepeatedAll(trial, found) && !hasStatements(found) && hasStatements(again);
   const failure = showsMore
     ? { ...found, ...again, violation: { ...found.violation, saw: again.violation.saw } }

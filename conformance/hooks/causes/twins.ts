@@ -11,7 +11,7 @@
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import { newAccount, type TestAccount } from '../money/accounts.ts';
 import { isProbe } from '../record/calls.ts';
-import type { Counterexample } from '../record/counterexample.ts';
+import type { HookCounterexample } from '../record/counterexample.ts';
 import type { CallRecord, Order } from '../record/facts.ts';
 import { confirmedAfterLag } from '../trial/retried.ts';
 import { expectReleased, reversalOf } from '../trial/steps.ts';
@@ -21,7 +21,7 @@ import type { HooksTrial } from '../trial/trial.ts';
 const MOST_REPEATS = 2;
 
 /** Returns all calls for the failed order, for the other orders of its trace, and for the payments that those reverse. */
-export function callsToRepeat({ trace, order }: Pick<Counterexample, 'trace' | 'order'>): readonly CallRecord[] {
+export function callsToRepeat({ trace, order }: Pick<HookCounterexample, 'trace' | 'order'>): readonly CallRecord[] {
   const ofTrace = trace.events.flatMap((event) => (event.type === 'call' ? event.called.order : []));
   const orders = new Set([order, ...ofTrace].flatMap((each) => [each, each?.parent]));
   const calls = trace.calls.filter((called) => orders.has(called.order));

@@ -3,7 +3,7 @@
  * wrongly. So a control run repeats the calls at once, and of many orders only those of the failed one.
  */
 
-import { type Failure, withSimplerRun } from '../record/counterexample.ts';
+import { type HookFailure, withSimplerRun } from '../record/counterexample.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
 
@@ -11,7 +11,7 @@ import { callsToRepeat, Twins } from './twins.ts';
  * Call this for a failure whose `circumstances.after` is `wait` or `many orders`. If the control run passes, the result has `control: 'passed'`, and the
  * report blames the wait or the number of orders. If the control run has the same violation, the result shows that simpler run.
  */
-export async function explainByWaitOrVolume(trial: HooksTrial, failure: Failure): Promise<Failure> {
+export async function explainByWaitOrVolume(trial: HooksTrial, failure: HookFailure): Promise<HookFailure> {
   const { circumstances, violation, order } = failure;
   const twins = new Twins(trial);
   const calls = callsToRepeat(failure).filter((called) => circumstances.after === 'wait' || called.order === order);

@@ -9,7 +9,7 @@ import { hookFor } from '../../kit/sink/hooks.ts';
 import type { Transition } from '../order/machine.ts';
 import type { Crowd } from '../pause-points/pause-points.ts';
 import { isDefinite } from '../record/calls.ts';
-import type { Call, CallRecord, CompletedCall } from '../record/facts.ts';
+import type { CallRecord, CallToMake, CompletedCall } from '../record/facts.ts';
 import { endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { StepWithPlace } from './loop.ts';
@@ -55,7 +55,7 @@ async function untilPoolIsFull(crowd: Crowd, usualMs: number, haveAllCome: () =>
 }
 
 /** Fails the case. The deadlock would hit all later calls too, so the program that has it is then killed. */
-async function failByDeadlock(trial: HooksTrial, [hook, order]: Call, place: StepWithPlace): Promise<void> {
+async function failByDeadlock(trial: HooksTrial, [hook, order]: CallToMake, place: StepWithPlace): Promise<void> {
   const { driver, verdict } = trial;
   const called = driver.history.calls.findLast((each) => each.order === order) as CallRecord;
   driver.history.add({ type: 'call met', called, met: 'crowd' });
@@ -72,14 +72,14 @@ async function failByDeadlock(trial: HooksTrial, [hook, order]: Call, place: Ste
 /** Pauses all calls at the place until the pool is used up, and resumes them together. It fails the case if they then deadlock. */
 async function sendAtOnce(
   trial: HooksTrial,
-  calls: readonly Call[],
+  calls: readonly CallToMake[],
   place: StepWithPlace,
 ): Promise<readonly CompletedCall[]> {
   const { driver } = trial;
   const { label, usualMs } = place.point;
   const crowd = place.source.pauseCrowd?.(place.point) as Crowd;
   const ended: CompletedCall[] = [];
-  const send = async (call: Call): Promise<CompletedCall> => {
+  const send = async (call: CallToMake): Promise<CompletedCall> => {
     const called = await driver.call(...call);
     ended.push(called);
     return called;
@@ -123,7 +123,7 @@ export async function tryCrowd(
   if (place === undefined || statements.length === 1 || driver.accounts === undefined) return false;
   trial.attempts++;
   driver.beginTrace();
-  const calls: Call[] = [];
+  const calls: CallToMake[] = [];
   while (calls.length < CALLS)
     calls.push([call, await applyEvents(trial, orderFor(trial, path, { isHelper: calls.length > 0 }), path)]);
   await driver.prepare();

@@ -6,7 +6,7 @@
 import { catchUp, within } from '../../io/clock.ts';
 import type { Pause } from '../pause-points/pause-points.ts';
 import type { Order } from '../record/facts.ts';
-import type { Fault } from '../record/fault.ts';
+import type { HookFault } from '../record/fault.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { CONNECTION_CUT } from './table.ts';
 
@@ -30,7 +30,7 @@ const LONGEST_WAIT_MS = 2_000;
 type Kill = (whileDead: () => Promise<void>) => Promise<void>;
 
 /** Kills the program while its step is paused, or once the store has carried that step out. The relay then cuts the connection. */
-export async function killAtStep(pause: Pause, fault: Fault, kill: Kill): Promise<void> {
+export async function killAtStep(pause: Pause, fault: HookFault, kill: Kill): Promise<void> {
   const { promise: death, resolve: noteDeath } = Promise.withResolvers<void>();
   const readyForKill = new Promise<void>((noteReady) => {
     const beforeCut = (): Promise<void> => {

@@ -9,7 +9,7 @@ import { thrownOf } from '../../io/thrown.ts';
 import { newAccount } from '../money/accounts.ts';
 import { isCall, type Transition } from '../order/machine.ts';
 import { isDefinite } from '../record/calls.ts';
-import type { Call, CompletedCall } from '../record/facts.ts';
+import type { CallToMake, CompletedCall } from '../record/facts.ts';
 import type { StoreSnapshot } from '../stores/store.ts';
 import { competitorOf, fundsTakingHook } from '../trial/competitor.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -21,7 +21,7 @@ const RETRY_MS = 50;
 const USUAL_AMOUNT = 1_800;
 
 /** Makes the write that the replica is to miss, and returns the call that follows. It returns undefined if the write was not done. */
-type MissedWrite = () => Promise<Call | undefined>;
+type MissedWrite = () => Promise<CallToMake | undefined>;
 
 const usesReadReplica = ({ driver }: HooksTrial): boolean =>
   driver.fixture.stores.some(({ readReplica }) => readReplica?.isUsed === true);
@@ -61,7 +61,7 @@ async function takeSnapshots({ driver, findings }: HooksTrial): Promise<readonly
 }
 
 /** Returns the first definite response, or else the first response. Only that one may be compared with the books from before all tries. */
-async function callWithRetries({ driver }: HooksTrial, [hook, order]: Call): Promise<CompletedCall> {
+async function callWithRetries({ driver }: HooksTrial, [hook, order]: CallToMake): Promise<CompletedCall> {
   const tries: CompletedCall[] = [];
   driver.accounts?.suspect(hook, order);
   while (tries.length < TRIES && tries.at(-1)?.hasTimedOut !== true) {
@@ -86,7 +86,7 @@ export async function tryLaggingReads(
   await driver.prepare();
   const snapshots = await takeSnapshots(trial);
   const endLag = () => Promise.all(snapshots.map((snapshot) => snapshot.end()));
-  const calls: Call[] = [];
+  const calls: CallToMake[] = [];
   async function sendDuringLag(): Promise<readonly CompletedCall[]> {
     driver.fixture.beforeFault();
     for (const snapshot of snapshots) snapshot.show();

@@ -3,7 +3,7 @@
  * example, `pauseAt({ nth: 1, label: 'COMMIT', … }, call)` resolves once the next COMMIT is waiting, and its `resume` lets that step go on, with or without a
  * fault. A barrier serves one request for a pause at a time.
  */
-import type { Fault } from '../record/fault.ts';
+import type { HookFault } from '../record/fault.ts';
 import type { CallStep, Point, StepFault } from './pause-points.ts';
 
 /** A loop of retries mostly gives up after three to five tries. One that never does gets through afterwards. */
@@ -19,7 +19,7 @@ export interface PausedStep<RelayStep> {
 export class Barrier<RelayStep extends CallStep = CallStep> {
   private readonly listeners = new Set<(step: RelayStep) => void>();
   private pauseIfWanted: ((step: RelayStep) => Promise<StepFault | undefined> | undefined) | undefined;
-  private faultOfRetry: ((step: RelayStep) => Fault | undefined) | undefined;
+  private faultOfRetry: ((step: RelayStep) => HookFault | undefined) | undefined;
 
   /** A relay calls this before it passes a step on. If there is a result, the relay must await it, and inject the fault with which it resolves. */
   pass(step: RelayStep): Promise<StepFault | undefined> | undefined {
@@ -52,7 +52,7 @@ export class Barrier<RelayStep extends CallStep = CallStep> {
   }
 
   /** Lists the repeats of a failed step until the work ends, and lets the first of them meet the fault, if there is one. The result grows meanwhile. */
-  failRetries({ label = '' }: CallStep, fault: Fault | undefined, work: Promise<unknown>): readonly CallStep[] {
+  failRetries({ label = '' }: CallStep, fault: HookFault | undefined, work: Promise<unknown>): readonly CallStep[] {
     const retries: CallStep[] = [];
     this.faultOfRetry = (step) => {
       if (step.label !== label || step.isOfJob === true || OF_ALL_TRANSACTIONS.test(label)) return undefined;

@@ -26,7 +26,7 @@ import {
 } from '../../harness/mocks/request.ts';
 import type { ProviderFault } from '../../harness/search/faults.ts';
 import { wallTime } from '../../io/clock.ts';
-import type { Books, Entry } from '../record/provider-books.ts';
+import type { Books, ProviderEntry } from '../record/provider-books.ts';
 import {
   backendsAfterDay,
   backendsOfFirstDay,
@@ -80,7 +80,7 @@ export class Mocks implements Books {
     this.lastingFaults = newLastingFaults(spec);
   }
 
-  get entries(): readonly Entry[] {
+  get entries(): readonly ProviderEntry[] {
     return this.providers.ledger.of({ effect: this.effect });
   }
 

@@ -13,7 +13,7 @@ import { refuseIfLive } from '../../harness/mocks/forwarding.ts';
 import type { CouldNotRun } from '../../io/could-not-run.ts';
 import { OpaqueStore } from '../stores/opaque/opaque-store.ts';
 import { WriteRelay } from '../stores/opaque/write-relay.ts';
-import type { Store, StoreUser } from '../stores/store.ts';
+import type { StoreOfHooks, StoreUser } from '../stores/store.ts';
 import { Balancer } from './balancer.ts';
 import { HttpRelay } from './http-relay.ts';
 import type { ProviderServer } from './provider-server.ts';
@@ -57,7 +57,7 @@ export class ServiceRelay {
   readonly url: string;
   readonly http: HttpRelay;
   private readonly bytes: WriteRelay;
-  private readonly byteStore: Store;
+  private readonly byteStore: StoreOfHooks;
   private readonly provider: ProviderServer;
   private readonly service: URL;
   /** Chooses a replica for each connection whose bytes pass unread. */
@@ -96,7 +96,7 @@ export class ServiceRelay {
   }
 
   /** The writes of the hooks as the pause points of a store. It is undefined until the hooks have sent anything but HTTP/1.1. */
-  get asStore(): Store | undefined {
+  get asStore(): StoreOfHooks | undefined {
     return this.bytes.traffic > 0 ? this.byteStore : undefined;
   }
 

@@ -19,29 +19,29 @@ import type { Order } from './facts.ts';
 import type { StatementRecord } from './statements.ts';
 import type { Trace } from './trace.ts';
 import { transactionLeftOpen } from './transactions.ts';
-import { RULE_OF, reasonFor, type Violation } from './violation.ts';
+import { type HookViolation, RULE_OF, reasonFor } from './violation.ts';
 
-export interface Counterexample {
-  readonly violation: Violation;
+export interface HookCounterexample {
+  readonly violation: HookViolation;
   readonly order: Order | undefined;
   readonly trace: Trace;
   /** The indexes of the few events of the trace that the report shows. */
   readonly events: readonly number[];
 }
 
-export interface Failure extends Counterexample {
+export interface HookFailure extends HookCounterexample {
   readonly circumstances: Circumstances;
   /** The hooks may only have been slow, so the runner reruns the case with more time. */
   readonly mayBeLate: boolean;
 }
 
 /** A call that has not done its work, although nothing has interrupted it. */
-export interface FailedCall extends Pick<Counterexample, 'order' | 'trace'> {
+export interface FailedCall extends Pick<HookCounterexample, 'order' | 'trace'> {
   /** What the call has returned, as a whole sentence. */
   readonly saw: string;
 }
 
-function circumstancesInTrace({ violation, trace, order }: Counterexample): Circumstances {
+function circumstancesInTrace({ violation, trace, order }: HookCounterexample): Circumstances {
   if (trace.state.hasManyOrders) return { after: 'many orders' };
   const ofJob = interruptedJobOf(trace, order);
   if (ofJob !== undefined) return ofJob;
@@ -51,10 +51,10 @@ function circumstancesInTrace({ violation, trace, order }: Counterexample): Circ
 
 /** Call this at the moment of the violation, which is `now`, since the transactions go on. `statements` are all of the case. */
 export function failureOf(
-  found: Omit<Failure, 'circumstances'>,
+  found: Omit<HookFailure, 'circumstances'>,
   statements: readonly StatementRecord[],
   now: number,
-): Failure {
+): HookFailure {
   const { violation, order, trace } = found;
   if (trace.calls.some(({ met }) => met === 'crowd')) return { ...found, circumstances: { after: 'crowd' } };
   const leftOpen = transactionLeftOpen(violation, order, trace, statements, now);
@@ -64,7 +64,7 @@ export function failureOf(
 }
 
 /** Returns the failure with the counterexample of a control run that has needed no interruption. */
-export function withSimplerRun(failure: Failure, simpler: Counterexample): Failure {
+export function withSimplerRun(failure: HookFailure, simpler: HookCounterexample): HookFailure {
   const { hook, code } = failure.violation;
   const isSameBug = simpler.violation.hook === hook && simpler.violation.code === code;
   /** `foundAs` keeps the original hook and code, since the user may have listed those as a known failure. */
@@ -74,7 +74,10 @@ export function withSimplerRun(failure: Failure, simpler: Counterexample): Failu
 }
 
 /** Returns the failed check of the report. `shown` has the indexes of the steps that the report shows at first. */
-export const checkOf = ({ violation, circumstances, mayBeLate }: Failure, shown: readonly number[]): TrialCheck => ({
+export const checkOf = (
+  { violation, circumstances, mayBeLate }: HookFailure,
+  shown: readonly number[],
+): TrialCheck => ({
   clause: RULE_OF[violation.hook],
   ok: false,
   saw: violation.saw,

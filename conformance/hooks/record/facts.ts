@@ -15,8 +15,8 @@
 import type { SourceLine, TimelineEvent } from '../../../properties/results/timeline.ts';
 import type { HookResponse } from '../../kit/hooks/wire.ts';
 import type { HookCall, HookName } from '../../kit/sink/hooks.ts';
-import type { Fault, InterruptionKind } from './fault.ts';
-import type { Entry } from './provider-books.ts';
+import type { HookFault, InterruptionKind } from './fault.ts';
+import type { ProviderEntry } from './provider-books.ts';
 
 /**
  * What the kit would know of an order. `posting` and `releasing` mean that the call has begun, and was not done yet.
@@ -78,7 +78,7 @@ export interface Order extends OrderState {
 }
 
 /** A call that is still to be made. */
-export type Call = readonly [hook: HookName, order: Order];
+export type CallToMake = readonly [hook: HookName, order: Order];
 
 /** One call of a hook. It has the `outcome`, the `reference` and any exception once it has a response. */
 export interface CallRecord extends Partial<HookResponse> {
@@ -98,7 +98,7 @@ export interface CallRecord extends Partial<HookResponse> {
   readonly endedAt?: number;
   readonly hasTimedOut?: boolean;
   /** The fault that one of its statements, or one of its writes to a store, has met. */
-  readonly storeFault?: Fault | undefined;
+  readonly storeFault?: HookFault | undefined;
   /** The write that met `storeFault` was late, and has arrived by now. */
   readonly hasWriteArrivedLate?: true;
   readonly wasKilled?: true;
@@ -120,18 +120,18 @@ export interface RequestRecord {
   readonly isShared: boolean;
   /** The other calls of the same key that were open. Nothing shows which of the calls has sent the request. */
   readonly otherSenders: readonly CallRecord[];
-  readonly fault: Fault | undefined;
+  readonly fault: HookFault | undefined;
   /** The status of the provider's real reply, which a fault may have kept from the hooks. */
   readonly status?: number;
-  readonly changes: readonly Change[];
+  readonly changes: readonly EntryChange[];
   /** The request was late, and has arrived by now. */
   readonly hasArrivedLate?: true;
 }
 
 /** What a request has done to a hold, payment or refund at the simulated provider. */
-export interface Change {
-  readonly entry: Entry;
-  readonly to: Entry['state'];
+export interface EntryChange {
+  readonly entry: ProviderEntry;
+  readonly to: ProviderEntry['state'];
   /** The entry belongs to the order of the request. */
   readonly isOwn: boolean;
 }
@@ -170,15 +170,15 @@ export type CallFact = Readonly<
     | { type: 'call killed' }
     | { type: 'call delayed' }
     | { type: 'call met'; met: NonNullable<CallRecord['met']> }
-    | { type: 'store fault'; fault: Fault | undefined }
+    | { type: 'store fault'; fault: HookFault | undefined }
     | { type: 'late write' }
   )
 >;
 
 export type RequestFact = Readonly<
   { sent: RequestRecord } & (
-    | { type: 'request fault'; fault: Fault | undefined }
-    | { type: 'reply'; status: number; changes: readonly Change[] }
+    | { type: 'request fault'; fault: HookFault | undefined }
+    | { type: 'reply'; status: number; changes: readonly EntryChange[] }
     | { type: 'late request' }
   )
 >;

@@ -10,7 +10,7 @@ import type { CallFault, ProviderFault } from '../../harness/search/faults.ts';
  * the hooks get: the `true` reply, `none` (a broken connection), a `cut` one, an HTTP status, `silence` for seconds, the `stale` reply
  * to an earlier poll, or one of three errors of a store.
  */
-export interface Fault extends CallFault<'silence' | 'stale' | 'conflict' | 'lock timeout' | 'I/O error'> {
+export interface HookFault extends CallFault<'silence' | 'stale' | 'conflict' | 'lock timeout' | 'I/O error'> {
   /** A fault that only some providers have, such as a capture that stays pending. The mock carries it out. */
   readonly quirk?: ProviderFault;
   /** The request fails permanently, so a refusal is true. */
@@ -23,11 +23,11 @@ type FaultKind = 'kill' | 'lost request' | 'lost reply' | 'error';
 export type InterruptionKind = 'concurrent call' | FaultKind;
 
 /** Classifies a fault for reports. An error in place of the reply to a request that took effect is a lost reply too. */
-export function kindOfFault({ kills, effect, reply }: Fault): FaultKind {
+export function kindOfFault({ kills, effect, reply }: HookFault): FaultKind {
   if (kills) return 'kill';
   if (effect === 'now') return 'lost reply';
   return effect === 'late' || reply === 'none' ? 'lost request' : 'error';
 }
 
 /** Returns the fault for a request of a call, if it gets one. `index` counts the requests of that call from 0. */
-export type FaultPlan = (index: number, isWrite: boolean) => Fault | undefined;
+export type FaultPlan = (index: number, isWrite: boolean) => HookFault | undefined;

@@ -6,17 +6,17 @@
  */
 
 import { asText } from '../../io/values.ts';
-import type { CallRecord, Change } from './facts.ts';
-import type { Entry } from './provider-books.ts';
-import { callText, type Violation } from './violation.ts';
+import type { CallRecord, EntryChange } from './facts.ts';
+import type { ProviderEntry } from './provider-books.ts';
+import { callText, type HookViolation } from './violation.ts';
 
 /**
  * Returns the first wrong change among the requests of this call. `compared` names the fields of the act that the provider keeps. If
  * several calls for the key were open, any of them may have sent a request, so a request is wrong only if it is wrong for all of those calls.
  */
-export function judgeChanges(called: CallRecord, compared: readonly string[]): Violation | undefined {
+export function judgeChanges(called: CallRecord, compared: readonly string[]): HookViolation | undefined {
   for (const request of called.sent) {
-    const violationBy = (sender: CallRecord): Violation | undefined =>
+    const violationBy = (sender: CallRecord): HookViolation | undefined =>
       request.changes
         .map((change) => judgeChange(sender, change, compared))
         .find((violation) => violation !== undefined);
@@ -26,7 +26,7 @@ export function judgeChanges(called: CallRecord, compared: readonly string[]): V
   return undefined;
 }
 
-function judgeChange(called: CallRecord, change: Change, compared: readonly string[]): Violation | undefined {
+function judgeChange(called: CallRecord, change: EntryChange, compared: readonly string[]): HookViolation | undefined {
   const { hook, order } = called;
   const { entry, to, isOwn } = change;
   if (!isOwn)
@@ -49,9 +49,9 @@ function judgeChange(called: CallRecord, change: Change, compared: readonly stri
 /** A new hold or payment must have the fields of the act, and a hold must last as long as was asked. */
 function judgeNewEntry(
   { hook, order: { call } }: CallRecord,
-  entry: Entry,
+  entry: ProviderEntry,
   compared: readonly string[],
-): Violation | undefined {
+): HookViolation | undefined {
   for (const name of compared) {
     const [found, expected] = [asText(entry.fields[name]), asText(call.act[name])];
     const isSameCurrency = name === 'currency' && found?.toUpperCase() === expected;

@@ -18,8 +18,8 @@ import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import { hasMetStaleReply, isDefinite, PHASE_AFTER } from './calls.ts';
 import type { Count } from './count.ts';
 import type { CallRecord, CompletedCall, Order, OrderState } from './facts.ts';
-import type { History } from './history.ts';
-import { type Code, callText, type Violation } from './violation.ts';
+import type { CaseHistory } from './history.ts';
+import { type Code, callText, type HookViolation } from './violation.ts';
 
 /** Returns a clause such as "the books have no hold and 2 effects for that key". */
 function countText({ held, posted }: Count): string {
@@ -37,7 +37,7 @@ export function judgeResponse(
   before: Count,
   after: Count,
   mayLookUpLag: boolean,
-): Violation | undefined {
+): HookViolation | undefined {
   const { hook, outcome, sent } = called;
   const code = codeOfFalseResponse(called, before, after, mayLookUpLag);
   if (code === undefined) return undefined;
@@ -89,7 +89,7 @@ function expectedFor(code: Code, called: CallRecord): string {
 }
 
 /** Returns the violation of a hook that has given no definite response in all its tries. `called` is the last try. */
-export function judgeLastTry(called: CompletedCall, count: Count): Violation {
+export function judgeLastTry(called: CompletedCall, count: Count): HookViolation {
   const { hook, order, outcome, why, sent, thrown } = called;
   const withoutFault = 'No fault was injected into this call.';
   if (thrown !== undefined)
@@ -114,7 +114,7 @@ export function judgeLastTry(called: CompletedCall, count: Count): Violation {
  * Returns the violation of a post whose outcome stays open. `called` is the last try of its lookup, and `ofOtherKey` a lookup of a new key.
  * If that one is definite, lookup works, and is right not to guess: it is the work of the post that never ends, as when a job is lost.
  */
-export function judgeOpenPost(called: CompletedCall, ofOtherKey: Outcome): Violation | undefined {
+export function judgeOpenPost(called: CompletedCall, ofOtherKey: Outcome): HookViolation | undefined {
   const { order, outcome, why } = called;
   if (!isDefinite(ofOtherKey)) return undefined;
   const post = `${hookFor('post', order.call)}(${order.name})`;
@@ -131,7 +131,7 @@ export const asksAboutOpenPost = ({ hook, order }: CallRecord, { posted = 0 }: C
  * A retried post must return the same reference, which is the hooks' id of the effect. If no books can be read, a second reference is the
  * only sign of a second effect.
  */
-export function judgeReference(called: CompletedCall, { calls }: History): Violation | undefined {
+export function judgeReference(called: CompletedCall, { calls }: CaseHistory): HookViolation | undefined {
   const isPostWithReference = ({ hook, order, outcome, reference }: CallRecord): boolean =>
     hook === 'post' && order === called.order && outcome === 'done' && Boolean(reference);
   const first = isPostWithReference(called) ? calls.find(isPostWithReference) : undefined;
@@ -208,10 +208,10 @@ function mayRefuse(hook: HookName, { phase, isDeclined, hasFailedAtProvider, may
  * to one that names both hooks. Books can show that a hold has survived a kill, but none show whether it has expired.
  */
 export function withPossiblyLostHold(
-  violation: Violation,
+  violation: HookViolation,
   { outlived, phase }: OrderState,
   { held }: Count,
-): Violation {
+): HookViolation {
   const hasFailed = violation.code === 'hooks/refused-without-reason' || violation.code === 'hooks/never-clear';
   const mayBeLost = outlived === 'a wait' || (outlived === 'a kill' && held === undefined);
   return violation.hook === 'post' && phase === 'posting' && hasFailed && mayBeLost
@@ -223,9 +223,9 @@ export function withPossiblyLostHold(
  * Checks the counts of an order between calls: at most one hold and one effect, a hold only while the order is held, and an effect once it
  * is posted.
  */
-export function judgeBooks({ phase, name }: Order, count: Count): Violation | undefined {
+export function judgeBooks({ phase, name }: Order, count: Count): HookViolation | undefined {
   const { held, posted, endedHolds = 0 } = count;
-  const violation = (hook: HookName, code: Code, when: string, expected: string): Violation => ({
+  const violation = (hook: HookName, code: Code, when: string, expected: string): HookViolation => ({
     hook,
     code,
     saw: `${when}, and now ${countText(count)}. Expected ${expected}.`,

@@ -34,7 +34,7 @@ interface Name {
 /** A store may keep a key of 32 hexadecimal digits as a UUID. */
 const withoutDashesOfUuid = (text: string): string => (UUID.test(text) ? text.replaceAll('-', '') : text);
 
-export class Names {
+export class TestNames {
   private readonly byText = new Map<string, Name>();
   private readonly pattern: RegExp;
 

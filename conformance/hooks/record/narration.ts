@@ -17,7 +17,7 @@ import type { CallRecord, CompletedCall } from './facts.ts';
 import type { OwnedStatement } from './owners.ts';
 import type { StatementStep } from './statement-steps.ts';
 import { codeOf, resultOf, type Style } from './statement-text.ts';
-import { callOfStep, isStatement, type Step, type StepList } from './step-list.ts';
+import { callOfStep, isStatement, type ReportStep, type StepList } from './step-list.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 import { callText } from './violation.ts';
 
@@ -39,7 +39,7 @@ export interface Narration {
   readonly canReverse: boolean;
   readonly isVerbose: boolean;
   /** The line of the user's code for each step that has one. */
-  readonly sources?: ReadonlyMap<Step, SourceLine> | undefined;
+  readonly sources?: ReadonlyMap<ReportStep, SourceLine> | undefined;
   readonly codeFrame?: Timeline['codeFrame'];
 }
 
@@ -119,7 +119,7 @@ export function timelineOf({ stepList, orders, canReverse, isVerbose, sources, c
   const columns = [...PARTIES, ...IF_USED.filter(isUsed)];
   const calls = [...new Set(steps.flatMap((step) => callOfStep(step) ?? []))];
   const events = lines.map(({ from, to, text, ...line }, seq): TimelineEvent => {
-    const step = steps[seq] as Step;
+    const step = steps[seq] as ReportStep;
     const [called, source] = [callOfStep(step), sources?.get(step)];
     return {
       ...line,

@@ -14,7 +14,7 @@
 import type { Value } from '../../harness/stores/values.ts';
 import { isDefinite } from './calls.ts';
 import type { CallRecord, Order } from './facts.ts';
-import type { Names } from './names.ts';
+import type { TestNames } from './names.ts';
 import { type Contents, isWrite, type StatementRecord } from './statements.ts';
 
 export interface OwnedStatement {
@@ -44,7 +44,7 @@ const valuesOf = ({ pieces, firstRow }: Contents): readonly Value[] => [
 ];
 
 /** Returns the statements of one transaction, each with the orders that it belongs to. */
-function withOrders(transaction: readonly StatementRecord[], names: Names): readonly Named[] {
+function withOrders(transaction: readonly StatementRecord[], names: TestNames): readonly Named[] {
   const read = transaction.map((statement) => {
     const contents = statement.contents();
     const values = valuesOf(contents);
@@ -105,7 +105,7 @@ function senderOf(
 export function withOwners(
   statements: readonly StatementRecord[],
   calls: readonly CallRecord[],
-  names: Names,
+  names: TestNames,
 ): readonly OwnedStatement[] {
   const transactions = [...Map.groupBy(statements, ({ transaction }) => transaction).values()].map((transaction) =>
     withOrders(transaction, names),

@@ -7,18 +7,18 @@ import type { MockRequest, RawReply } from '../../harness/mocks/request.ts';
 import type { ProviderFault } from '../../harness/search/faults.ts';
 
 /** A hold, a payment or a refund. */
-export interface Entry {
+export interface ProviderEntry {
   /** `held` is a hold, `applied` a payment or refund, and `reverted` a hold that has ended. A `created` entry has moved no money. */
   readonly state: 'created' | 'held' | 'applied' | 'reverted';
   readonly fields: Readonly<Record<string, unknown>>;
   /** Absent if the provider never lets a hold expire. */
   readonly lastsMs?: number;
   /** The payment that this entry refunds. */
-  readonly reverses?: Entry;
+  readonly reverses?: ProviderEntry;
 }
 
 export interface Books {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly ProviderEntry[];
   readonly hasHolds: boolean;
   /** The fields of an act that an entry has under the same name. */
   readonly compared: readonly string[];

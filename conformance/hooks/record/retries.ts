@@ -1,7 +1,7 @@
 /** How long the suite waits for a definite response, as functions of the history. */
 import { isDefinite } from './calls.ts';
 import type { CallRecord } from './facts.ts';
-import type { History } from './history.ts';
+import type { CaseHistory } from './history.ts';
 
 /** The timeout of one call, which is the same as in the kit. */
 export const TIMEOUT_MS = 10_000;
@@ -20,7 +20,7 @@ const SILENT_CALLS = 3;
 const isUnclear = ({ outcome }: CallRecord): boolean => outcome !== undefined && !isDefinite(outcome);
 
 /** Whether a circuit breaker may still be open: after an outage, or once it was seen to turn a call away after several faults. */
-export function mayBeRecovering({ calls, state }: History, now: number): boolean {
+export function mayBeRecovering({ calls, state }: CaseHistory, now: number): boolean {
   const lastTurnedAway = calls.findLastIndex((each) => isUnclear(each) && each.sent.length === 0);
   const failed = calls
     .slice(0, lastTurnedAway + 1)
@@ -33,7 +33,7 @@ export function mayBeRecovering({ calls, state }: History, now: number): boolean
 const LEASE_MS = 100_000;
 
 /** Whether a store may still keep a lock for a client that is gone. */
-export const mayBeLockedOut = ({ state: { connectionLostAt = -Infinity } }: History, now: number): boolean =>
+export const mayBeLockedOut = ({ state: { connectionLostAt = -Infinity } }: CaseHistory, now: number): boolean =>
   now <= connectionLostAt + LEASE_MS;
 
 /** This many unclear responses take about as long as one timeout, since the tries after the usual ones come once a second. */
@@ -47,5 +47,5 @@ export function wasLockedOut(calls: readonly CallRecord[]): boolean {
 }
 
 /** True if the first calls have all timed out without a request, as happens if a command does not speak stdio. */
-export const seemsMute = ({ calls }: History): boolean =>
+export const seemsMute = ({ calls }: CaseHistory): boolean =>
   calls.length >= SILENT_CALLS && calls.every(({ hasTimedOut, sent }) => hasTimedOut === true && sent.length === 0);

@@ -8,10 +8,10 @@
 import type { SourceLine } from '../../../properties/results/timeline.ts';
 import { placeOf } from '../../../properties/results/timeline-steps.ts';
 import { nameOf } from './calls.ts';
-import { Names } from './names.ts';
+import { TestNames } from './names.ts';
 import { withOwners } from './owners.ts';
 import { hasFailed, type StatementRecord } from './statements.ts';
-import { isStatement, type Step, type StepList } from './step-list.ts';
+import { isStatement, type ReportStep, type StepList } from './step-list.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 
 /** A statement or a request, as far as it tells which code has sent it. */
@@ -38,7 +38,7 @@ const USES_OF_HELPER = 3;
 function sentIn(trace: Omit<Repeat, 'hasFailedToo'>): ReadonlyMap<StatementRecord | TraceEvent, Sent> {
   const sent = new Map<StatementRecord | TraceEvent, Sent>();
   const lastShapes = new Map<object, string>();
-  for (const { statement, called } of withOwners(trace.statements, trace.calls, new Names(trace.orders))) {
+  for (const { statement, called } of withOwners(trace.statements, trace.calls, new TestNames(trace.orders))) {
     const { shape, frames, transaction, kind } = statement;
     const series = transaction.isSingle ? (called ?? transaction) : transaction;
     sent.set(statement, { hook: called && nameOf(called), shape, frames, shapeBefore: lastShapes.get(series) ?? '' });
@@ -81,7 +81,7 @@ function commonLine(stacks: readonly (readonly SourceLine[])[], choose: ReturnTy
 }
 
 /** Returns the line of code for each step of the failed `trace` that has one. `repeat` is the traced run. */
-export function tracedSourcesOf(stepList: StepList, trace: Trace, repeat: Repeat): ReadonlyMap<Step, SourceLine> {
+export function tracedSourcesOf(stepList: StepList, trace: Trace, repeat: Repeat): ReadonlyMap<ReportStep, SourceLine> {
   const samples = [...sentIn(repeat).values()].filter(({ frames }) => frames !== undefined);
   const [byShape, choose] = [Map.groupBy(samples, ({ shape }) => shape), lineChooser(samples)];
   function lineOf({ hook, shape, shapeBefore, frames }: Sent): SourceLine | undefined {
@@ -111,7 +111,7 @@ export function tracedSourcesOf(stepList: StepList, trace: Trace, repeat: Repeat
  */
 export function markedLineOf(
   { steps, marked }: StepList,
-  sources: ReadonlyMap<Step, SourceLine>,
+  sources: ReadonlyMap<ReportStep, SourceLine>,
 ): SourceLine | undefined {
   const step = steps[marked ?? -1];
   if (step?.type !== 'response') return step && sources.get(step);

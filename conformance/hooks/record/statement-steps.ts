@@ -11,7 +11,7 @@
  * A *name* is a key or an account that occurs in a statement (`names.ts`), and `namedBy` says which of the two has led to its orders. A *shape* is a
  * statement without its values. An *opaque* statement goes to a store that does not speak SQL.
  */
-import type { Names } from './names.ts';
+import type { TestNames } from './names.ts';
 import { type OwnedStatement, withOwners } from './owners.ts';
 import { hasChangedRows, hasCommitted, momentOf, type StatementRecord, type Transaction } from './statements.ts';
 import { orderOfEvent, type Trace } from './trace.ts';
@@ -40,7 +40,7 @@ const isIrrelevantSetting = ({ statement }: OwnedStatement): boolean =>
 const isBoundary = ({ statement: { kind } }: OwnedStatement): boolean =>
   kind === 'begin' || kind === 'commit' || kind === 'rollback';
 
-function transactionsOf(trace: Trace, names: Names): readonly (readonly OwnedStatement[])[] {
+function transactionsOf(trace: Trace, names: TestNames): readonly (readonly OwnedStatement[])[] {
   const { statements, calls, events, endedAt } = trace;
   const orders = new Set(events.map(orderOfEvent));
   const all = withOwners(statements, calls, names).filter((each) => !isIrrelevantSetting(each));
@@ -92,7 +92,7 @@ function withoutOlderRepeats(transactions: readonly (readonly OwnedStatement[])[
 }
 
 /** Returns the steps in no particular order. */
-export const statementStepsOf = (trace: Trace, names: Names): readonly StatementStep[] =>
+export const statementStepsOf = (trace: Trace, names: TestNames): readonly StatementStep[] =>
   withoutOlderRepeats(transactionsOf(trace, names)).flatMap(stepsOfTransaction);
 
 /** Returns the earlier step with the COMMIT of the later one, or undefined if the two must stay apart. */

@@ -4,8 +4,8 @@
  *     SELECT … FROM accounts WHERE name = 'account-7' → id 7, free 1000000
  */
 import type { Column } from '../../harness/stores/values.ts';
-import type { Fault } from './fault.ts';
-import type { Names } from './names.ts';
+import type { HookFault } from './fault.ts';
+import type { TestNames } from './names.ts';
 import type { OwnedStatement } from './owners.ts';
 import { hasCommitted, isWrite, type Piece } from './statements.ts';
 
@@ -36,7 +36,7 @@ const MEANINGS_OF_ERRORS: Readonly<Record<string, string>> = {
 };
 
 export interface Style {
-  readonly names: Names;
+  readonly names: TestNames;
   /** The statement is not shortened, and shows all its values. */
   readonly isVerbose: boolean;
 }
@@ -101,7 +101,7 @@ function responseText({ statement, contents: { firstRow } }: OwnedStatement, sty
   return isWrite(statement) ? `${rows(rowCount)}: ${row}` : row;
 }
 
-function faultText({ effect, reply }: Fault): string {
+function faultText({ effect, reply }: HookFault): string {
   if (effect === 'late') return 'FAULT: the connection is cut, and it arrives late';
   return reply === 'none' ? 'FAULT: it is lost on its way' : 'FAULT: it fails with an error';
 }

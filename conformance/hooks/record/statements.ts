@@ -5,7 +5,7 @@
 import type { SourceLine } from '../../../properties/results/timeline.ts';
 import { hasReturnedRows, reportsChangedRows, type StatementResponse } from '../../harness/events/events.ts';
 import type { Column, Value } from '../../harness/stores/values.ts';
-import type { Fault } from './fault.ts';
+import type { HookFault } from './fault.ts';
 
 /** A transaction of a store. A statement outside any transaction counts as a transaction of its own. */
 export interface Transaction {
@@ -44,7 +44,7 @@ export interface StatementRecord {
   readonly endedAt?: number;
   /** The statement was paused at a pause point. */
   readonly wasHeld?: boolean;
-  readonly fault?: Fault | undefined;
+  readonly fault?: HookFault | undefined;
   readonly response?: StatementResponse | undefined;
   /** The lines of the user's code that have sent it, the innermost first. They are recorded only while a failure is repeated. */
   readonly frames?: readonly SourceLine[] | undefined;

@@ -9,19 +9,19 @@
 import { tablesOf } from '../../harness/stores/statements.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import { isProbe } from './calls.ts';
-import type { Counterexample } from './counterexample.ts';
+import type { HookCounterexample } from './counterexample.ts';
 import type { CallRecord } from './facts.ts';
-import { Names } from './names.ts';
+import { TestNames } from './names.ts';
 import { joinedWithCommit, type StatementStep, statementStepsOf, wasInterrupted } from './statement-steps.ts';
 import { hasFailed, isWrite } from './statements.ts';
 import { orderOfEvent, type Trace, type TraceEvent } from './trace.ts';
 import type { Code } from './violation.ts';
 
-export type Step = TraceEvent | StatementStep;
+export type ReportStep = TraceEvent | StatementStep;
 
 export interface StepList {
-  readonly names: Names;
-  readonly steps: readonly Step[];
+  readonly names: TestNames;
+  readonly steps: readonly ReportStep[];
   /** `shown` and `marked` hold indexes into `steps`. */
   readonly shown: readonly number[];
   readonly marked: number | undefined;
@@ -43,16 +43,16 @@ const OF_BOOKS: readonly Code[] = [
   'hooks/hold-ends-early',
 ];
 
-export const isStatement = (step: Step): step is StatementStep => step.type === 'statement';
+export const isStatement = (step: ReportStep): step is StatementStep => step.type === 'statement';
 
-export function callOfStep(step: Step): CallRecord | undefined {
+export function callOfStep(step: ReportStep): CallRecord | undefined {
   if (step.type === 'note') return undefined;
   return step.type === 'statement' ? step.owned.called : step.called;
 }
 
 /** Merges the events and the statements by time. A COMMIT joins the step just before it, if that is of the same transaction. */
-function stepsOf(trace: Trace, names: Names): readonly Step[] {
-  const steps: Step[] = [];
+function stepsOf(trace: Trace, names: TestNames): readonly ReportStep[] {
+  const steps: ReportStep[] = [];
   for (const step of [...trace.events, ...statementStepsOf(trace, names)].sort((one, other) => one.at - other.at)) {
     const last = steps.at(-1);
     const joined = last !== undefined && isStatement(last) && isStatement(step) && joinedWithCommit(last, step);
@@ -64,18 +64,18 @@ function stepsOf(trace: Trace, names: Names): readonly Step[] {
 
 /** Returns the step list of a trace without a violation, which marks nothing. */
 export function plainStepListOf(trace: Trace): StepList {
-  const names = new Names(trace.orders);
+  const names = new TestNames(trace.orders);
   return { names, steps: stepsOf(trace, names), shown: [], marked: undefined };
 }
 
 /** True unless the step is known to be for other accounts than that of the failed order. */
-function mayConcernAccount(step: Step, { order }: Counterexample): boolean {
+function mayConcernAccount(step: ReportStep, { order }: HookCounterexample): boolean {
   const orders = isStatement(step) ? step.owned.orders : [orderOfEvent(step) ?? []].flat();
   return order === undefined || orders.length === 0 || orders.some(({ account }) => account === order.account);
 }
 
 /** The calls that follow a wait only show that the hold has ended, unless they have touched that hold themselves. */
-function mayHaveEndedHold(step: Step): boolean {
+function mayHaveEndedHold(step: ReportStep): boolean {
   const called = callOfStep(step);
   if (called === undefined) return true;
   if (!isStatement(step) || step.owned.namedBy !== 'key') return false;
@@ -108,7 +108,7 @@ function likeliestChange(changes: readonly StatementStep[], all: readonly Statem
 }
 
 /** Returns the step that has most probably made the books wrong, among those since they were last right. A probe (a post of a released key) never counts. */
-function stepThatHasChangedBooks(steps: readonly Step[], found: Counterexample): Step | undefined {
+function stepThatHasChangedBooks(steps: readonly ReportStep[], found: HookCounterexample): ReportStep | undefined {
   const { violation, trace } = found;
   const suspects = steps.filter((step) => {
     const called = callOfStep(step);
@@ -131,17 +131,18 @@ function stepThatHasChangedBooks(steps: readonly Step[], found: Counterexample):
   );
 }
 
-const isWaitOrKill = (step: Step): boolean => step.type === 'note' && (step.kind === 'timer' || step.kind === 'crash');
+const isWaitOrKill = (step: ReportStep): boolean =>
+  step.type === 'note' && (step.kind === 'timer' || step.kind === 'crash');
 
 /**
  * Returns the statements that a report shows beside these events. The *central* calls show all their statements: those that were
  * interrupted or concurrent, the last of the blamed hook, and the marked one. So does what no call has sent. The other calls show their writes.
  */
 function statementsToShow(
-  steps: readonly Step[],
-  events: ReadonlySet<Step>,
-  marked: Step | undefined,
-  found: Counterexample,
+  steps: readonly ReportStep[],
+  events: ReadonlySet<ReportStep>,
+  marked: ReportStep | undefined,
+  found: HookCounterexample,
 ) {
   const orders = new Set([found.order, ...[...events].map((event) => callOfStep(event)?.order)]);
   const shownCalls = new Set([...events].map(callOfStep));
@@ -170,18 +171,18 @@ function statementsToShow(
       (statement.kind === 'commit' || statement.kind === 'rollback') && writing.has(statement.transaction);
     return Number(shownCalls.has(called) && (isWrite(statement) || endsWrites || hasFailed(statement)));
   }
-  const distanceOf = ({ at }: Step): number => Math.abs(at - (marked?.at ?? 0));
+  const distanceOf = ({ at }: ReportStep): number => Math.abs(at - (marked?.at ?? 0));
   return statements
     .filter((step) => weightOf(step) > 0)
     .sort((one, other) => weightOf(other) - weightOf(one) || distanceOf(one) - distanceOf(other))
     .slice(0, MAX_STATEMENTS_SHOWN);
 }
 
-export function stepListOf(found: Counterexample): StepList {
+export function stepListOf(found: HookCounterexample): StepList {
   const { trace, violation } = found;
   const { names, steps } = plainStepListOf(trace);
   const events = found.events.flatMap((index) => trace.events[index] ?? []);
-  const ofBooks = (): Step | undefined =>
+  const ofBooks = (): ReportStep | undefined =>
     stepThatHasChangedBooks(steps, found) ?? events.findLast((event) => mayConcernAccount(event, found));
   const marked = (OF_BOOKS.includes(violation.code) ? ofBooks() : undefined) ?? events.at(-1);
   const statements = statementsToShow(steps, new Set(events), marked, found);

@@ -11,7 +11,7 @@
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
 import type { CallRecord, CompletedCall, Fact, Order, Origin } from './facts.ts';
 import type { CaseState } from './fold.ts';
-import type { History } from './history.ts';
+import type { CaseHistory } from './history.ts';
 import type { StatementRecord } from './statements.ts';
 
 type Event = Readonly<
@@ -59,7 +59,7 @@ export const orderOfEvent = (event: TraceEvent): Order | undefined =>
   event.type === 'note' ? event.order : event.called.order;
 
 /** Returns the event for the fact at this index, if a report shows such facts. */
-function eventAt({ facts, times }: History, index: number): TraceEvent | undefined {
+function eventAt({ facts, times }: CaseHistory, index: number): TraceEvent | undefined {
   const event = eventWithoutTime(facts[index]);
   return event && { ...event, at: times[index] ?? 0 };
 }
@@ -107,11 +107,11 @@ function withRepeatsCounted(events: readonly TraceEvent[]): readonly TraceEvent[
 }
 
 /** Returns how many facts had been added when the latest experiment among the first `end` facts began. */
-export const startOfExperiment = ({ facts }: History, end = facts.length): number =>
+export const startOfExperiment = ({ facts }: CaseHistory, end = facts.length): number =>
   facts.findLastIndex((fact, index) => index < end && fact.type === 'experiment') + 1;
 
 /** `subject` is the order that the report is about. With `end`, the events are those of the time at which the history had so many facts. */
-export function traceOf(history: History, subject?: Order, end = history.facts.length): Trace {
+export function traceOf(history: CaseHistory, subject?: Order, end = history.facts.length): Trace {
   const { facts, times, orders, calls, state } = history;
   const isShown = (order: Order | undefined): boolean => order?.isHelper !== true || order === subject;
   const start = startOfExperiment(history, end);
@@ -133,7 +133,10 @@ export function traceOf(history: History, subject?: Order, end = history.facts.l
 }
 
 /** Returns all that has happened after the first `count` facts, in whichever experiment and to whichever order. */
-export function traceSince(history: History, count: number): Pick<Trace, 'events' | 'statements' | 'calls' | 'orders'> {
+export function traceSince(
+  history: CaseHistory,
+  count: number,
+): Pick<Trace, 'events' | 'statements' | 'calls' | 'orders'> {
   const { facts, times, statements, calls, orders } = history;
   const since = times[count - 1] ?? -Infinity;
   return {
@@ -145,7 +148,7 @@ export function traceSince(history: History, count: number): Pick<Trace, 'events
 }
 
 /** Returns the latest kill, if it has come after the first `count` facts. */
-export function killAfter(history: History, count: number): TraceEvent | undefined {
+export function killAfter(history: CaseHistory, count: number): TraceEvent | undefined {
   const index = history.facts.findLastIndex(({ type }) => type === 'kill');
   return index >= count ? eventAt(history, index) : undefined;
 }

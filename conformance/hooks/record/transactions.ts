@@ -10,7 +10,7 @@ import type { CallRecord, Order } from './facts.ts';
 import { wasOpenAt } from './owners.ts';
 import { hasFailed, isWrite, type StatementRecord, type Transaction } from './statements.ts';
 import type { Trace } from './trace.ts';
-import { callText, type Violation } from './violation.ts';
+import { callText, type HookViolation } from './violation.ts';
 
 /** A transaction with its statements so far. */
 interface TransactionRecord extends Transaction {
@@ -53,12 +53,12 @@ function canExplain({ statements, endedAt }: TransactionRecord, responseAt: numb
 
 /** Returns the violation to report in place of `found`, if a transaction that a call has left open can explain what was seen. */
 export function transactionLeftOpen(
-  found: Violation,
+  found: HookViolation,
   order: Order | undefined,
   { calls }: Trace,
   statements: readonly StatementRecord[],
   now: number,
-): Violation | undefined {
+): HookViolation | undefined {
   const transactions = [...Map.groupBy(statements, ({ transaction }) => transaction)]
     .filter(([{ isSingle }]) => !isSingle)
     .map(([transaction, own]): TransactionRecord => ({ ...transaction, statements: own }));

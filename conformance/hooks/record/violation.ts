@@ -16,7 +16,7 @@ import type { CallRecord, Order } from './facts.ts';
 /** The kinds of bugs. `properties/results/reasons/hooks.ts` lists and explains them. */
 export type Code = Extract<ReasonCode, `hooks/${string}`>;
 
-export interface Violation {
+export interface HookViolation {
   /** The hook that the vendor should repair. */
   readonly hook: keyof Hooks;
   readonly code: Code;
@@ -37,7 +37,7 @@ export interface Violation {
 }
 
 /** The hook to blame, and the code to report, if the calls that follow show any violation. */
-export type Suspect = Pick<Violation, 'hook' | 'code' | 'overflowsTimer'>;
+export type Suspect = Pick<HookViolation, 'hook' | 'code' | 'overflowsTimer'>;
 
 /** The id of the rule that a report names for each hook. */
 export const RULE_OF = {
@@ -64,7 +64,7 @@ export const callText = (called: CallRecord): string => `${nameOf(called)}(${cal
  * True if the call has not done its work at all, as opposed to doing something wrong. A request that the relay has damaged looks like that
  * too.
  */
-export const isFailureOfCall = ({ code }: Violation): boolean =>
+export const isFailureOfCall = ({ code }: HookViolation): boolean =>
   ['hooks/throws', 'hooks/never-clear', 'hooks/key-shared', 'hooks/refused-without-reason'].includes(code);
 
 /**
@@ -72,7 +72,11 @@ export const isFailureOfCall = ({ code }: Violation): boolean =>
  * hook and code replace those of the violation, with two exceptions: no earlier call explains a changed act, and an exception that the suspect itself
  * has thrown says more than the suspect's code.
  */
-export function withBlame(violation: Violation, order: Order | undefined, suspect: Suspect | undefined): Violation {
+export function withBlame(
+  violation: HookViolation,
+  order: Order | undefined,
+  suspect: Suspect | undefined,
+): HookViolation {
   const hook = order?.parent !== undefined && violation.hook === 'post' ? 'reverse' : violation.hook;
   if (suspect === undefined || violation.code === 'hooks/other-act') return { ...violation, hook };
   return violation.code === 'hooks/throws' && suspect.hook === hook
@@ -81,11 +85,11 @@ export function withBlame(violation: Violation, order: Order | undefined, suspec
 }
 
 /** Begins the message with the preface of the order, which is a sentence such as where its call was paused. */
-export const withPreface = (violation: Violation, order: Order | undefined): Violation =>
+export const withPreface = (violation: HookViolation, order: Order | undefined): HookViolation =>
   order?.preface === undefined ? violation : { ...violation, saw: `${order.preface}. ${violation.saw}` };
 
 /** Returns the violation as a result stores it. `events` are the indexes of the events that the report shows. */
-export function reasonFor(violation: Violation, circumstances: Circumstances, events: readonly number[]): Reason {
+export function reasonFor(violation: HookViolation, circumstances: Circumstances, events: readonly number[]): Reason {
   const { hook, code, thrown, moved, isLeftToJob, overflowsTimer } = violation;
   const exception = code === 'hooks/throws' && {
     exception: thrown ? thrownText(thrown) : '',

@@ -11,7 +11,7 @@ import type { Injector } from '../../harness/search/injector.ts';
 import type { HookResponse } from '../../kit/hooks/wire.ts';
 import { endOtherOrders, interrupt, type PausePlace } from '../interruptions/interrupt.ts';
 import { applicable, canHappenAt, type Interruption, SCHEDULED_IN_STORES } from '../interruptions/table.ts';
-import type { Call } from '../record/facts.ts';
+import type { CallToMake } from '../record/facts.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** A step of the schedule, in the terms of `../interruptions/`. */
@@ -31,7 +31,7 @@ export interface StatementFault {
 export function statementFaultOf(
   trial: HooksTrial,
   injector: Injector<string>,
-  [hook, order]: Call,
+  [hook, order]: CallToMake,
 ): StatementFault | undefined {
   const [store] = trial.driver.fixture.stores;
   if (store === undefined) return undefined;
@@ -51,7 +51,7 @@ export function statementFaultOf(
 /** Makes the call, interrupts it, and ends the orders of any concurrent calls. Returns the response that the kit is to get. */
 export async function callWithFault(
   trial: HooksTrial,
-  call: Call,
+  call: CallToMake,
   { place, row, markAsInjected }: StatementFault,
 ): Promise<HookResponse> {
   const [hook, order] = call;

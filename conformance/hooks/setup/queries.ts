@@ -29,7 +29,7 @@ import { Routes } from '../../kit/hooks/routes.ts';
 import type { HookCall } from '../../kit/sink/hooks.ts';
 import { keyOf } from '../../kit/sink/provider-key.ts';
 import type { Count } from '../record/count.ts';
-import type { Store } from '../stores/store.ts';
+import type { StoreOfHooks } from '../stores/store.ts';
 
 /** A command (`run`), or a statement (`sql`) for the store that `at` names. By default, that is the first SQL database. */
 type Query = Partial<Pick<RouteSpec, 'run' | 'sql' | 'at'>>;
@@ -49,7 +49,7 @@ export interface ListQuery {
 /** Where the queries of one fixture run: in the environment of its hooks, and on its stores. */
 export interface QuerySite {
   readonly connection: Connection;
-  readonly stores: ReadonlyMap<string, Store>;
+  readonly stores: ReadonlyMap<string, StoreOfHooks>;
 }
 
 /** Counts the holds and effects that exist for the key of a call. */
@@ -91,7 +91,7 @@ async function responseTo(
   return outputOf(filledCommand(run, PLACEHOLDER, values), site.connection.launchOf, { isQuery });
 }
 
-const databaseAt = ({ stores }: QuerySite, name?: string): Store | undefined =>
+const databaseAt = ({ stores }: QuerySite, name?: string): StoreOfHooks | undefined =>
   name === undefined ? [...stores.values()].find(({ rows }) => rows !== undefined) : stores.get(name);
 
 /** Returns the function that runs the query of each invariant. An invariant is broken if its query returns anything. */

@@ -4,9 +4,9 @@
  */
 
 import type { Followers } from '../../harness/clock/followers.ts';
-import type { Store } from '../stores/store.ts';
+import type { StoreOfHooks } from '../stores/store.ts';
 
-type StoreOnClock = Pick<Store, 'followers' | 'directUrl'>;
+type StoreOnClock = Pick<StoreOfHooks, 'followers' | 'directUrl'>;
 
 export interface Lead {
   readonly furthestMs: number;

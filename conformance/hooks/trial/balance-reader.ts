@@ -20,7 +20,7 @@ import {
   openMovesOf,
 } from '../money/expected-balance.ts';
 import type { Money, Order } from '../record/facts.ts';
-import type { Violation } from '../record/violation.ts';
+import type { HookViolation } from '../record/violation.ts';
 import type { HooksDriver } from './driver.ts';
 
 export class BalanceReader {
@@ -85,9 +85,9 @@ export class BalanceReader {
   howMuchMoved(
     account: TestAccount,
     order: Order,
-    hook: Violation['hook'],
+    hook: HookViolation['hook'],
     isCausedByCalls: boolean,
-  ): Violation['moved'] {
+  ): HookViolation['moved'] {
     const expected = this.expectedBalanceOf(account);
     const isOverdrawn = expected.free < 0;
     if (!isOverdrawn && !isCausedByCalls) return undefined;

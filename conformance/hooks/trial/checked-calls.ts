@@ -26,7 +26,7 @@ import {
 } from '../record/judge.ts';
 import { judgeChanges } from '../record/judge-changes.ts';
 import { MAX_TRYING_MS, RETRY_DELAYS_MS } from '../record/retries.ts';
-import { RULE_OF, type Violation } from '../record/violation.ts';
+import { type HookViolation, RULE_OF } from '../record/violation.ts';
 import type { HooksDriver } from './driver.ts';
 import { isRefusalOfNewOrder, lackOfFundsBehind } from './lack-of-funds.ts';
 import type { MoneyComparison } from './money-comparison.ts';
@@ -138,7 +138,7 @@ export class CheckedCalls {
   }
 
   /** A lookup that stays unclear is right if its post is still under way. The lookup of a new key on the same account tells which hook is wrong. */
-  private async violationOfOpenPost(called: CompletedCall, count: Count): Promise<Violation | undefined> {
+  private async violationOfOpenPost(called: CompletedCall, count: Count): Promise<HookViolation | undefined> {
     const { driver, money } = this.parts;
     if (!asksAboutOpenPost(called, count) || (await money.showsPayment(called.order))) return undefined;
     const other = driver.helperOrder({ act: called.order.call.act });

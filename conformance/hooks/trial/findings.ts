@@ -18,7 +18,7 @@ interface TroubleOnReplicas {
   readonly isOfStart: boolean;
 }
 
-export class Findings {
+export class CaseFindings {
   /** What this case could not look for, as lines under `Not tested`. */
   readonly gaps = new Set<string>();
   /** The lines under `Not tested` about clocks that this case could not move. */
@@ -41,7 +41,7 @@ export class Findings {
   private readonly driver: HooksDriver;
 
   /** `previous` belongs to the trial before, if the case is being rerun. */
-  constructor(learnt: Learnt, driver: HooksDriver, previous?: Findings) {
+  constructor(learnt: Learnt, driver: HooksDriver, previous?: CaseFindings) {
     const { whyServiceIsDirect, relayed, callsOtherMachine } = learnt;
     this.troubleOnReplicas = previous?.troubleOnReplicas;
     this.whyServiceIsNotKilled = learnt.whyServiceIsNotKilled;

@@ -21,7 +21,7 @@ import { hasInterruption, isOvertaken, traceOfLostJob } from '../record/circumst
 import type { CallRecord, CompletedCall, Order } from '../record/facts.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import { startOfExperiment, traceOf } from '../record/trace.ts';
-import { callText, type Violation } from '../record/violation.ts';
+import { callText, type HookViolation } from '../record/violation.ts';
 import type { Audit } from '../setup/queries.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import type { BalanceReader } from './balance-reader.ts';
@@ -50,7 +50,7 @@ interface Parts {
 }
 
 /** What replaces the hook and the code that a wrong balance would get. */
-type Blame = Omit<Violation, 'saw'>;
+type Blame = Omit<HookViolation, 'saw'>;
 
 /** Repeats the check for as long as a balance may lag. Returns what it finds at the end, or undefined as soon as it finds nothing. */
 async function findingAfterLag(check: Audit): Promise<string | undefined> {
@@ -174,7 +174,9 @@ export class MoneyComparison {
     const { balances, invariants } = this.parts;
     if (!balances.isCertain(account.orders.keys())) return undefined;
     const difference = await findingAfterLag(() => balances.differenceIn(account));
-    return difference === undefined ? invariants?.cheap && findingAfterLag(invariants.cheap) : `the account ${difference}`;
+    return difference === undefined
+      ? invariants?.cheap && findingAfterLag(invariants.cheap)
+      : `the account ${difference}`;
   }
 
   /** Returns whether `paid` shows that an unclear post of this order has taken effect. */
@@ -293,7 +295,7 @@ export class MoneyComparison {
   }
 
   /** Fails the run. If the case has begun another experiment since the move, the report shows the experiment of the move. */
-  private report(violation: Violation, { factCount }: Move, order: Order): void {
+  private report(violation: HookViolation, { factCount }: Move, order: Order): void {
     const { driver, verdict } = this.parts;
     const { history } = driver;
     if (factCount > startOfExperiment(history)) verdict.reportBalance(violation, order);

@@ -8,11 +8,11 @@
 import { RerunRequest, type Trial } from '../../harness/trial.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { AttemptId, CaseRunSetup } from '../fixture/case-run-setup.ts';
-import type { Failure } from '../record/counterexample.ts';
+import type { HookFailure } from '../record/counterexample.ts';
 import { RULE_OF } from '../record/violation.ts';
 import type { HooksSetup } from '../setup/setup.ts';
 import type { HooksDriver } from './driver.ts';
-import type { Findings } from './findings.ts';
+import type { CaseFindings } from './findings.ts';
 import { runSetupAfterPass, runSetupAfterTrouble, runSetupAt } from './rerun-setups.ts';
 
 /** The parts of a trial that this file uses. */
@@ -21,8 +21,8 @@ interface TrialOnReplicas extends Pick<Trial, 'timeoutFactor' | 'remark'> {
   readonly setup: HooksSetup;
   readonly runSetup: CaseRunSetup;
   readonly driver: HooksDriver;
-  readonly failure: Failure | undefined;
-  readonly findings: Findings;
+  readonly failure: HookFailure | undefined;
+  readonly findings: CaseFindings;
   readonly openAttempt: AttemptId | undefined;
   rerun(why: string, changes: Partial<CaseRunSetup>): never;
 }

@@ -5,7 +5,7 @@
  * A control run lacks three parts. It must end soon, so it waits neither for the recovery of the hooks nor for the retry of a job. And it
  * checks no invariant, since a broken invariant stays broken.
  */
-import type { Counterexample } from '../record/counterexample.ts';
+import type { HookCounterexample } from '../record/counterexample.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import { BalanceReader } from './balance-reader.ts';
 import { CheckedCalls } from './checked-calls.ts';
@@ -16,7 +16,7 @@ import { MoneyComparison } from './money-comparison.ts';
 import { waitsForRecovery } from './recovery.ts';
 import { Verdict } from './verdict.ts';
 
-export interface Run {
+export interface CheckedRun {
   /** Makes calls through the driver, retries them, and checks each response. */
   readonly calls: CheckedCalls;
   /** Compares balances, and checks invariants. */
@@ -27,10 +27,10 @@ export interface Run {
 export interface ControlResult {
   /** The control run has ended without a violation or an error. */
   readonly hasPassed: boolean;
-  readonly counterexamples: readonly Counterexample[];
+  readonly counterexamples: readonly HookCounterexample[];
 }
 
-export function runOfCase(driver: HooksDriver, jobs: BackgroundJobs, invariants: Invariants): Run {
+export function runOfCase(driver: HooksDriver, jobs: BackgroundJobs, invariants: Invariants): CheckedRun {
   const verdict = new Verdict(driver);
   const balances = new BalanceReader(driver);
   const retries = new JobRetries(driver, jobs, balances);
@@ -40,7 +40,7 @@ export function runOfCase(driver: HooksDriver, jobs: BackgroundJobs, invariants:
 }
 
 /** Returns the parts of a control run. If the run of the case has stopped comparing balances, they would tell nothing in the control run either. */
-export function controlRunAfter(ofCase: Run, driver: HooksDriver, jobs: BackgroundJobs): Run {
+export function controlRunAfter(ofCase: CheckedRun, driver: HooksDriver, jobs: BackgroundJobs): CheckedRun {
   const verdict = new Verdict(driver);
   const money = new MoneyComparison({ driver, jobs, balances: new BalanceReader(driver), verdict });
   if (ofCase.money.isStopped) money.stopComparing();

@@ -23,8 +23,8 @@ const NO_CANCEL_TOOK_EFFECT =
   'no cancel took effect, since each canceled task completed: let the agent stop at a cancel, or give an --order that takes longer';
 
 const TIMING_REMEDY = 'run it on a less busy machine, or let the calls of the agent take longer';
-/** A case that misses its moment is played so often, before the runner's own retry. */
-const PLAYS = 5;
+/** A case that misses its moment is run so often, before the runner's own retry. */
+const MOST_RUNS = 5;
 
 const kills = ({ steps, drawn }: AgentCase): boolean =>
   drawn?.mayKill === true || steps.some((step) => 'do' in step && step.do === 'kill');
@@ -188,8 +188,8 @@ async function repeatIfMistimed({ timing, trial }: TaskSequence): Promise<void> 
   const missed = await timing.whyMissed();
   if (missed === undefined) return;
   const why = `it missed its moment in every try, since ${missed}: ${TIMING_REMEDY}`;
-  const play = { number: 1, ...trial.options.play };
-  throw play.number < PLAYS ? new RerunRequest(why, play, { number: play.number + 1 }) : new NotReached(why);
+  const run = { number: 1, ...trial.options.runSetup };
+  throw run.number < MOST_RUNS ? new RerunRequest(why, run, { number: run.number + 1 }) : new NotReached(why);
 }
 
 /** Injects the schedule's fault, if it has one here, as an extra request before the step's own. The step's request then is the retry. */

@@ -10,7 +10,7 @@ import { counted, grouped, oneLine } from '../../../reports/characters.ts';
 import type { Paint } from '../../../reports/paint.ts';
 import { type Cell, table } from '../../../reports/table.ts';
 import { indented } from '../../../reports/text/layout.ts';
-import { type Clock, distanceText, lengthText, nowText, timeText } from '../../../reports/text/moment.ts';
+import { distanceText, lengthText, nowText, type ReportClock, timeText } from '../../../reports/text/moment.ts';
 import { countRows } from './count-rows.ts';
 import {
   callsWords,
@@ -81,7 +81,7 @@ function sagaLines(saga: RecoverySaga, clock: Recovery, paint: Paint): readonly 
   ];
 }
 
-function stepLines({ steps }: RecoverySaga, clock: Clock, paint: Paint): readonly string[] {
+function stepLines({ steps }: RecoverySaga, clock: ReportClock, paint: Paint): readonly string[] {
   const rows = steps.map((step): readonly Cell[] => [
     step.step,
     { text: effectWords(step), brush: step.isUnresolved ? paint.red : (same) => same },
@@ -116,7 +116,7 @@ function section(title: string, commands: readonly RecoveryCommand[], paint: Pai
   ];
 }
 
-function listLines(urgent: readonly RecoverySaga[], clock: Clock, paint: Paint): readonly string[] {
+function listLines(urgent: readonly RecoverySaga[], clock: ReportClock, paint: Paint): readonly string[] {
   if (urgent.length === 0) return [paint.green('No saga needs a person.')];
   const rows = urgent.slice(0, MOST_LISTED).map((saga): readonly Cell[] => {
     const next = saga.deadlines[0];

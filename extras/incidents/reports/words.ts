@@ -9,7 +9,7 @@ import type {
   RecoverySaga,
   RecoveryStep,
 } from '../../../properties/results/recovery.ts';
-import { type Clock, distanceText, timeText } from '../../../reports/text/moment.ts';
+import { distanceText, type ReportClock, timeText } from '../../../reports/text/moment.ts';
 
 /** Says what is known of a step's effect. `left` is the percentage of one effect that remains at most. */
 export function effectWords({ effect, left, acceptance }: RecoveryStep): string {
@@ -36,7 +36,7 @@ export function effectWords({ effect, left, acceptance }: RecoveryStep): string 
 }
 
 /** Describes the tries under each key, such as "done 02:11:08" or "no answer 02:14:07, 3 calls". */
-export function callsWords(calls: RecoveryStep['forward'], clock: Clock): string {
+export function callsWords(calls: RecoveryStep['forward'], clock: ReportClock): string {
   return calls
     .map(({ times, lastAt, outcome, reason }) => {
       const result = `${outcome === 'not done' ? 'failed' : outcome}${reason === undefined ? '' : ` (${reason})`}`;
@@ -47,13 +47,13 @@ export function callsWords(calls: RecoveryStep['forward'], clock: Clock): string
 }
 
 /** Says which proofs of a reversal other parties have given (`contained` or `discharged`), and which are missing. */
-export const closuresWords = ({ closures = [] }: RecoveryStep, clock: Clock): string =>
+export const closuresWords = ({ closures = [] }: RecoveryStep, clock: ReportClock): string =>
   closures.map(({ closure, at }) => (at === null ? `not ${closure}` : `${closure} ${timeText(at, clock)}`)).join('; ');
 
 const STATUS = { committed: 'it stands', absent: 'no effect', unknown: 'cannot say' } as const;
 
 /** Says what the last status query has returned. */
-export function checksWords(checks: RecoveryStep['checks'], clock: Clock): string {
+export function checksWords(checks: RecoveryStep['checks'], clock: ReportClock): string {
   const last = checks.at(-1);
   if (last === undefined) return '';
   return `${STATUS[last.status]} ${timeText(last.at, clock)}${checks.length > 1 ? `, ${checks.length} checks` : ''}`;
@@ -91,7 +91,7 @@ function askWords({ about, step = 'it', provider = 'its service', remoteId, key 
   return `ask ${provider} whether ${question}${known}`;
 }
 
-export const deadlineWords = ({ of, step = '', at, owner }: RecoveryDeadline, clock: Clock): string => {
+export const deadlineWords = ({ of, step = '', at, owner }: RecoveryDeadline, clock: ReportClock): string => {
   const what = { saga: 'the whole saga', step: `the call of ${step}`, inverse: `undoing ${step}` }[of];
   return `${what}: ${timeText(at, clock)}, ${distanceText(at, clock)}${owner === undefined ? '' : `, ${owner}`}`;
 };

@@ -2,11 +2,11 @@
  * Lists the causes and fixes for violations by a child, by a coordinator or by a transaction as a whole. `../diagnosis.ts` takes the first row
  * that applies, so a cause must stand before its symptoms. The constructors of the rows are in `row.ts`, and the README explains them.
  */
-import { type Advice, advice, because, certain } from './row.ts';
+import { type AdviceRow, advice, because, certain } from './row.ts';
 
 /** These rows explain why a child has acted without the decision. They come before the rules that the child then breaks. */
 // biome-ignore format: a row is its code and cause, then its fix
-export const CHILD_ADVICE: readonly Advice[] = [
+export const CHILD_ADVICE: readonly AdviceRow[] = [
   advice('OPS', 'an operator acted at a sink', 'let operators write the decision to the log, and let the sinks follow it'),
   certain(because('composite/child-wrote-commit', '{child} wrote COMMIT to the log, without knowing the other votes', 'let a child write only ABORT, and let the log refuse anything else from it')),
   certain(because('composite/lost-write-ignored', 'its write lost, and it did not act on the value that the log returned',
@@ -28,7 +28,7 @@ export const CHILD_ADVICE: readonly Advice[] = [
 ];
 
 // biome-ignore format: a row is its rules and cause, then its fix
-export const COMPOSITE_ADVICE: readonly Advice[] = [
+export const COMPOSITE_ADVICE: readonly AdviceRow[] = [
   advice('SYSTEM-LOG', null, 'give every party the same log, and name its registerId in a promise'),
   advice('SYSTEM-EFFECT', 'a sink changed the act, or lost its effect', 'post the verified act exactly as it came, and keep the effect on disk'),
   advice('WIN', 'a decision was sent that the log had not returned', 'write the decision by compare-and-swap, and send only what the log answered; after a restart read it first'),

@@ -4,13 +4,13 @@
  * the tested program.
  */
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
-import { type Advice, advice, because, certain } from './row.ts';
+import { type AdviceRow, advice, because, certain } from './row.ts';
 
 /** Makes a row whose cause was observed, and is therefore not called "likely". */
-const seen = (code: ReasonCode, cause: string, fix: string): Advice => certain(because(code, cause, fix));
+const seen = (code: ReasonCode, cause: string, fix: string): AdviceRow => certain(because(code, cause, fix));
 
 // biome-ignore format: a row is its reason and cause, then its fix
-export const COORDINATOR_ADVICE: readonly Advice[] = [
+export const COORDINATOR_ADVICE: readonly AdviceRow[] = [
   // Among other composites.
   because('coordinator/restart-after-crowd', 'with {count} other composites on disk, a start reads only some of the records, or older ones were dropped; without the others the same schedule passes',
     'read every page of the store at a start, and let no limit on the number of records drop one'),

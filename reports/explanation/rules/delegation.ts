@@ -6,12 +6,12 @@
  * task's effects, which *counts* if it is valid and the agent's *card* lists the signing key. An effect *stands* until it is reversed.
  */
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
-import { type Advice, advice, adviceFor, because, certain } from './row.ts';
+import { type AdviceRow, advice, adviceFor, because, certain } from './row.ts';
 
 /** Makes a row whose cause was observed, and is therefore not called "likely". */
-const seen = (code: ReasonCode, cause: string, fix: string): Advice => certain(because(code, cause, fix));
+const seen = (code: ReasonCode, cause: string, fix: string): AdviceRow => certain(because(code, cause, fix));
 /** Makes the row for a delegator that has accepted an invalid statement. `check` names the validation that it lacks. */
-const flawed = (rules: string, check: string): Advice =>
+const flawed = (rules: string, check: string): AdviceRow =>
   certain(
     adviceFor(
       rules,
@@ -26,7 +26,7 @@ const ANEW = 'fetch the card after each statement, with Cache-Control: no-cache,
 const STORE = 'write the payload to disk before you send it, and answer every repeat with it';
 
 // biome-ignore format: a row is its reason or its rules and its cause, then its fix
-export const DELEGATION_ADVICE: readonly Advice[] = [
+export const DELEGATION_ADVICE: readonly AdviceRow[] = [
   // The agent.
   because('agent/reversed-twice-after-restart', 'a reversal from before the crash was sent again', 'after a restart ask the other side whether each open reversal went through, and send only the others'),
   because('agent/reversed-twice-at-once', 'questions that came at the same time each reversed the effect', 'let questions about one task wait for each other, from before they look at its effects until the statement is stored'),

@@ -3,7 +3,7 @@
  * lost reply. The first row that fits is taken. If none fits, the code of the failure has its own fix in `hooks.ts`.
  */
 import type { Circumstances, HOOKS_REASONS } from '../../../properties/results/reasons/hooks.ts';
-import type { Advice } from './row.ts';
+import type { AdviceRow } from './row.ts';
 
 type NameOf<Code> = Code extends `hooks/${infer Name}` ? Name : never;
 type Symptom = NameOf<keyof typeof HOOKS_REASONS>;
@@ -96,9 +96,9 @@ const ROWS: readonly (readonly [symptoms: readonly Symptom[], when: When, fix: s
 ];
 
 /** `rules` are those of all hooks. The last row gives no fix where the run has not shown what the failure needs. */
-export const fixesByInterruption = (rules: readonly string[]): readonly Advice[] => [
+export const fixesByInterruption = (rules: readonly string[]): readonly AdviceRow[] => [
   ...ROWS.map(
-    ([symptoms, when, fix]): Advice => ({
+    ([symptoms, when, fix]): AdviceRow => ({
       rules,
       codes: symptoms.map((name) => `hooks/${name}` as const),
       when,

@@ -6,7 +6,7 @@
 
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { fixesByInterruption } from './hooks-fixes.ts';
-import { type Advice, advice, type Harm, harm, harmFor } from './row.ts';
+import { type AdviceRow, advice, type Harm, harm, harmFor } from './row.ts';
 
 /** Maps the id of each rule to the hook whose duties the rule states. */
 const RULES = {
@@ -87,13 +87,13 @@ export const HOOKS_HARMS: readonly Harm[] = [
   ...Object.entries(RULES).map(([rule, hook]) => harm(rule, `the hook ${hook} does not keep its duties`)),
 ];
 
-const fixFor = (rules: string, code: ReasonCode, fix: string): Advice => ({
+const fixFor = (rules: string, code: ReasonCode, fix: string): AdviceRow => ({
   ...advice(rules, null, fix),
   codes: [code],
 });
 
 /** No row has a cause: `hooks-causes.ts` states what the run has shown. */
-export const HOOKS_ADVICE: readonly Advice[] = [
+export const HOOKS_ADVICE: readonly AdviceRow[] = [
   ...fixesByInterruption(Object.keys(RULES)),
   fixFor(
     'HOOK-RELEASE',

@@ -9,12 +9,12 @@ import { HARMS as OTHER_HARMS } from './harms.ts';
 import { HOOKS_ADVICE, HOOKS_HARMS } from './hooks.ts';
 import { LOG_ADVICE } from './log.ts';
 import { POWER_ADVICE } from './power.ts';
-import { type Advice, because, type Harm } from './row.ts';
+import { type AdviceRow, because, type Harm } from './row.ts';
 import { SAGA_ADVICE } from './saga.ts';
 import { SINK_ADVICE } from './sink.ts';
 import { SINK_REASON_ADVICE } from './sink-reasons.ts';
 
-export type { Row } from './row.ts';
+export type { ExplanationRow } from './row.ts';
 
 /** A run of hooks breaks no other rule, so their place among the others does not matter. */
 export const HARMS: readonly Harm[] = [
@@ -23,7 +23,7 @@ export const HARMS: readonly Harm[] = [
   ...HOOKS_HARMS,
 ];
 
-export const ADVICE: readonly Advice[] = [
+export const ADVICE: readonly AdviceRow[] = [
   ...POWER_ADVICE,
   because(
     'sink/throws',

@@ -2,14 +2,14 @@
  * Lists the causes and fixes for a tested decision log. The first row that applies is taken. If a row's fix is null, only one case tests its
  * rule, and the hint of that case gives the fix.
  */
-import { type Advice, advice, adviceFor, because, certain } from './row.ts';
+import { type AdviceRow, advice, adviceFor, because, certain } from './row.ts';
 
 const REGISTER = 'CEF-THM-A1 CEF-THM-A2 CEF-THM-A3 CEF-LOG-02 A1 A2 A3';
 const ATOMIC =
   'write only if the register is empty, in one atomic operation of the store (compare-and-swap, unique insert)';
 
 // biome-ignore format: a row is its rules and cause, then its fix
-export const LOG_ADVICE: readonly Advice[] = [
+export const LOG_ADVICE: readonly AdviceRow[] = [
   advice('CONTRACT-DURABLE', 'a write is answered before it is safe on disk',
     'answer a write only once the decision is synced to disk; `finality doctor log` names the settings of a store'),
   advice('CONTRACT-RETENTION', 'a decision expires, or is deleted when it is retired', null),

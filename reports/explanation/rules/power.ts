@@ -2,13 +2,13 @@
  * Lists the causes and fixes for failures that only a simulated power cut brings about. These rows come first in the table of advice, because
  * whatever else has broken follows from the lost data.
  */
-import { type Advice, because, certain } from './row.ts';
+import { type AdviceRow, because, certain } from './row.ts';
 
 /** The harness confirms such a cause by a control run, which kills the program at the same place without losing data. */
 const CONTROL = 'a plain kill at the same place passes';
 
 // biome-ignore format: a row is its code and cause, then its fix
-const CONFIRMED: readonly Advice[] = [
+const CONFIRMED: readonly AdviceRow[] = [
   because('power/file-not-synced', `{when} while {bytes} bytes of {file} were not synced; ${CONTROL}`,
     'flush and fsync {file} before you answer or act on it; if it is written under another name, before the rename, and then its folder'),
   because('power/folder-not-synced', `{when} while the {change} of {file} was not synced; ${CONTROL}`,
@@ -21,7 +21,7 @@ const CONFIRMED: readonly Advice[] = [
     'set PRAGMA synchronous = EXTRA on every connection, and keep the journal on disk: with a rollback journal, FULL does not sync its removal'),
 ];
 
-export const POWER_ADVICE: readonly Advice[] = [
+export const POWER_ADVICE: readonly AdviceRow[] = [
   ...CONFIRMED.map(certain),
   because(
     'power/unconfirmed',

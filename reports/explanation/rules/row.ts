@@ -5,7 +5,7 @@
  */
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
 
-export interface Row {
+export interface ExplanationRow {
   /** Empty if the reason is enough, whichever rule it breaks. */
   readonly rules: readonly string[];
   readonly codes?: readonly ReasonCode[];
@@ -13,11 +13,11 @@ export interface Row {
   readonly when?: Readonly<Record<string, readonly string[]>>;
 }
 
-export interface Harm extends Row {
+export interface Harm extends ExplanationRow {
   readonly harm: string;
 }
 
-export interface Advice extends Row {
+export interface AdviceRow extends ExplanationRow {
   /** The cause is null if the rule and the code do not determine it. */
   readonly cause: string | null;
   readonly fix: string | null;
@@ -33,23 +33,23 @@ export const harmFor = (rules: string, codes: ReasonCode | readonly ReasonCode[]
 });
 
 /** Makes advice that follows from the rule alone, so it must be true of every program that breaks the rule. */
-export const advice = (rules: string, cause: string | null, fix: string | null): Advice => ({
+export const advice = (rules: string, cause: string | null, fix: string | null): AdviceRow => ({
   rules: rules.split(' '),
   cause,
   fix,
 });
 
-export const adviceFor = (rules: string, code: ReasonCode, cause: string, fix: string): Advice => ({
+export const adviceFor = (rules: string, code: ReasonCode, cause: string, fix: string): AdviceRow => ({
   ...advice(rules, cause, fix),
   codes: [code],
 });
 
 /** Makes advice for a reason code, whichever rule is broken. If `fix` is null, the hint of the case becomes the fix. */
-export const because = (code: ReasonCode, cause: string, fix: string | null): Advice => ({
+export const because = (code: ReasonCode, cause: string, fix: string | null): AdviceRow => ({
   rules: [],
   codes: [code],
   cause,
   fix,
 });
 
-export const certain = (row: Advice): Advice => ({ ...row, isCertain: true });
+export const certain = (row: AdviceRow): AdviceRow => ({ ...row, isCertain: true });

@@ -5,10 +5,10 @@
  * step, and a *bounce* takes a confirmed inverse back. An *intent* is the record that a call is about to be sent.
  */
 import type { ReasonCode } from '../../../properties/results/reasons/index.ts';
-import { type Advice, advice, because, certain } from './row.ts';
+import { type AdviceRow, advice, because, certain } from './row.ts';
 
 /** Makes a row whose cause was observed, and is therefore not called "likely". */
-const seen = (code: ReasonCode, cause: string, fix: string): Advice => certain(because(code, cause, fix));
+const seen = (code: ReasonCode, cause: string, fix: string): AdviceRow => certain(because(code, cause, fix));
 
 const SETTLE =
   'keep the step unknown until a 200, a 409 without "code" or a final 404 settles it; if none comes, escalate';
@@ -18,7 +18,7 @@ const HOLDS =
   'before you report success, GET every tentative step until it says committed or reversed, also after a restart';
 
 // biome-ignore format: a row is its reason or its rules and its cause, then its fix
-export const SAGA_ADVICE: readonly Advice[] = [
+export const SAGA_ADVICE: readonly AdviceRow[] = [
   seen('saga/new-key', '{call} was repeated under another key', 'derive the key from saga and step alone, and use it for every try'),
   because('saga/new-key-after-restart', 'the key of {call} has a part that does not outlive a restart', 'derive the key from saga and step alone, or write it to disk before the first POST'),
   seen('saga/new-key-after-decision', '{call} got a new key when the owner had it tried again', 'after "retry" use the key of the earlier tries'),

@@ -3,7 +3,7 @@
  * first row that applies is taken, so the rows are ordered by how early their mistake is made. `sink.ts` has the advice for failures without a
  * code. In the texts, "it" is the sink.
  */
-import { type Advice, because, certain } from './row.ts';
+import { type AdviceRow, because, certain } from './row.ts';
 
 const ONE_KEY =
   'derive one idempotency key from the handleId alone, and use it for every attempt, also after a restart';
@@ -18,7 +18,7 @@ const READ_EMPTY =
   'in every first prepare read the log after you have reserved, and promise only if that read says EMPTY';
 
 // biome-ignore format: a row is its code and cause, then its fix
-export const SINK_REASON_ADVICE: readonly Advice[] = [
+export const SINK_REASON_ADVICE: readonly AdviceRow[] = [
   // Compensations.
   because('sink/compensation-unverified', 'a check of the handle is missing for compensations: it went ahead although {defect}',
     'make every check of the table for prepare, and demand the field parent, before you record or send a reversal'),

@@ -3,10 +3,10 @@
  * machine of a draft, so a row says no more than its rule implies. The first row that applies is taken. If a row's fix is null, the cases of
  * its rule have better fixes as their hints.
  */
-import { type Advice, advice, adviceFor, certain } from './row.ts';
+import { type AdviceRow, advice, adviceFor, certain } from './row.ts';
 
 // biome-ignore format: a row is its rules and cause, then its fix
-export const SINK_ADVICE: readonly Advice[] = [
+export const SINK_ADVICE: readonly AdviceRow[] = [
   advice('CONTRACT-CLOCK', 'clock.advance is answered with another time, or before the timers that are due have fired',
     'take the time from initialize at every start, add each clock.advance to it, act on every timer that is due, and then answer with the sum'),
   advice('CONTRACT-FOLDER', 'state is kept outside the data folder', null),

@@ -7,7 +7,7 @@ import { counted } from '../../characters.ts';
 import { harmOfRules } from '../../explanation/index.ts';
 import { htmlDocument, type PageAssets } from '../document.ts';
 import { figureContent, type MeaningOf, momentPanel, withStateWords } from '../figure/index.ts';
-import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
 import { type OwnProtocol, partyCards } from './parties.ts';
 
 /**
@@ -19,7 +19,7 @@ type ViolationAhead =
   | { readonly kind: 'none'; readonly states: number }
   | { readonly kind: 'unknown'; readonly depth: number; readonly canGoFurther: boolean };
 
-export interface Surroundings {
+export interface ExplorerPageContext {
   /** The number of what is explored: the first is what the command was given, others were opened later. */
   readonly of: number;
   /** Where it comes from, if a failure was opened. */
@@ -34,7 +34,7 @@ export interface Surroundings {
   readonly meaningOf: MeaningOf;
 }
 
-export function explorerPage(given: ExploredPlace, surroundings: Surroundings): string {
+export function explorerPage(given: ExploredPlace, surroundings: ExplorerPageContext): string {
   const { of, ahead, protocol, assets, meaningOf } = surroundings;
   const place = { ...given, timeline: withStateWords(given.timeline) };
   const { timeline, taken, next } = place;
@@ -79,7 +79,11 @@ function headlineWithoutViolation(
 }
 
 /** Never green: a schedule that has violated nothing so far proves nothing. */
-function masthead(place: ExploredPlace, { of, origin, replay, meaningOf, protocol }: Surroundings, way: Part): Markup {
+function masthead(
+  place: ExploredPlace,
+  { of, origin, replay, meaningOf, protocol }: ExplorerPageContext,
+  way: HtmlPart,
+): Markup {
   const { subject, draft, violated, goodEnd, taken } = place;
   const tone = violated.length > 0 ? 'violated' : goodEnd === 'lost' ? 'inconclusive' : 'neutral';
   const sentence = violated.length > 0 ? headline(violated, protocol) : headlineWithoutViolation(place, protocol);
@@ -93,7 +97,7 @@ function masthead(place: ExploredPlace, { of, origin, replay, meaningOf, protoco
 </header>`;
 }
 
-function searchAheadNote(ahead: ViolationAhead | undefined, onward: (...steps: readonly number[]) => string): Part {
+function searchAheadNote(ahead: ViolationAhead | undefined, onward: (...steps: readonly number[]) => string): HtmlPart {
   switch (ahead?.kind) {
     case undefined:
       return undefined;

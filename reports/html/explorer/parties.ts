@@ -7,7 +7,7 @@
  */
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import { momentAfter } from '../figure/index.ts';
-import { html, type Markup, name, type Part } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name } from '../markup.ts';
 import { stepButton } from './step-button.ts';
 
 /** A participant is in the timeline only once it has moved. */
@@ -30,7 +30,7 @@ export function partyCards(
   const faultsLast = [...place.next.entries()].toSorted(([, a], [, b]) => Number(a.isMishap) - Number(b.isMishap));
   const hasAuthorsNames = protocol?.initial !== undefined;
 
-  function buttonsWhere(isWanted: (party: string | undefined) => boolean): Part {
+  function buttonsWhere(isWanted: (party: string | undefined) => boolean): HtmlPart {
     const items = faultsLast
       .filter(([, step]) => isWanted(step.party))
       .map(([number, step]) => {

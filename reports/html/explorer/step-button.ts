@@ -8,7 +8,7 @@
  *     text     pay: is asked to prepare; reserves; …      the party, `lead` and `follows` as one sentence
  */
 import type { ExploredPlace, NextStep } from '../../../properties/results/exploration.ts';
-import { html, type Markup, type Part } from '../markup.ts';
+import { type HtmlPart, html, type Markup } from '../markup.ts';
 
 interface Look {
   readonly href: string;
@@ -40,7 +40,7 @@ function wordsOf(step: NextStep, all: readonly NextStep[], hasAuthorsNames: bool
 }
 
 /** Only the step that loses the last chance of a good end is marked. After that, the heading of the page says so. */
-function consequence({ violates, goodEnd }: NextStep, canEndWell: boolean, isSuggested: boolean): Part {
+function consequence({ violates, goodEnd }: NextStep, canEndWell: boolean, isSuggested: boolean): HtmlPart {
   if (violates.length > 0) return html` <b class="violated">✗ violates ${violates.join(', ')}</b>`;
   if (goodEnd === 'lost' && canEndWell) return html` <b class="open">no good end after it</b>`;
   return isSuggested && html` <b>on the way to a violation</b>`;

@@ -2,7 +2,7 @@
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { earlier } from '../../../properties/results/timeline-steps.ts';
 
-export interface Reply {
+export interface TimelineReply {
   /** The index of the party that made the call. */
   readonly to: number;
   readonly isLost: boolean;
@@ -16,7 +16,7 @@ export interface Access {
 }
 
 /** Returns undefined unless the event at `index` answers a call of another party. That call is the event's `cause`. */
-export function replyOf({ events }: Timeline, index: number): Reply | undefined {
+export function replyOf({ events }: Timeline, index: number): TimelineReply | undefined {
   const event = events[index];
   const call = events[earlier(index, event?.cause) ?? -1];
   if (event?.reply === undefined || call === undefined || call.party === event.party) return undefined;

@@ -5,7 +5,7 @@
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { earlier } from '../../../properties/results/timeline-steps.ts';
 import { grouped } from '../../characters.ts';
-import { html, type Markup, name, type Part } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name } from '../markup.ts';
 import { whenOf } from './line.ts';
 
 /** One visit of the party to a state. */
@@ -20,7 +20,7 @@ interface Stay {
 const MOST_STATES = 16;
 
 /** Returns nothing unless the timeline shows that the party has changed its state. */
-export function chartOf(timeline: Timeline, party: number): Part {
+export function chartOf(timeline: Timeline, party: number): HtmlPart {
   const { parties, charts, events, witnesses, parting } = timeline;
   const stays = events.flatMap((event, index): readonly Stay[] =>
     (event.states ?? []).flatMap(([who, state]) => (who === party ? [{ state, event, index }] : [])),

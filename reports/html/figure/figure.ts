@@ -6,8 +6,8 @@
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { mainEvents, stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import { grouped } from '../../characters.ts';
-import { html, type Markup, name, type Part } from '../markup.ts';
-import { type Exchange, type Layout, layoutOf } from './layout.ts';
+import { type HtmlPart, html, type Markup, name } from '../markup.ts';
+import { type Layout, layoutOf, type RowExchange } from './layout.ts';
 import { lineOf } from './line.ts';
 
 const ROWS_OF_A_PIECE = 50;
@@ -112,7 +112,7 @@ function drawingsOf(layout: Layout, from: number, to: number): readonly (readonl
 }
 
 /** Draws the symbol of a row's event, and the horizontal arrow of that row if it has one. */
-function signsOf({ events, witnesses }: Timeline, layout: Layout, row: number): Part {
+function signsOf({ events, witnesses }: Timeline, layout: Layout, row: number): HtmlPart {
   const { lanes, rows, exchanges } = layout;
   const index = rows[row] ?? -1;
   const event = events[index];
@@ -125,10 +125,10 @@ function signsOf({ events, witnesses }: Timeline, layout: Layout, row: number): 
   ];
 }
 
-function exchangeSigns({ kind, lane: other }: Exchange, layout: Layout, lane: number): Part {
+function exchangeSigns({ kind, lane: other }: RowExchange, layout: Layout, lane: number): HtmlPart {
   const across = (look: string, from: number, to: number) => line(look, layout, [from, 0.5], [to, 0.5]);
   const at = (place: number) => middle(place, layout.lanes.length);
-  function cutShort(from: number, to: number): Part {
+  function cutShort(from: number, to: number): HtmlPart {
     const end = from + (to - from) * 0.6;
     return [across('reply lost', from, end), sign('crash', at(end), true)];
   }
@@ -182,7 +182,7 @@ export const stepMark = (number: number | undefined, isMarked: boolean): Markup 
     ? html`<span class="number"></span>`
     : html`<span class="number${isMarked && ' marked'}" role="img" aria-label="step ${number}:">${number}</span> `;
 
-function violatedPropertiesNote({ properties }: Timeline, { verdicts = [] }: TimelineEvent): Part {
+function violatedPropertiesNote({ properties }: Timeline, { verdicts = [] }: TimelineEvent): HtmlPart {
   const names = verdicts
     .filter(([, verdict]) => verdict === 'violated')
     .map(([property]) => properties[property] ?? '');

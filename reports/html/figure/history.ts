@@ -5,14 +5,14 @@
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import { counted } from '../../characters.ts';
-import { html, name, type Part } from '../markup.ts';
+import { type HtmlPart, html, name } from '../markup.ts';
 import { type Access, accessesOf } from './calls.ts';
 import { share, stepMark } from './figure.ts';
 
 const MAX_CALLS = 48;
 
 /** Nothing unless the timeline consists of calls to a log, and two of them overlap. */
-export function historyOf(timeline: Timeline): Part {
+export function historyOf(timeline: Timeline): HtmlPart {
   const { events, parties, witnesses } = timeline;
   if (events.some(({ kind }) => kind === 'message' || kind === 'effect')) return undefined;
   const all = accessesOf(timeline).toSorted((a, b) => a.from - b.from);

@@ -43,7 +43,7 @@ export interface Bar {
 }
 
 /** An arrow within one row, between the event's lane and another one. */
-export interface Exchange {
+export interface RowExchange {
   readonly lane: number;
   /**
    * - `call`: the party calls the other lane.
@@ -64,7 +64,7 @@ export interface Layout {
   readonly outages: readonly Outage[];
   readonly bars: readonly Bar[];
   /** By row. */
-  readonly exchanges: ReadonlyMap<number, Exchange>;
+  readonly exchanges: ReadonlyMap<number, RowExchange>;
 }
 
 /** `shown` has the indexes of the events to draw, in order. A party in `hidden` gets no lane, even as a `with`. */
@@ -83,7 +83,7 @@ export function layoutOf(
     lane: laneOf.get(events[event]?.party ?? 0) ?? 0,
   });
   const arrows: Arrow[] = [];
-  const exchanges = new Map<number, Exchange>();
+  const exchanges = new Map<number, RowExchange>();
   const drawnArrivals = new Set<string>();
   for (const [row, index] of shown.entries()) {
     const event = events[index];

@@ -7,7 +7,7 @@ import { aroundParty } from '../../../properties/results/step-grammar.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { placeOf } from '../../../properties/results/timeline-steps.ts';
 import { grouped } from '../../characters.ts';
-import { html, type Markup, name, type Part } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name } from '../markup.ts';
 
 /** A text that begins with the party's name does not get that name twice. `aroundParty` gives the words before and after the name. */
 export function lineOf({ parties }: Timeline, event: TimelineEvent): Markup {
@@ -21,7 +21,7 @@ export function lineOf({ parties }: Timeline, event: TimelineEvent): Markup {
 }
 
 /** An idempotency key stands out, so that two of them are easy to compare. */
-function withKey(text: string): Part {
+function withKey(text: string): HtmlPart {
   const [, before, key, after] = /^(.*?(?:under|,) key )(.+?)( \(.*)?$/s.exec(text) ?? [];
   return key === undefined ? text : html`${before}<code>${key}</code>${after}`;
 }

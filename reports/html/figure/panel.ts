@@ -6,7 +6,7 @@ import type { Timeline } from '../../../properties/results/timeline.ts';
 import { earlier, stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
 import { grouped } from '../../characters.ts';
-import { html, type Markup, name, type Part } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name } from '../markup.ts';
 import { lineOf, whenOf } from './line.ts';
 import { momentAfter } from './moment.ts';
 
@@ -64,9 +64,11 @@ function verdictsSoFar(
   verdicts: readonly PropertyVerdict[],
   changed: ReadonlySet<number>,
   meaningOf: MeaningOf,
-): Part {
+): HtmlPart {
   return SO_FAR.map(([verdict, words]) => {
-    const withVerdict = properties.flatMap((property, index) => (verdicts[index] === verdict ? [{ property, index }] : []));
+    const withVerdict = properties.flatMap((property, index) =>
+      verdicts[index] === verdict ? [{ property, index }] : [],
+    );
     if (withVerdict.length === 0) return undefined;
     const list = html`<ul class="verdicts ${verdict.replace(' ', '-')}">${withVerdict.map(
       ({ property, index }) =>

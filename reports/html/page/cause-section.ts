@@ -6,7 +6,7 @@ import { counted, grouped } from '../../characters.ts';
 import type { Check } from '../../check.ts';
 import type { Cause } from '../../explanation/index.ts';
 import type { MeaningOf } from '../figure/index.ts';
-import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
 import { evidenceBody, evidenceDetails } from './evidence.ts';
 import { story } from './story.ts';
 
@@ -45,14 +45,15 @@ ${evidenceBody(evidence, first)}${brokenRules(explanation.rules, meaningOf)}${
   others.length > 0 &&
   html`<h3>With the same cause</h3>
 <ul class="also">${others.map(
-    (other, index): Part => html`<li>${evidenceDetails(other, first + 1 + index, `cause-${number}-${index + 1}`)}</li>`,
+    (other, index): HtmlPart =>
+      html`<li>${evidenceDetails(other, first + 1 + index, `cause-${number}-${index + 1}`)}</li>`,
   )}</ul>`
 }
 </section>`;
 }
 
 /** What the rules beside the harm demand. */
-function brokenRules(rules: readonly string[], meaningOf: MeaningOf): Part {
+function brokenRules(rules: readonly string[], meaningOf: MeaningOf): HtmlPart {
   const known = rules.filter((rule) => meaningOf(rule) !== undefined);
   return (
     known.length > 0 &&

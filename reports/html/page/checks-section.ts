@@ -4,9 +4,9 @@
  */
 import { grouped } from '../../characters.ts';
 import type { Check } from '../../check.ts';
-import { type Cause, countedChecks, inCauseOrder, type Outcome, outcomeOf } from '../../explanation/index.ts';
+import { type Cause, type CheckOutcome, countedChecks, inCauseOrder, outcomeOf } from '../../explanation/index.ts';
 import type { MeaningOf } from '../figure/index.ts';
-import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
 import { durationText, LOOKS } from './outcomes.ts';
 
 interface Context {
@@ -18,7 +18,7 @@ interface Context {
   readonly durations: ReadonlyMap<string, number>;
 }
 
-const ORDER: readonly Outcome[] = ['failed', 'error', 'not judged', 'passed', 'skipped'];
+const ORDER: readonly CheckOutcome[] = ['failed', 'error', 'not judged', 'passed', 'skipped'];
 
 export function checksSection(all: readonly Check[], { causes, meaningOf, runs, durations }: Context): Markup {
   const checks = inCauseOrder(countedChecks(all)).toSorted(
@@ -50,7 +50,7 @@ export function checksSection(all: readonly Check[], { causes, meaningOf, runs, 
 }
 
 /** The harm of a failed check, as a link to its schedule. */
-function harmLink(check: Check, causes: readonly Cause[]): Part {
+function harmLink(check: Check, causes: readonly Cause[]): HtmlPart {
   for (const [index, { example, others }] of causes.entries()) {
     const place = [example, ...others].findIndex((each) => each.check === check);
     const failure = place === 0 ? example : others[place - 1];

@@ -11,7 +11,7 @@ import type { RunRecord } from '../../run/record.ts';
 import { TRANSITION_HEADINGS, transitionRow } from '../../text/change-notes.ts';
 import { htmlDocument, type PageAssets } from '../document.ts';
 import type { MeaningOf } from '../figure/index.ts';
-import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
 import { codesSection } from './codes-section.ts';
 import { drawnTimeline, timelineBody } from './evidence.ts';
 import { factsSection } from './facts-section.ts';
@@ -46,7 +46,7 @@ const runOf = (evidence: Evidence, index: number): Markup =>
   html`<p>${prose(runLead(evidence))}</p>${tableOf(runTable(evidence), evidence.other?.common)}
 <p>Replay: <code class="command">${evidence.replay}</code></p>${timelineBody(evidence, index)}`;
 
-function blockOf(block: Block, runs: readonly Evidence[]): Part {
+function blockOf(block: Block, runs: readonly Evidence[]): HtmlPart {
   switch (block.kind) {
     case 'text':
       return html`<p>${block.label !== undefined && html`<b>${block.label}:</b> `}${prose(block.text)}</p>`;

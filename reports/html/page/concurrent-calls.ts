@@ -2,7 +2,7 @@
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import type { PrintedStep } from '../../../properties/results/timeline-steps.ts';
 import { stepMark } from '../figure/index.ts';
-import { html, type Markup, name, type Part } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name } from '../markup.ts';
 
 /** More columns would be too narrow to read, so a crowd of calls stays a list. */
 const MOST_COLUMNS = 3;
@@ -49,7 +49,7 @@ function cellOf({ text, statement }: PrintedStep): Markup {
 }
 
 /** Returns nothing unless two calls among these steps overlap. */
-export function concurrentCalls(steps: readonly PrintedStep[], timeline: Timeline): Part {
+export function concurrentCalls(steps: readonly PrintedStep[], timeline: Timeline): HtmlPart {
   const threads = threadsOf(timeline);
   const threadOf = ({ events: [first = -1] }: PrintedStep): Thread | undefined => threads.get(first);
   const columns = columnsOf([...new Set(steps.flatMap((step) => threadOf(step) ?? []))]);

@@ -9,7 +9,7 @@ import { grouped } from '../../characters.ts';
 import type { Evidence } from '../../check.ts';
 import type { Cause } from '../../explanation/index.ts';
 import { figureContent, historyOf, lineOf, withStateWords } from '../figure/index.ts';
-import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
 import { providerTable, withProvider } from './provider.ts';
 import { story } from './story.ts';
 
@@ -30,7 +30,7 @@ export function evidenceBody(evidence: Evidence, index: number): Markup {
   }${timelineBody(evidence, index)}${wire(evidence)}${origin(evidence)}`;
 }
 
-export function timelineBody(evidence: Evidence, index: number): Part {
+export function timelineBody(evidence: Evidence, index: number): HtmlPart {
   const timeline = drawnTimeline(evidence);
   return timeline && html`${historyOf(timeline)}<figure data-timeline="${index}">${figureContent(timeline)}</figure>`;
 }
@@ -46,7 +46,7 @@ ${story(explanation, timeline, timeline !== undefined)}
 <div class="drawn">${steps(schedule.map(({ text }) => text))}</div>${wire(evidence)}${origin(evidence)}</details>`;
 }
 
-const steps = (texts: readonly string[]): Part =>
+const steps = (texts: readonly string[]): HtmlPart =>
   texts.length > 0 && html`<ol class="schedule">${texts.map((text) => html`<li>${text}</li>`)}</ol>`;
 
 /** Both drafts take the same first `common` steps, and the other draft then takes the steps `instead`. */
@@ -70,7 +70,7 @@ function sideBySide({ schedule, where, timeline }: Evidence, other: NonNullable<
 }
 
 /** Lines begin with > if they go to the implementation, and with < if they come from it. */
-function wire({ messages }: Evidence): Part {
+function wire({ messages }: Evidence): HtmlPart {
   if (messages === undefined) return undefined;
   const lines = messages.split(/\r?\n/).filter((line) => line !== '');
   return html`${providerTable(messages)}<details class="wire"><summary>Messages on the wire (${grouped(lines.length)})</summary><pre tabindex="0">${lines.map(
@@ -79,4 +79,4 @@ function wire({ messages }: Evidence): Part {
   )}</pre></details>`;
 }
 
-const origin = ({ file }: Evidence): Part => file !== null && html`<p class="hint">In the file ${name(file)}</p>`;
+const origin = ({ file }: Evidence): HtmlPart => file !== null && html`<p class="hint">In the file ${name(file)}</p>`;

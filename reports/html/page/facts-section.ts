@@ -6,10 +6,10 @@
 import { grouped } from '../../characters.ts';
 import { isComparisonRow } from '../../run/comparison-facts.ts';
 import type { RunRecord } from '../../run/record.ts';
-import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
 import type { NamedRun } from './pooled.ts';
 
-function factsOf({ about, header }: RunRecord, title: Part): Markup {
+function factsOf({ about, header }: RunRecord, title: HtmlPart): Markup {
   const facts = [{ name: 'release', value: header.release }, ...about.filter((fact) => !isComparisonRow(fact))];
   return html`<details><summary>Every setting and count of ${title}</summary><dl>${facts.map(
     (fact) =>

@@ -13,7 +13,7 @@ import { type Cause, countedChecks, OUTCOMES, outcomeOf, tallyOf } from '../../e
 import { remarksOfRun } from '../../run/about.ts';
 import type { RunRecord } from '../../run/record.ts';
 import { shortRunCaveat } from '../../run/short-run.ts';
-import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
 import { durationText, LOOKS } from './outcomes.ts';
 import { remarksPart } from './remarks.ts';
 import { sentenceOf } from './sentence.ts';
@@ -55,7 +55,7 @@ ${notExercised(checks, about, remarks)}
 }
 
 /** The name of a draft consists of what it changes, each after a plus sign. */
-function changesIn(draft: string, textOf: (id: string) => string | undefined): Part {
+function changesIn(draft: string, textOf: (id: string) => string | undefined): HtmlPart {
   const changes = draft
     .split('+')
     .slice(1)

@@ -1,9 +1,9 @@
 /** Renders the list of the mutations that no property has caught (the *survivors*). They have no failing schedule, and so no section for a cause. */
 import { counted } from '../../characters.ts';
 import type { Check } from '../../check.ts';
-import { html, name, type Part } from '../markup.ts';
+import { type HtmlPart, html, name } from '../markup.ts';
 
-export const mutationsSection = (survivors: readonly Check[]): Part =>
+export const mutationsSection = (survivors: readonly Check[]): HtmlPart =>
   survivors.length > 0 &&
   html`<section class="mutations" id="mutations"><h2>${counted(new Set(survivors.map(mutationOf)).size, 'mutation')} survived</h2>
 <p>A rule was changed here, and what should notice it did not. Either a check is missing, or the rule changes nothing.</p>

@@ -3,9 +3,9 @@
  * durations.
  */
 import { grouped } from '../../characters.ts';
-import type { Outcome } from '../../explanation/index.ts';
+import type { CheckOutcome } from '../../explanation/index.ts';
 
-export const LOOKS: Readonly<Record<Outcome, { readonly kind: string; readonly mark: string }>> = {
+export const LOOKS: Readonly<Record<CheckOutcome, { readonly kind: string; readonly mark: string }>> = {
   failed: { kind: 'violated', mark: '✗' },
   passed: { kind: 'held', mark: '✓' },
   skipped: { kind: 'optional', mark: '–' },

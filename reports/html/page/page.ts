@@ -12,7 +12,7 @@ import { rulesInDoubt } from '../../remarks.ts';
 import { remarksOfRun } from '../../run/about.ts';
 import type { RunEnvelope, RunRecord } from '../../run/record.ts';
 import { htmlDocument, type PageAssets } from '../document.ts';
-import { html, type Part } from '../markup.ts';
+import { type HtmlPart, html } from '../markup.ts';
 import { causeSection } from './cause-section.ts';
 import { checksSection } from './checks-section.ts';
 import { clausesSection, type DraftTexts } from './clauses-section.ts';
@@ -55,7 +55,7 @@ function pageOf(run: RunRecord, several: readonly NamedRun[] | undefined, means:
   const causes = checksByRun.flatMap((ofRun) => causesOf(ofRun));
   /** The script finds a diagram's timeline by its index in this list, so each section is told the index of its first one. */
   const shown: Evidence[] = [];
-  const sections = causes.map((cause, index): Part => {
+  const sections = causes.map((cause, index): HtmlPart => {
     const first = shown.length;
     for (const { evidence } of [cause.example, ...cause.others]) shown.push(evidence);
     return causeSection(

@@ -10,7 +10,7 @@
 import * as z from 'zod';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { counted } from '../../characters.ts';
-import { html, name, type Part } from '../markup.ts';
+import { type HtmlPart, html, name } from '../markup.ts';
 
 interface ProviderCall {
   /** The method without its prefix, such as `reserve`, `post` or `release`. */
@@ -137,7 +137,7 @@ export function withProvider(timeline: Timeline, messages = ''): Timeline {
 }
 
 /** The table also has the calls that had no effect. It starts unfolded if the sink has posted under several keys. */
-export function providerTable(messages: string | undefined): Part {
+export function providerTable(messages: string | undefined): HtmlPart {
   const calls = providerCalls(messages);
   if (calls.length === 0) return undefined;
   const keysOfPosts = new Set(calls.flatMap(({ verb, key }) => (verb === 'post' ? [key] : [])));

@@ -2,9 +2,9 @@
 import { isWarning, type Remark } from '../../../properties/results/remarks/index.ts';
 import { counted } from '../../characters.ts';
 import { warningText } from '../../remarks.ts';
-import { html, type Part } from '../markup.ts';
+import { type HtmlPart, html } from '../markup.ts';
 
-export function remarksPart(remarks: readonly Remark[]): Part {
+export function remarksPart(remarks: readonly Remark[]): HtmlPart {
   const warnings = remarks.filter(isWarning);
   const others = remarks.filter((each) => !isWarning(each));
   return [

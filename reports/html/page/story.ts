@@ -4,7 +4,7 @@ import { stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import type { Explanation } from '../../explanation/index.ts';
 import { codeFrameLines } from '../../text/failure.ts';
 import { lineOf, stepMark } from '../figure/index.ts';
-import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
 
 import { concurrentCalls } from './concurrent-calls.ts';
 
@@ -38,10 +38,10 @@ export function story(explanation: Explanation, timeline: Timeline | undefined, 
   ]}</dl>${isFolded && html`<details class="hint"><summary>The steps as text</summary>${list}</details>`}`;
 }
 
-const field = (label: string, value: Part, kind = 'note'): Part =>
+const field = (label: string, value: HtmlPart, kind = 'note'): HtmlPart =>
   value !== undefined && html`<div class="${kind}"><dt>${label}</dt><dd>${value}</dd></div>`;
 
-function seenLines(seen: readonly string[]): Part {
+function seenLines(seen: readonly string[]): HtmlPart {
   if (seen.length === 0) return undefined;
   const lines = seen.map((text) => html`<div>${prose(text)}</div>`);
   const more = lines.splice(MAX_SEEN);
@@ -53,7 +53,7 @@ function seenLines(seen: readonly string[]): Part {
  * The bug is at `parting`, the first event at which a correct draft does something else. If the point of no return
  * comes earlier, the correct draft takes the same step without harm, and the note says so.
  */
-function noReturnNote(timeline: Timeline): Part {
+function noReturnNote(timeline: Timeline): HtmlPart {
   const { noReturn, parting, events } = timeline;
   if (noReturn === undefined) return undefined;
   /** `unknown` is a sentence that says why no such event was found. */

@@ -5,7 +5,7 @@
 import { counted } from '../../characters.ts';
 import { DEPTH_FACT, PLANNED } from '../../run/about.ts';
 import type { Named, RunRecord } from '../../run/record.ts';
-import { html, type Part } from '../markup.ts';
+import { type HtmlPart, html } from '../markup.ts';
 
 /** Maps the name of a fact that is a count to the noun for what it counts. */
 type Nouns = Readonly<Record<string, readonly [one: string, many: string]>>;
@@ -31,7 +31,7 @@ export const FAULT_COUNTS: Nouns = {
   'seen: message repeated': ['repeated message', 'repeated messages'],
 };
 
-export function tried(about: RunRecord['about']): Part {
+export function tried(about: RunRecord['about']): HtmlPart {
   /** `test effects` runs many schedules for each of its few cases, so the schedules say how much it has tried. */
   const byDepth = about.filter(isCountAtDepth);
   const schedules = byDepth.reduce((sum, { value }) => sum + Number(value), 0);

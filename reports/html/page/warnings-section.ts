@@ -1,10 +1,10 @@
 /** Renders a section for each case that has passed and still has evidence to show, such as a warning. `seen` has what was observed. */
 import type { Evidence } from '../../check.ts';
-import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { type HtmlPart, html, type Markup, name, prose } from '../markup.ts';
 import { evidenceBody } from './evidence.ts';
 
 /** `first` is the index of the first evidence's timeline in the page's data, where the browser's script finds it. */
-export const warningsSection = (warned: readonly Evidence[], first: number): Part =>
+export const warningsSection = (warned: readonly Evidence[], first: number): HtmlPart =>
   warned.map(
     (evidence, index): Markup => html`<section class="cause">
 <p class="kicker">${evidence.seen.length === 0 ? 'This holds' : `This holds, but ${evidence.seen.join('; ')}`}</p>

@@ -12,7 +12,7 @@ import { usageError } from '../../input-error.ts';
 import { choiceFrom, draftFrom } from '../../inputs/documents.ts';
 import { familyDraftFrom, familyFrom } from '../../inputs/drafts/family-draft.ts';
 import type { ByteSource } from '../../inputs/stream.ts';
-import { type DraftInput, draftGiven, isPath, pathOf } from '../../library/given.ts';
+import { type DraftInput, isPath, pathOf, resolveDraftInput } from '../../library/given.ts';
 import { beginWithOptions } from '../../library/option-names.ts';
 import { type Control, finish, type Outcome, openRun, type RunOptions } from '../../library/outcome.ts';
 import { refuseOverwriting } from '../../store/results.ts';
@@ -51,7 +51,7 @@ export async function check(trace: TraceInput, options: CheckOptions = {}): Prom
   refuseOverwriting(path, options);
   const { trust, rogueCoordinator = false } = options;
   if (trust !== undefined) choiceFrom('--trust', trust, SWITCHES.decision_trust.values);
-  const asked = options.draft === undefined ? undefined : draftGiven(options.draft);
+  const asked = options.draft === undefined ? undefined : resolveDraftInput(options.draft);
   const draft = asked && compositeDraftFrom(asked);
   const named = propertiesFrom(options.require ?? [], Object.keys(draft?.open?.properties ?? {}));
   const name = path ?? options.name ?? 'the trace';
@@ -77,7 +77,7 @@ export async function check(trace: TraceInput, options: CheckOptions = {}): Prom
 }
 
 /** No property of a delegated task or of a saga depends on its draft, so such a draft is only read. */
-function compositeDraftFrom({ name, definition }: ReturnType<typeof draftGiven>): Draft | undefined {
+function compositeDraftFrom({ name, definition }: ReturnType<typeof resolveDraftInput>): Draft | undefined {
   const family = familyFrom(name, definition);
   if (family === undefined) return draftFrom(name, definition);
   familyDraftFrom(family, name, [], definition);

@@ -36,7 +36,7 @@ import {
   type Walkable,
   walkableIn,
 } from '../../kinds/searches.ts';
-import { type Given, refuseIdle } from '../../library/given.ts';
+import { type ResolvedInputs, refuseIdle } from '../../library/given.ts';
 import { OF_COMPOSITES, type ProveOptions, refuseProof } from '../../library/prove-options.ts';
 import { refuseAllBut, SYSTEM_RUNS, type VerifySettings } from '../../library/verify-options.ts';
 import { someTrySucceeds } from './bounded-tries.ts';
@@ -138,7 +138,7 @@ function protocolSearch(
   };
 }
 
-function protocolProof({ file, inline }: Given, options: ProveOptions): AskedProof {
+function protocolProof({ file, inline }: ResolvedInputs, options: ProveOptions): AskedProof {
   const system = ownFrom(file, inline.document);
   if (!(system instanceof ProtocolSystem))
     refuseProof(

@@ -9,7 +9,7 @@ import { filesOfOptions } from '../../fingerprints/asked-files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../input-error.ts';
 import { type Count, integerFrom } from '../../inputs/documents.ts';
 import { nameWith, type SettingOptions } from '../../inputs/settings.ts';
-import { draftGiven } from '../../library/given.ts';
+import { resolveDraftInput } from '../../library/given.ts';
 import { DEFAULT_MAX_STATES, type ModelOptions } from '../../library/tester.ts';
 import { freshSeed } from '../../store/results.ts';
 import { EXPORTS_A_DRAFT } from './own-file.ts';
@@ -36,7 +36,7 @@ export function systemGiven(options: SystemOptions, foundIn?: string): GivenSyst
   const { system, set, maxStates = DEFAULT_MAX_STATES, seed = '1' } = options;
   if (system === undefined) throw usageError('a party needs its model: give --system FILE and --as ROLE');
   const limits = { maxStates: integerFrom('--max-states', maxStates, 1, 5_000_000), seed: freshSeed(String(seed)) };
-  const { name, definition: value } = draftGiven(system);
+  const { name, definition: value } = resolveDraftInput(system);
   const own = partyModelFrom(nameWith(name, set), value, foundIn);
   if (own instanceof ProtocolSystem)
     throw badInput(

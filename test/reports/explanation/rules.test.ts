@@ -5,7 +5,7 @@ import { ALL_PROPERTIES } from '../../../properties/registry.ts';
 import { REASONS, type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { Check, Evidence } from '../../../reports/check.ts';
 import { causesOf, explain } from '../../../reports/explanation/index.ts';
-import { ADVICE, HARMS, type Row } from '../../../reports/explanation/rules/index.ts';
+import { ADVICE, type ExplanationRow, HARMS } from '../../../reports/explanation/rules/index.ts';
 import { PLAIN } from '../../../reports/paint.ts';
 import { explanationLines } from '../../../reports/text/failure.ts';
 import { ROLES } from '../../../runs/roles.ts';
@@ -20,7 +20,7 @@ const RULES = [
 describe.each([
   ['harms', HARMS],
   ['advice', ADVICE],
-] as const)('the table of %s', (_, table: readonly Row[]) => {
+] as const)('the table of %s', (_, table: readonly ExplanationRow[]) => {
   test.each(RULES)('has a row without a condition for every rule of %s (see reports/README.md)', (_name, ids) => {
     const covered = new Set(table.flatMap(({ rules, codes, when }) => ((codes ?? when) === undefined ? rules : [])));
     expect([...new Set<string>(ids)].filter((id) => !covered.has(id))).toEqual([]);

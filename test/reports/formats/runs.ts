@@ -3,7 +3,7 @@
 import type { ConformanceResult, FailureSummary } from '../../../properties/results/result.ts';
 import { checksOf, conclusionOf } from '../../../reports/checks.ts';
 import type { Report } from '../../../reports/report.ts';
-import { aboutOf } from '../../../reports/run/about.ts';
+import { factsOfReport } from '../../../reports/run/about.ts';
 import type { RunEnvelope, RunRecord } from '../../../reports/run/record.ts';
 import { exitCode } from '../../../runs/exit-code.ts';
 import { CAMPAIGN, MAIN, REFUSED } from '../sample.ts';
@@ -106,7 +106,7 @@ export function runOf(report: Report, artifact: string | null): RunRecord {
       shard: null,
     },
     units: [],
-    about: aboutOf(report),
+    about: factsOfReport(report),
     checks,
     end: { conclusion: conclusionOf(checks), exitCode: exitCode(report) },
   };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { placedChecksOf, splitByPlace } from '../../../reports/policy/baseline.ts';
-import { type Baseline, decided, EMPTY_BASELINE, policyOf, updated } from '../../../reports/policy/index.ts';
+import { type Baseline, decideGate, EMPTY_BASELINE, policyOf, updatedBaseline } from '../../../reports/policy/index.ts';
 import type { RunRecord } from '../../../reports/run/index.ts';
 
 /** A run of a sink that calls itself `starter`, whatever its target is. */
@@ -16,11 +16,11 @@ function run(plan: { target: string; testSuite?: string }, verdict: 'held' | 'vi
 }
 
 const WORDS = { reason: 'later', owner: 'refunds', expires: '2056-12-31' };
-const baselineOf = (...records: RunRecord[]) => updated(EMPTY_BASELINE, placedChecksOf(records), WORDS);
+const baselineOf = (...records: RunRecord[]) => updatedBaseline(EMPTY_BASELINE, placedChecksOf(records), WORDS);
 
 function decision(baseline: Baseline, ...records: RunRecord[]): string {
   const given = records.map((record, index) => ({ path: `run ${index}`, record, changed: [], absent: [] }));
-  const { answer, reasons } = decided(policyOf(records), baseline, given, '2027-01-01');
+  const { answer, reasons } = decideGate(policyOf(records), baseline, given, '2027-01-01');
   return `${answer}: ${reasons.map(({ why }) => why).join('; ')}`;
 }
 

@@ -5,13 +5,13 @@ import { placedChecksOf } from '../../../reports/policy/baseline.ts';
 import {
   type Baseline,
   baselineSchema,
-  decided,
+  decideGate,
   EMPTY_BASELINE,
   type GivenRun,
   policyOf,
   policySchema,
   type Since,
-  updated,
+  updatedBaseline,
 } from '../../../reports/policy/index.ts';
 import type { Job, RunRecord } from '../../../reports/run/index.ts';
 
@@ -54,7 +54,7 @@ const given = (record: RunRecord, since: Partial<Since> = {}): GivenRun => ({
   ...since,
 });
 const answer = (record: RunRecord | null, baseline: Baseline = EMPTY_BASELINE) => {
-  const { answer: whole, reasons } = decided(POLICY, baseline, record === null ? [] : [given(record)], TODAY);
+  const { answer: whole, reasons } = decideGate(POLICY, baseline, record === null ? [] : [given(record)], TODAY);
   return [
     whole,
     reasons
@@ -81,12 +81,12 @@ describe('a gate', () => {
   test('accepts only the warnings that its policy lists, and none without a list', () => {
     const accepting = withRules(GOOD, true, 'books-not-seen');
     expect(answer(accepting)).toEqual(['no', expect.stringContaining('the policy does not: books-not-seen')]);
-    expect(decided(policyOf([accepting]), EMPTY_BASELINE, [given(accepting)], TODAY).answer).toBe('yes');
+    expect(decideGate(policyOf([accepting]), EMPTY_BASELINE, [given(accepting)], TODAY).answer).toBe('yes');
   });
 
   test('never counts a run that warnings do not fail, even under the policy that was written from it', () => {
     const firstLook = withRules(GOOD, false);
-    expect(decided(policyOf([firstLook]), EMPTY_BASELINE, [given(firstLook)], TODAY).reasons).toMatchObject([
+    expect(decideGate(policyOf([firstLook]), EMPTY_BASELINE, [given(firstLook)], TODAY).reasons).toMatchObject([
       { answer: 'missing', why: expect.stringContaining('failOnWarnings: false') },
     ]);
   });
@@ -94,13 +94,13 @@ describe('a gate', () => {
   test('reads a stored policy that limits the warnings, or demands that they fail a run', () => {
     const entry = { ...POLICY.evidence[0], maxWarnings: 0, effort: { with: ['--fail-on-warnings'] } };
     const stored = policySchema.parse({ ...POLICY, evidence: [entry] });
-    expect(decided(stored, EMPTY_BASELINE, [given(withRules(GOOD, true))], TODAY).answer).toBe('yes');
+    expect(decideGate(stored, EMPTY_BASELINE, [given(withRules(GOOD, true))], TODAY).answer).toBe('yes');
   });
 
   test('takes a killed run for the one that it asks for, although its plan names no level', () => {
     const policy = policyOf([run(GOOD.checks, { role: 'effects', requirements: 'effects/1', level: 'MUST' })]);
     const header = { ...GOOD.header, plan: { role: 'effects', target: 'stdio:sink' } };
-    const { reasons } = decided(policy, EMPTY_BASELINE, [given({ ...GOOD, header, about: [], end: null })], TODAY);
+    const { reasons } = decideGate(policy, EMPTY_BASELINE, [given({ ...GOOD, header, about: [], end: null })], TODAY);
     expect(reasons).toMatchObject([{ about: policy.evidence[0]?.name, why: expect.stringContaining('it was killed') }]);
   });
 
@@ -139,7 +139,7 @@ describe('a gate', () => {
   test('takes a least value that is no version for nothing but itself', () => {
     for (const suite of [' ', '-1', 'new']) {
       const policy = { ...POLICY, evidence: POLICY.evidence.map((each) => ({ ...each, atLeast: { suite } })) };
-      expect(decided(policy, EMPTY_BASELINE, [given(GOOD)], TODAY).answer, suite).toBe('no');
+      expect(decideGate(policy, EMPTY_BASELINE, [given(GOOD)], TODAY).answer, suite).toBe('no');
     }
   });
 
@@ -161,7 +161,7 @@ describe('a gate', () => {
     const silent = run([check('CEF-TIM-06', 'not judged')], { profile: '' });
     const policy = policySchema.parse(policyOf([silent]));
     const holds = given(run([check('CEF-TIM-06')], { profile: 'strict' }));
-    expect(decided(policy, EMPTY_BASELINE, [holds], TODAY).answer).toBe('yes');
+    expect(decideGate(policy, EMPTY_BASELINE, [holds], TODAY).answer).toBe('yes');
   });
 
   test('wants an excuse taken out that nobody needs any more', () => {
@@ -177,7 +177,7 @@ describe('a gate', () => {
 
   test('takes a run of something that has changed since for none, and forgets it once that was run again', () => {
     const old = given(BAD, { changed: ['sink.py'] });
-    const said = (...runs: readonly GivenRun[]) => decided(POLICY, EMPTY_BASELINE, runs, TODAY);
+    const said = (...runs: readonly GivenRun[]) => decideGate(POLICY, EMPTY_BASELINE, runs, TODAY);
     expect(said(given(GOOD, { changed: ['sink.py'] }))).toMatchObject({
       answer: 'missing',
       reasons: [{ why: expect.stringContaining('sink.py has changed since a.ndjson: run it again') }],
@@ -189,14 +189,19 @@ describe('a gate', () => {
   });
 
   test('says which files were not there to be compared, and holds nothing against the run', () => {
-    const { answer: whole, reasons } = decided(POLICY, EMPTY_BASELINE, [given(GOOD, { absent: ['sink.jar'] })], TODAY);
+    const { answer: whole, reasons } = decideGate(
+      POLICY,
+      EMPTY_BASELINE,
+      [given(GOOD, { absent: ['sink.jar'] })],
+      TODAY,
+    );
     expect([whole, reasons[0]?.why]).toEqual(['yes', expect.stringContaining('not here to be compared: sink.jar')]);
   });
 
   test('takes no run of another job for evidence, and forgets none of its violations', () => {
     const [today, yesterday] = ['today', 'yesterday'].map((name) => ({ pipeline: name, name }));
     const said = (record: RunRecord, of: Job | undefined, now: Job | undefined) =>
-      decided(
+      decideGate(
         POLICY,
         EMPTY_BASELINE,
         [given({ ...record, header: { ...record.header, job: of ?? null } })],
@@ -220,10 +225,13 @@ describe('a gate', () => {
     const [whole, reasons] = answer(of(GOOD));
     expect([whole, reasons]).toEqual(['missing', expect.stringContaining(why)]);
     expect(answer(of(BAD))[0]).toBe('no');
-    const [elsewhere] = decided(POLICY, EMPTY_BASELINE, [given(of(GOOD))], TODAY, { pipeline: 'b', name: 'b' }).reasons;
+    const [elsewhere] = decideGate(POLICY, EMPTY_BASELINE, [given(of(GOOD))], TODAY, {
+      pipeline: 'b',
+      name: 'b',
+    }).reasons;
     expect(elsewhere?.why).toContain('run it in this job');
     const both = [given(of(GOOD)), given(GOOD)];
-    expect(decided(POLICY, EMPTY_BASELINE, both, TODAY).answer, 'one that says it is enough').toBe('yes');
+    expect(decideGate(POLICY, EMPTY_BASELINE, both, TODAY).answer, 'one that says it is enough').toBe('yes');
   });
 
   test('says of a replay that it stands for no run', () => {
@@ -234,7 +242,7 @@ describe('a gate', () => {
   test('lists the violations of a run that it sets aside under the evidence that the run was meant for', () => {
     const bad = run([check('CEF-TIM-06', 'violated')]);
     const aside = given({ ...bad, header: { ...bad.header, build: 'changed' } });
-    const { reasons } = decided(POLICY, EMPTY_BASELINE, [aside], TODAY);
+    const { reasons } = decideGate(POLICY, EMPTY_BASELINE, [aside], TODAY);
     expect(reasons.map(({ about, answer }) => [about, answer])).toEqual(
       ['missing', 'no'].map((answer) => [POLICY.evidence[0]?.name, answer]),
     );
@@ -244,7 +252,7 @@ describe('a gate', () => {
     const job = { pipeline: 'today', name: 'today' };
     const header = { ...GOOD.header, kind: 'trace', build: 'unknown', job } as const;
     const trace = { ...GOOD, header, about: [{ name: 'trace', value: 'standard input' }] };
-    const said = (now: Job | null) => decided(policyOf([trace]), EMPTY_BASELINE, [given(trace)], TODAY, now).answer;
+    const said = (now: Job | null) => decideGate(policyOf([trace]), EMPTY_BASELINE, [given(trace)], TODAY, now).answer;
     expect([said(job), said({ ...job, name: 'tomorrow' }), said(null)]).toEqual(['yes', 'missing', 'missing']);
   });
 
@@ -254,7 +262,7 @@ describe('a gate', () => {
       header: { ...GOOD.header, folder, plan },
     });
     const said = (asked: readonly RunRecord[], ...runs: readonly RunRecord[]) =>
-      decided(
+      decideGate(
         policyOf(asked),
         EMPTY_BASELINE,
         runs.map((each) => given(each)),
@@ -276,7 +284,7 @@ describe('a gate', () => {
         end: { conclusion: 'part', exitCode: 0 },
       });
     const said = (...runs: readonly GivenRun[]) =>
-      decided(POLICY, baseline('2028-01-01'), runs, TODAY, null).reasons.flatMap(({ answer, why }) =>
+      decideGate(POLICY, baseline('2028-01-01'), runs, TODAY, null).reasons.flatMap(({ answer, why }) =>
         answer === 'yes' || why.includes('holds again') ? [] : [why],
       );
     expect([said(part(GOOD), given(GOOD)), said(part(BAD), given(BAD))]).toEqual([[], []]);
@@ -291,14 +299,14 @@ describe('a gate', () => {
       return { ...record, header: { ...record.header, files: [{ path: 'sink.py', digest }] } };
     };
     const broken = run([check('it started', 'not judged')], { requirements: '' });
-    const said = (...runs: readonly GivenRun[]) => decided(POLICY, EMPTY_BASELINE, runs, TODAY).answer;
+    const said = (...runs: readonly GivenRun[]) => decideGate(POLICY, EMPTY_BASELINE, runs, TODAY).answer;
     expect(said(given(of('new', GOOD)), given(of('old', broken), { changed: ['sink.py'] }))).toBe('yes');
     expect(said(given(of('new', GOOD)), given(of('new', broken)))).toBe('missing');
   });
 
   test('lets a smaller run lie beside one that is large enough, as long as it holds', () => {
     const other = (record: RunRecord): GivenRun => given({ ...record, header: { ...record.header, plan: 'one case' } });
-    const said = (small: RunRecord) => decided(POLICY, EMPTY_BASELINE, [given(GOOD), other(small)], TODAY).answer;
+    const said = (small: RunRecord) => decideGate(POLICY, EMPTY_BASELINE, [given(GOOD), other(small)], TODAY).answer;
     expect(said(run([check('CEF-TIM-06')]))).toBe('yes');
     expect(said(run([check('CEF-TIM-06', 'violated')]))).toBe('no');
     expect(said({ ...run([check('CEF-TIM-06')]), end: null })).toBe('missing');
@@ -307,14 +315,14 @@ describe('a gate', () => {
   test('judges a run that nobody asked for as well', () => {
     const other = run([check('CEF-X', 'violated')], { target: 'stdio:other' });
     const runs = [given(GOOD), given(other)];
-    expect(decided(POLICY, EMPTY_BASELINE, runs, TODAY).answer).toBe('no');
+    expect(decideGate(POLICY, EMPTY_BASELINE, runs, TODAY).answer).toBe('no');
   });
 
   test('wants two runs where its policy was made from two, and does not count one of them twice', () => {
     const planned = (plan: string): RunRecord => ({ ...GOOD, header: { ...GOOD.header, plan } });
     const [one, two] = [planned('one'), planned('two')];
     const said = (...records: readonly RunRecord[]) =>
-      decided(
+      decideGate(
         policyOf([one, two]),
         EMPTY_BASELINE,
         records.map((record) => given(record)),
@@ -358,7 +366,7 @@ describe('a gate', () => {
     const stale = { ...accepted, check: 'CEF-TIM-08', expires: TODAY };
     const before = { ...EMPTY_BASELINE, accepted: [...baseline(TODAY).accepted, stale] };
     expect(
-      updated(before, placedChecksOf([run(checks)]), words).accepted.map((each) => [each.check, each.owner]),
+      updatedBaseline(before, placedChecksOf([run(checks)]), words).accepted.map((each) => [each.check, each.owner]),
     ).toEqual([
       ['CEF-TIM-06', 'me'],
       ['CEF-TIM-07', 'you'],
@@ -372,5 +380,5 @@ test.each([
 ])('a policy of suite %s of test effects says %s to a rule that is no longer exercised', (suite, expected) => {
   const policy = policyOf([run([check('SAGA-DOUBLE'), check('SAGA-LEAK')], { role: 'effects', suite })]);
   const today = run([check('SAGA-DOUBLE'), check('SAGA-LEAK', 'not exercised', false)], { role: 'effects' });
-  expect(decided(policy, EMPTY_BASELINE, [given(today)], TODAY).answer).toBe(expected);
+  expect(decideGate(policy, EMPTY_BASELINE, [given(today)], TODAY).answer).toBe(expected);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { effortOf, leftOpen, weaknesses } from '../../../reports/policy/effort.ts';
-import { classified, type Members, PLAN_MEMBERS, type PlanKind } from '../../../reports/policy/plan-members.ts';
+import { classified, PLAN_MEMBERS, type PlanFieldTable, type PlanKind } from '../../../reports/policy/plan-members.ts';
 
 const EFFECTS = { isPruned: true, only: null };
 const COMPOSITES = { children: 2 };
@@ -78,7 +78,7 @@ test.for(WITH_WARNING_RULES)('%s: a policy refuses each accepted warning that it
   expect(weaknesses({}, asked)).not.toEqual([]);
 });
 
-const comparedIn = (members: Members, prefix: string): readonly string[] =>
+const comparedIn = (members: PlanFieldTable, prefix: string): readonly string[] =>
   Object.entries(members).flatMap(([name, treatment]) => {
     if ('members' in treatment) return comparedIn(treatment.members, `${prefix}.${name}`);
     return 'effortOf' in treatment ? [`${prefix}.${name}`] : [];

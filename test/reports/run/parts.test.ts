@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { jobOfParts, joined, type RunRecord } from '../../../reports/run/index.ts';
+import { jobOfParts, joinShards, type RunRecord } from '../../../reports/run/index.ts';
 
 const part = (index: number, value: string): RunRecord => ({
   header: {
@@ -18,7 +18,7 @@ const part = (index: number, value: string): RunRecord => ({
   end: { conclusion: 'part', exitCode: 0 },
 });
 const isWhole = (...records: readonly RunRecord[]): boolean =>
-  joined(records.map((record) => ({ path: 'a.ndjson', record }))).ok;
+  joinShards(records.map((record) => ({ path: 'a.ndjson', record }))).ok;
 
 test('a part may be given twice only if it came to the same, because the later one would hide what the first one found', () => {
   expect(isWhole(part(1, 'failed'), part(2, 'passed'), part(1, 'failed'))).toBe(true);

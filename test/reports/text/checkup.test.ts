@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CheckupStep } from '../../../properties/results/result.ts';
 import { PLAIN } from '../../../reports/paint.ts';
-import { checkupText, standingAfter } from '../../../reports/text/checkup.ts';
+import { checkupText, statusAfterCheckup } from '../../../reports/text/checkup.ts';
 
 const WORKS: CheckupStep = { step: 'initialize', ok: true, saw: 'Redis 7', fix: null };
 const RISKY: CheckupStep = { step: 'appendonly', ok: false, saw: 'no', fix: 'set appendonly yes', isJudged: true };
@@ -14,6 +14,6 @@ test.each([
   [[], 'unusable', 'it cannot be tested yet'],
 ] as const)('after the steps %j a target is %s: %s', (steps, standing, words) => {
   const result = { target: 'redis:redis://localhost', role: 'log', steps, oddities: [] };
-  expect(standingAfter(result)).toBe(standing);
+  expect(statusAfterCheckup(result)).toBe(standing);
   expect(checkupText(result, PLAIN, 'finality test log').split('\n').at(-1)).toBe(words);
 });

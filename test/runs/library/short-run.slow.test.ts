@@ -6,12 +6,12 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { type DescribeOptions, describeConformance, runConformance } from '../../../index.ts';
 import {
   type Baseline,
-  decided,
+  decideGate,
   EMPTY_BASELINE,
   policyOf,
   policySchema,
   type RunRecord,
-  updated,
+  updatedBaseline,
 } from '../../../reports/index.ts';
 import { placedChecksOf } from '../../../reports/policy/baseline.ts';
 import type { Policy } from '../../../reports/policy/policy.ts';
@@ -186,7 +186,7 @@ describe('the CI gate', () => {
   const current = (record: RunRecord) => ({ path: 'the record', record, changed: [] as string[], absent: [] });
   const outdated = (record: RunRecord) => ({ ...current(record), changed: ['hooks.ts'] });
   const answerTo = (policy: Policy, runs: readonly ReturnType<typeof current>[], baseline = EMPTY_BASELINE) =>
-    decided(policy, baseline, runs, '2027-01-01').answer;
+    decideGate(policy, baseline, runs, '2027-01-01').answer;
 
   const accepting = (entries: readonly { name: string; kind: string; effort?: object }[]): Policy => {
     const evidence = entries.map((entry) => ({
@@ -205,7 +205,7 @@ describe('the CI gate', () => {
     ['an earlier release', ofRelease],
     ['a user who lists no check', withoutDemands],
   ])('counts only the whole run for a policy of %s', (_, policy) => {
-    expect(decided(policy(), EMPTY_BASELINE, [current(short)], '2027-01-01')).toMatchObject({
+    expect(decideGate(policy(), EMPTY_BASELINE, [current(short)], '2027-01-01')).toMatchObject({
       answer: 'missing',
       reasons: expect.arrayContaining([
         expect.objectContaining({ why: 'the record is only the short run: run the whole suite' }),
@@ -246,7 +246,7 @@ describe('the CI gate', () => {
     ];
     const baseline: Baseline = { ...EMPTY_BASELINE, accepted };
     expect(answerTo(policyOf([short]), [current(short)], baseline)).toBe('yes');
-    expect(updated(baseline, placedChecksOf([short]), words)).toEqual(baseline);
+    expect(updatedBaseline(baseline, placedChecksOf([short]), words)).toEqual(baseline);
     expect(answerTo(policyOf([short]), [current(whole)], baseline)).toBe('no');
   });
 });

@@ -9,11 +9,11 @@ import { resolveSetup } from '../../../conformance/hooks/setup/resolve.ts';
 import { hooksNamed } from '../../../conformance/hooks/setup/target.ts';
 import { runConformance } from '../../../index.ts';
 import { combinedEffort } from '../../../properties/results/effort.ts';
-import { decided, EMPTY_BASELINE, policyOf, type RunRecord } from '../../../reports/index.ts';
+import { decideGate, EMPTY_BASELINE, policyOf, type RunRecord } from '../../../reports/index.ts';
 import { sinkSchedules } from '../../../runs/fast-check/index.ts';
 import { orThrow } from '../../../runs/input-error.ts';
 import { packaged } from '../../../runs/inputs/examples.ts';
-import { type ConformanceOptions, planned } from '../../../runs/library/conformance-plan.ts';
+import { type ConformanceOptions, planConformance } from '../../../runs/library/conformance-plan.ts';
 import { effortOfOptions, type OptionTable } from '../../../runs/library/suite-options.ts';
 import { namingOf, type RoleName, roleFrom } from '../../../runs/library/target.ts';
 import { folder } from '../../bin/folder.ts';
@@ -57,7 +57,7 @@ async function recordOf(role: Tested, options: ConformanceOptions): Promise<RunR
 
 function decisionOn(ofPolicy: RunRecord, record: RunRecord) {
   const run = { path: 'run', record, changed: [], absent: [] };
-  const { answer, reasons } = decided(policyOf([ofPolicy]), EMPTY_BASELINE, [run], '2027-01-01');
+  const { answer, reasons } = decideGate(policyOf([ofPolicy]), EMPTY_BASELINE, [run], '2027-01-01');
   return { answer, why: reasons.map(({ why }) => why).join('; ') };
 }
 
@@ -293,7 +293,7 @@ describe('the gate says no', () => {
     const passed = await recordOf('sink', {});
     const role = roleFrom(weakening.role);
     async function withPlanOf(options: ConformanceOptions): Promise<RunRecord> {
-      const { plan } = planned(role, namingOf(role, 'builtin:reference', options), null, options).header(
+      const { plan } = planConformance(role, namingOf(role, 'builtin:reference', options), null, options).header(
         combinedEffort(effortOfOptions(role.name, options), role.name === 'hooks' ? effortOfModule(options) : {}),
       );
       return { ...passed, header: { ...passed.header, plan } };

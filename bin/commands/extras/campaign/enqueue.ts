@@ -9,7 +9,7 @@ import { type DatabaseChoice, withDatabase } from '../../../../runs/extras/campa
 import { install } from '../../../../runs/extras/campaigns/tables.ts';
 import { formOfCampaign } from '../../../../runs/fingerprints/campaign-form.ts';
 import { integerFrom } from '../../../../runs/inputs/documents.ts';
-import { given } from '../../../../runs/library/given.ts';
+import { resolveInputs } from '../../../../runs/library/given.ts';
 import { type PlanOptions, planFrom } from '../../../../runs/library/simulate.ts';
 import { nameOf } from '../../../../runs/store/new-record.ts';
 import { headerOf } from '../../../../runs/store/run-header.ts';
@@ -23,7 +23,7 @@ export interface EnqueueOptions extends PlanOptions, DatabaseChoice {
 
 export async function enqueue(file: string, options: EnqueueOptions): Promise<number> {
   const attempts = integerFrom('--attempts', options.attempts, 1, 1_000);
-  const asked = given(file, options);
+  const asked = resolveInputs(file, options);
   const planned = planFrom(asked, options);
   const header = { ...headerOf('campaign', asked.files, planned.plan), test: formOfCampaign(planned, options.faults) };
   const name = nameOf(header);

@@ -27,13 +27,13 @@ import { OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';
 import { refuseOverwriting } from '../../../../runs/store/results.ts';
 import { headerOf } from '../../../../runs/store/run-header.ts';
 import { attended } from '../../../output/attended.ts';
-import { conclude, type Output } from '../../../output/conclude.ts';
+import { type CommandOutputOptions, conclude } from '../../../output/conclude.ts';
 import { note, paint } from '../../../output/terminal.ts';
 
 /** Returns the exit code, or undefined if the file is no such model. `isPatient` is true if the user has given `--max-states`. */
 export async function mutateOwn(
   file: string,
-  options: Output & RunPlace & { readonly maxStates: string; readonly only?: string },
+  options: CommandOutputOptions & RunPlace & { readonly maxStates: string; readonly only?: string },
   isPatient: boolean,
 ): Promise<number | undefined> {
   if (!isOwnModel(file)) return undefined;

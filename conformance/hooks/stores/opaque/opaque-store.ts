@@ -6,8 +6,8 @@ import type { Followers } from '../../../harness/clock/followers.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { type JobWait, POLL_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
 import type { CallStep, Pause, Point } from '../../pause-points/pause-points.ts';
-import type { Fault } from '../../record/fault.ts';
-import type { Store, StoreUser } from '../store.ts';
+import type { HookFault } from '../../record/fault.ts';
+import type { StoreOfHooks, StoreUser } from '../store.ts';
 import { RetryWatch } from './retry-watch.ts';
 import type { WriteRelay } from './write-relay.ts';
 
@@ -36,7 +36,7 @@ function throughRelay(url: string, port: number): string {
   return relayed.href;
 }
 
-export class OpaqueStore implements Store {
+export class OpaqueStore implements StoreOfHooks {
   readonly kind = 'store write';
   readonly gapIfClockIsReal =
     "expiry by the store's own clock, such as a TTL, since that clock stood still: let the test start the server, as by `database: { kind: 'redis' }`";
@@ -75,7 +75,7 @@ export class OpaqueStore implements Store {
     return isDown ? unreachable(this.directUrl, this.noun) : undefined;
   }
 
-  get barrier(): Store['barrier'] {
+  get barrier(): StoreOfHooks['barrier'] {
     return this.relay.barrier;
   }
 
@@ -91,13 +91,13 @@ export class OpaqueStore implements Store {
     return this.relay.isAwaitingReply;
   }
 
-  forService(user: StoreUser): Store {
+  forService(user: StoreUser): StoreOfHooks {
     const { relay, relayOfService = relay, directUrl, followers } = this.relayed;
     return new OpaqueStore({ relay: relayOfService, directUrl, followers }, user);
   }
 
   /** The relay cannot reply with an error in the store's protocol, and only a request to the vendor's service arrives late. */
-  canHave({ effect, reply }: Fault): boolean {
+  canHave({ effect, reply }: HookFault): boolean {
     return reply === 'none' && (effect !== 'late' || this.noun === 'service');
   }
 

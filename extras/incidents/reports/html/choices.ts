@@ -3,10 +3,10 @@
  * so none has a number. The tag `html` escapes its values, and leaves out those that are false or undefined.
  */
 import type { RecoveryCommand } from '../../../../properties/results/recovery.ts';
-import { html, type Markup, type Part } from '../../../../reports/html/markup.ts';
+import { type HtmlPart, html, type Markup } from '../../../../reports/html/markup.ts';
 import { choicesOf, commandWords } from '../words.ts';
 
-export function choices(commands: readonly RecoveryCommand[]): Part {
+export function choices(commands: readonly RecoveryCommand[]): HtmlPart {
   const refused = commands.filter(({ isPermitted }) => !isPermitted);
   return [
     choicesOf(commands).map(([title, each]) => commandGroup(title, each)),
@@ -15,7 +15,7 @@ export function choices(commands: readonly RecoveryCommand[]): Part {
   ];
 }
 
-function commandGroup(title: string, commands: readonly RecoveryCommand[]): Part {
+function commandGroup(title: string, commands: readonly RecoveryCommand[]): HtmlPart {
   if (commands.length === 0) return undefined;
   const items = commands.map((each, index) => {
     const isAlternative = commands

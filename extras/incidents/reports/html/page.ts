@@ -6,8 +6,8 @@
 import type { Recovery, RecoverySaga, RecoveryStep } from '../../../../properties/results/recovery.ts';
 import { counted, grouped } from '../../../../reports/characters.ts';
 import { htmlDocument, type PageAssets } from '../../../../reports/html/document.ts';
-import { html, type Markup, name, type Part } from '../../../../reports/html/markup.ts';
-import { type Clock, distanceText, lengthText, nowText, timeText } from '../../../../reports/text/moment.ts';
+import { type HtmlPart, html, type Markup, name } from '../../../../reports/html/markup.ts';
+import { distanceText, lengthText, nowText, type ReportClock, timeText } from '../../../../reports/text/moment.ts';
 import { countRows } from '../count-rows.ts';
 import {
   callsWords,
@@ -57,13 +57,13 @@ ${
   return htmlDocument({ title, body, timelines: [], meaningOf: () => undefined }, assets);
 }
 
-function unknownNames({ journal: { unknownNames: names } }: Recovery): Part {
+function unknownNames({ journal: { unknownNames: names } }: Recovery): HtmlPart {
   if (names === undefined) return undefined;
   const items = names.map(({ file, line, says }) => html`<li>${name(file)}, line ${line}: ${says}</li>`);
   return html`<details><summary>The journal has ${counted(names.length, 'unknown name')}</summary><ul>${items}</ul></details>`;
 }
 
-function journalNotes({ journal }: Recovery): Part {
+function journalNotes({ journal }: Recovery): HtmlPart {
   const { problems, unread, missing } = journal;
   if (problems.length === 0 && missing === 0) return undefined;
   const summary =
@@ -76,7 +76,7 @@ function journalNotes({ journal }: Recovery): Part {
   )}</ul></details>`;
 }
 
-function card(saga: RecoverySaga, clock: Clock, isOpen: boolean): Markup {
+function card(saga: RecoverySaga, clock: ReportClock, isOpen: boolean): Markup {
   const { needs, steps, commands, deadlines, owner, parties } = saga;
   const identity = identityWords(saga);
   return html`<details class="saga ${saga.state.replaceAll(' ', '-')}"${isOpen && { markup: ' open' }}>
@@ -106,7 +106,7 @@ ${
 </details>`;
 }
 
-function stepLine(step: RecoveryStep, clock: Clock): Markup {
+function stepLine(step: RecoveryStep, clock: ReportClock): Markup {
   const { amount, remoteId, forward, inverse, checks, remains } = step;
   const facts: readonly (readonly [string, string])[] = [
     ['called', [callsWords(forward, clock), remoteId].filter(Boolean).join(', ')],

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import {
-  type Finding,
+  type ControlFinding,
   passesOnOneReplica,
   triesUntilViolation,
 } from '../../../../conformance/hooks/causes/replica-evidence.ts';
 
 /** Returns control runs with these findings. The last finding repeats. */
-function controls(first: Finding, ...later: Finding[]): () => Promise<Finding> {
+function controls(first: ControlFinding, ...later: ControlFinding[]): () => Promise<ControlFinding> {
   let next = first;
   return async () => {
     const finding = next;

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { History } from '../../../../conformance/hooks/record/history.ts';
+import { CaseHistory } from '../../../../conformance/hooks/record/history.ts';
 import { callIn, orderIn } from './recorded.ts';
 
 function orderAfter(steps: readonly string[], { isTaken = true } = {}) {
-  const history = new History();
+  const history = new CaseHistory();
   const order = orderIn(history);
   for (const step of steps) {
     const called = callIn(history, order, step);
@@ -41,7 +41,7 @@ test('a response that the kit does not take moves the money, and completes no ph
 });
 
 test('a kill marks only the orders that have a hold', () => {
-  const history = new History();
+  const history = new CaseHistory();
   const [held, fresh] = [orderIn(history), orderIn(history)];
   history.add({ type: 'response taken', called: callIn(history, held, 'reserve done') });
   history.add({ type: 'kill', of: 'hooks', text: '' });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { CALL_FAULTS, type CallFaultName } from '../../../../conformance/harness/search/faults.ts';
 import type { Count } from '../../../../conformance/hooks/record/count.ts';
 import type { CompletedCall, Order } from '../../../../conformance/hooks/record/facts.ts';
-import { History } from '../../../../conformance/hooks/record/history.ts';
+import { CaseHistory } from '../../../../conformance/hooks/record/history.ts';
 import { judgeBooks, judgeReference, judgeResponse } from '../../../../conformance/hooks/record/judge.ts';
 import type { HookName, Outcome } from '../../../../conformance/kit/sink/hooks.ts';
 import { CALL } from '../opened.ts';
@@ -12,7 +12,7 @@ import { CALL } from '../opened.ts';
 const CALL_STEP = /^(\w+) (?:meets (\S+) and )?returns (.+?)(?: with the reference (\S+))?$/;
 
 class Replay {
-  private readonly history = new History();
+  private readonly history = new CaseHistory();
   private order!: Order;
   private books!: Count;
 

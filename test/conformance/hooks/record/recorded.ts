@@ -1,6 +1,6 @@
 /** Writes facts into a history as the driver does. */
 import type { CallRecord, Order } from '../../../../conformance/hooks/record/facts.ts';
-import type { History } from '../../../../conformance/hooks/record/history.ts';
+import type { CaseHistory } from '../../../../conformance/hooks/record/history.ts';
 import { scheduleOf, timelineOf } from '../../../../conformance/hooks/record/narration.ts';
 import { plainStepListOf } from '../../../../conformance/hooks/record/step-list.ts';
 import type { Trace } from '../../../../conformance/hooks/record/trace.ts';
@@ -13,7 +13,7 @@ export function linesOf(trace: Trace, isVerbose = false): readonly string[] {
   return scheduleOf(timeline).map(({ text }) => text);
 }
 
-export function orderIn(history: History, kind: Pick<Order, 'isHelper'> = {}): Order {
+export function orderIn(history: CaseHistory, kind: Pick<Order, 'isHelper'> = {}): Order {
   const name = `key-${history.orders.length + 1}`;
   const order: Order = { name, call: CALL, phase: 'new', money: { state: 'none' }, ...kind };
   history.add({ type: 'new order', order });
@@ -21,7 +21,7 @@ export function orderIn(history: History, kind: Pick<Order, 'isHelper'> = {}): O
 }
 
 /** `step` is a hook and its outcome, such as "post not now". The kit does not take the response. */
-export function callIn(history: History, order: Order, step: string): CallRecord {
+export function callIn(history: CaseHistory, order: Order, step: string): CallRecord {
   const [hook, ...words] = step.split(' ');
   const begun = {
     phaseBefore: order.phase,

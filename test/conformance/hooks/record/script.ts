@@ -2,13 +2,13 @@
 import { shapeOf } from '../../../../conformance/harness/stores/statements.ts';
 import type { Column, Value } from '../../../../conformance/harness/stores/values.ts';
 import type { CallRecord, Order } from '../../../../conformance/hooks/record/facts.ts';
-import { History } from '../../../../conformance/hooks/record/history.ts';
+import { CaseHistory } from '../../../../conformance/hooks/record/history.ts';
 import { scheduleOf, timelineOf } from '../../../../conformance/hooks/record/narration.ts';
 import { eventsShowing } from '../../../../conformance/hooks/record/shown-events.ts';
 import type { StatementRecord, Transaction } from '../../../../conformance/hooks/record/statements.ts';
 import { type StepList, stepListOf } from '../../../../conformance/hooks/record/step-list.ts';
 import { traceOf } from '../../../../conformance/hooks/record/trace.ts';
-import type { Violation } from '../../../../conformance/hooks/record/violation.ts';
+import type { HookViolation } from '../../../../conformance/hooks/record/violation.ts';
 import { contentsOf, kindOfStatement } from '../../../../conformance/hooks/stores/sql/contents.ts';
 import type { HookName, Outcome } from '../../../../conformance/kit/sink/hooks.ts';
 import { CALL } from '../opened.ts';
@@ -22,7 +22,7 @@ interface Details extends Partial<Pick<StatementRecord, 'fault' | 'frames' | 're
 
 export class Script {
   private time = 0;
-  readonly history = new History(() => ++this.time);
+  readonly history = new CaseHistory(() => ++this.time);
   private readonly account = {};
   private readonly transactions = new Map<string, Transaction>();
 
@@ -59,13 +59,13 @@ export class Script {
     return this.arrive(connection, text, details, true);
   }
 
-  stepList(violation: Omit<Violation, 'saw'>, order: Order, trace = traceOf(this.history, order)): StepList {
+  stepList(violation: Omit<HookViolation, 'saw'>, order: Order, trace = traceOf(this.history, order)): StepList {
     const events = eventsShowing(trace, violation.hook, undefined);
     return stepListOf({ violation: { ...violation, saw: '' }, order, trace, events });
   }
 
   /** Returns the steps that a report shows for this violation, with `>` before the marked one. */
-  report(violation: Omit<Violation, 'saw'>, order: Order, isVerbose = false): readonly string[] {
+  report(violation: Omit<HookViolation, 'saw'>, order: Order, isVerbose = false): readonly string[] {
     const stepList = this.stepList(violation, order);
     const steps = scheduleOf(timelineOf({ stepList, orders: this.history.orders, canReverse: false, isVerbose }));
     return stepList.shown.map((index) => `${index === stepList.marked ? '> ' : ''}${steps[index]?.text}`);

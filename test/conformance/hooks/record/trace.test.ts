@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { traceOfLostJob } from '../../../../conformance/hooks/record/circumstances.ts';
 import type { Fact } from '../../../../conformance/hooks/record/facts.ts';
-import { History } from '../../../../conformance/hooks/record/history.ts';
+import { CaseHistory } from '../../../../conformance/hooks/record/history.ts';
 import { traceOf } from '../../../../conformance/hooks/record/trace.ts';
 import { callIn, linesOf, orderIn } from './recorded.ts';
 
@@ -11,7 +11,7 @@ const POST = ['kit calls post for key-1', 'post answers done for key-1'];
 
 /** Returns a history in which key-1 was posted in an experiment that is over, and the number of facts up to its response. */
 function afterPost(before: readonly Fact[] = []) {
-  const history = new History();
+  const history = new CaseHistory();
   for (const fact of [...before, { type: 'experiment' } as const]) history.add(fact);
   const order = orderIn(history);
   const called = callIn(history, order, 'post done');

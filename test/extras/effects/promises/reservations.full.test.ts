@@ -1,6 +1,6 @@
 /** A yes to a prepare is a promise: for a resource, for actions, and for the same file as hooks. */
 import { describe, expect, test } from 'vitest';
-import { decided, EMPTY_BASELINE, policyOf } from '../../../../reports/index.ts';
+import { decideGate, EMPTY_BASELINE, policyOf } from '../../../../reports/index.ts';
 import { testEffects } from '../../../../runs/extras/effects.ts';
 import { runConformance } from '../../../../runs/library/conformance.ts';
 import { failedIn, reasonIn, tester } from '../tested.ts';
@@ -80,7 +80,7 @@ test('a policy refuses a new or a shorter expires.hold', async () => {
   }
   const shorter = { path: 'now', record: await recordWith('1m'), changed: [], absent: [] };
   for (const before of [await recordWith(), await recordWith('15m')]) {
-    const { reasons } = decided(policyOf([before]), EMPTY_BASELINE, [shorter], '2027-01-01');
+    const { reasons } = decideGate(policyOf([before]), EMPTY_BASELINE, [shorter], '2027-01-01');
     expect(reasons).toContainEqual(
       expect.objectContaining({ answer: 'no', why: expect.stringContaining('expires.hold') }),
     );

@@ -1,7 +1,7 @@
 /** The page of a place in an exploration, as markup: what it offers, and that names stay text. */
 import { describe, expect, it } from 'vitest';
 import type { ExploredPlace, NextStep } from '../../../../properties/results/exploration.ts';
-import { explorerPage, type Surroundings } from '../../../../reports/html/explorer/page.ts';
+import { type ExplorerPageContext, explorerPage } from '../../../../reports/html/explorer/page.ts';
 import { ASSETS } from '../assets.ts';
 import { textOf } from '../timelines.ts';
 
@@ -44,7 +44,7 @@ const PLACE: ExploredPlace = {
   underway: [{ party: 'pay', what: ['DECISION ABORT'] }],
 };
 
-const pageOf = (change: Partial<ExploredPlace>, more: Partial<Surroundings> = {}) =>
+const pageOf = (change: Partial<ExploredPlace>, more: Partial<ExplorerPageContext> = {}) =>
   explorerPage(
     { ...PLACE, ...change },
     { of: 2, origin: undefined, assets: ASSETS, meaningOf: () => undefined, ...more },
