@@ -4,6 +4,7 @@
  */
 
 import { catchUp, within } from '../../io/clock.ts';
+import type { TopUps } from '../money/top-ups.ts';
 import type { Pause } from '../pause-points/pause-points.ts';
 import type { Order } from '../record/facts.ts';
 import type { HookFault } from '../record/fault.ts';
@@ -24,7 +25,7 @@ export async function killHooks({ driver }: HooksTrial, pause: Pause): Promise<v
 }
 
 /** The paused step gets to its store within so long, and a rival shows within so long whether it is blocked. */
-const LONGEST_WAIT_MS = 2_000;
+export const LONGEST_WAIT_MS = 2_000;
 
 /** Kills a program, and runs `whileDead` before that program starts again. */
 type Kill = (whileDead: () => Promise<void>) => Promise<void>;
@@ -46,16 +47,21 @@ export async function killAtStep(pause: Pause, fault: HookFault, kill: Kill): Pr
 
 const UNCLEAR_TOP_UPS = 'the free funds after some top-ups, since `ledger.deposit` has failed while a call was paused';
 
+/** Records how a top-up has ended. */
+export function noteTopUp({ driver, findings }: HooksTrial, { amount }: TopUps, isDone: boolean): void {
+  driver.note('fault', isDone ? `ledger.deposit adds ${amount} to the account` : 'ledger.deposit fails');
+  if (!isDone) findings.gaps.add(UNCLEAR_TOP_UPS);
+}
+
 /** Adds funds to the account of the paused call. The call goes on once the top-up has ended, or is blocked by it. */
-export async function topUp({ driver, findings }: HooksTrial, order: Order, pause: Pause): Promise<void> {
-  const { topUps } = driver;
-  const account = driver.accounts?.of(order)?.account;
+export async function topUp(trial: HooksTrial, order: Order, pause: Pause): Promise<void> {
+  const { topUps, accounts } = trial.driver;
+  const account = accounts?.of(order)?.account;
   if (topUps === undefined || account === undefined) return pause.resume();
   let hasEnded = false;
   const adding = topUps.add(account).then((isDone) => {
     hasEnded = true;
-    driver.note('fault', isDone ? `ledger.deposit adds ${topUps.amount} to the account` : 'ledger.deposit fails');
-    if (!isDone) findings.gaps.add(UNCLEAR_TOP_UPS);
+    noteTopUp(trial, topUps, isDone);
   });
   /** No relay sees a deposit at a direct URL, so only its time shows that it is blocked. The relays do see one through the service. */
   const othersWait = within(

@@ -53,11 +53,13 @@ function transactionsOf(trace: Trace, names: TestNames): readonly (readonly Owne
     const namesOrder = transaction.some((each) => each.orders.some((order) => orders.has(order)));
     if (first.namedBy === 'key') return namesOrder;
     const { beganAt } = first.statement;
-    /** Before its first call, an account is only opened. */
-    const isAccountInUse = calls.some((called) => first.orders.includes(called.order) && called.beganAt <= beganAt);
+    const isInterrupted = transaction.some(({ statement }) => wasInterrupted(statement));
+    /** Before its first call, an account is only opened, unless a top-up is paused. */
+    const isAccountInUse =
+      isInterrupted || calls.some((called) => first.orders.includes(called.order) && called.beganAt <= beganAt);
     const isOfTrace = first.namedBy === undefined ? beganAt <= endedAt : namesOrder && isAccountInUse;
     if (!isOfTrace) return false;
-    if (transaction.some(({ statement }) => wasInterrupted(statement))) return true;
+    if (isInterrupted) return true;
     /** A client of another store sends many housekeeping commands that look like writes. */
     if (first.statement.isOpaque && first.namedBy === undefined) return false;
     const isReadOfCall = (each: OwnedStatement): boolean =>

@@ -45,6 +45,7 @@ test.each<[design: string, id: string, options: Options, blamed: string, facts: 
   ['job without claim', 'post-statements', { replicas: 2 }, 'post', {}],
   ['mutex', 'last-funds', { replicas: 2 }, 'reserve', { needs: 'another replica' }],
   ['cache', 'plain', { replicas: 2 }, 'lookUp', { needs: 'another replica' }],
+  ['top-up writes a sum', 'last-funds', { ledger }, 'reserve', { after: 'top-up' }],
   ['advisory lock', 'reserve-statements', { ledger }, 'reserve', { after: 'top-up' }],
 ])('the design "%s" fails hooks-%s, and passes without the option', KNOWN, async (design, id, options, hook, facts) => {
   const run = await tested(design, [id], options);
@@ -211,6 +212,19 @@ test('a violation that comes once on the default replicas does not ask for one r
   const run = await tested('', ['reserve-statements'], { replicas: undefined, ledger: { ...ledger, deposit } });
   expect([run.exitCode, warningsIn(run.result)], run.text).toEqual([2, ['violated-once:HOOK-RESERVE']]);
 });
+
+test('a paused top-up that overwrites a reserve has its statements in the report', async () => {
+  const run = await tested('top-up writes a sum', ['last-funds'], { ledger });
+  expect(flat(run)).toMatch(/> ?\d+ [^>]*UPDATE accounts SET free = 1000000/);
+});
+
+test.each(['', 'advisory lock of all', 'impatient top-up'])(
+  'the right design "%s" passes paused top-ups',
+  async (design) => {
+    const run = await tested(design, ['last-funds'], ALL);
+    expect(run.exitCode, run.text).toBe(0);
+  },
+);
 
 test('a top-up stays within maxFunds', async () => {
   const fundsAfterTopUps: number[] = [];

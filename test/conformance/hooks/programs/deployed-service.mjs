@@ -165,6 +165,13 @@ function post(order) {
     : changeKey('post', order);
 }
 
+/** The first statement waits for a hook that has changed the account, so the update is lost only if the top-up itself is paused. */
+async function topUpBySum(row, account, amount) {
+  await row('INSERT INTO accounts VALUES ($1, 0, 0, 0) ON CONFLICT DO NOTHING', account);
+  const { free } = await row('SELECT free FROM accounts WHERE name = $1', account);
+  await row('UPDATE accounts SET free = $2 WHERE name = $1', account, Number(free) + amount);
+}
+
 const ROUTES = {
   open: ({ account, funds }) => row('INSERT INTO accounts VALUES ($1, $2, 0, 0)', account, funds),
   balance: ({ account }) => row('SELECT free, held, paid FROM accounts WHERE name = $1', account),
@@ -172,6 +179,7 @@ const ROUTES = {
     inTransaction(async (row) => {
       if (is('advisory lock of all')) await lockAndRead(row, account);
       if (is('impatient top-up')) await row('SELECT 1 FROM accounts WHERE name = $1 FOR UPDATE NOWAIT', account);
+      if (is('top-up writes a sum')) return topUpBySum(row, account, amount);
       await row('UPDATE accounts SET free = free + $2 WHERE name = $1', account, amount);
     }),
   async reserve(order) {
