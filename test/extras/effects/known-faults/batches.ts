@@ -298,7 +298,11 @@ const batchOfCauses = (folder: string): Batch => ({
 });
 
 export const CAUSES_BOOKINGS: Batch = batchOfCauses('causes-bookings');
-export const CAUSES_MEMBERSHIPS: Batch = batchOfCauses('causes-memberships');
+export const CAUSES_MEMBERSHIPS: Batch = {
+  ...batchOfCauses('causes-memberships'),
+  /** The timer that sends the first mail may fire while the webhook is at work. */
+  codesByChance: { '14-club-memberships': ['twice/no-fault', 'seen/sequence'] },
+};
 export const CAUSES_WALLETS: Batch = batchOfCauses('causes-wallets');
 
 export const BATCHES: Readonly<Record<string, Batch>> = {

@@ -10,6 +10,8 @@ const { folder, tested } = tester();
 const shop = (marker: string, program = 'upkeep.mjs') => ({
   ...HEAD,
   clock: '10m',
+  // The marker lies outside the test, so that it outlives a run. The fence would ignore its write.
+  longSkips: true,
   env: { MARKER: join(folder, marker), REDIS_URL: 'redis://queue:6379' },
   services: {
     shop: { run: `node ${program} shop`, port: 5000 },
