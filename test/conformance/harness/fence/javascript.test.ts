@@ -14,6 +14,7 @@ import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { Fence, UNFENCED_LEAD_MS } from '../../../../conformance/harness/fence/fence.ts';
 import { currentGuard } from '../../../../conformance/harness/fence/javascript/guard.ts';
 import { waitUntil } from '../../../../conformance/io/clock.ts';
+import { supervisorProgram } from '../../../../conformance/io/power/supervisor-program.ts';
 import { folder } from '../../../bin/folder.ts';
 import { runsOf } from '../../../level.ts';
 import { seedOr } from '../../../search.ts';
@@ -46,9 +47,22 @@ async function runJobs(jobs: readonly Job[], leadMs: number) {
   return { before, fence };
 }
 
+/** Only the supervisor can fence a shell that runs already, and a machine without a C compiler has no supervisor. */
+const canFenceShell = 'path' in supervisorProgram();
+const aFenceableJob = aJob.filter(([job]) => canFenceShell || job !== 'child-held');
+
+test('the clock may lead beside a running shell only if the supervisor fences that shell', async () => {
+  const fence = new Fence({ folder: ofTest.path });
+  const prepared = await fence.inside(() => prepareJobs(planOf([['child-held', 'a.log', 'sync']]), ofTest.path));
+  const mayLead = fence.allowsLead(UNFENCED_LEAD_MS + 1);
+  prepared.close();
+  fence.close();
+  expect(mayLead, fence.whyNot).toBe(canFenceShell);
+});
+
 test('nothing outside changes, and the fence says that it has kept something from the program', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(aJob, { minLength: 1, maxLength: 6 }), async (jobs) => {
+    fc.asyncProperty(fc.array(aFenceableJob, { minLength: 1, maxLength: 6 }), async (jobs) => {
       const { before, fence } = await runJobs(jobs, UNFENCED_LEAD_MS + 1);
       expect(state()).toEqual(before);
       expect(fence.refused ?? fence.ignored[0]).toBeDefined();
