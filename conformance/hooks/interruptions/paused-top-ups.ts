@@ -19,6 +19,7 @@ import type { HooksTrial } from '../trial/trial.ts';
 import { LONGEST_WAIT_MS, noteTopUp } from './kills-and-top-ups.ts';
 
 const MOST_POINTS = 6;
+const MISSED_WRITE = 'a call of a hook before some writes of a top-up, which not every top-up makes';
 
 /** Returns a new order, and its open account, which has room for one top-up. */
 function orderWithRoom({ driver }: HooksTrial, topUps: TopUps): Promise<readonly [Order, TestAccount]> {
@@ -52,15 +53,20 @@ async function callDuringTopUp(trial: HooksTrial, topUps: TopUps, source: PauseP
     driver.note('fault', 'ledger.deposit begins');
     const adding = topUps.add(account).then((isDone) => noteTopUp(trial, topUps, isDone));
     const pause = await source.pause(point, adding);
-    if (pause !== undefined) driver.note('fault', `ledger.deposit ${pause.text}, and ${hook} runs meanwhile`);
+    if (pause === undefined) {
+      trial.findings.gaps.add(MISSED_WRITE);
+      await adding;
+      return [await driver.call(hook, order)];
+    }
+    driver.note('fault', `ledger.deposit ${pause.text}, and ${hook} runs meanwhile`);
     let hasEnded = false;
     const calling = driver.call(hook, order).finally(() => {
       hasEnded = true;
     });
-    const untilCallWaits = pause?.untilOthersWait(() => hasEnded) ?? Promise.resolve();
-    await within(untilCallWaits, LONGEST_WAIT_MS).finally(() => pause?.resume());
+    const untilCallWaits = pause.untilOthersWait(() => hasEnded);
+    await within(untilCallWaits, LONGEST_WAIT_MS).finally(() => pause.resume());
     const [called] = await Promise.all([calling, adding]);
-    if (pause !== undefined) driver.history.add({ type: 'call met', called, met: 'top-up' });
+    driver.history.add({ type: 'call met', called, met: 'top-up' });
     driver.accounts?.suspect(hook, order);
     return [called];
   }

@@ -226,6 +226,16 @@ test.each(['', 'advisory lock of all', 'impatient top-up'])(
   },
 );
 
+test('a pass says so if a top-up has not come to the write at which it was to be paused', async () => {
+  let deposits = 0;
+  // The first deposit tries the ledger out, and the next two show the writes.
+  const deposit: Ledger['deposit'] = (setting) =>
+    ++deposits > 3 ? Promise.reject(new Error('the limit is reached')) : ledger.deposit?.(setting);
+  const run = await tested('', ['last-funds'], { ledger: { ...ledger, deposit } });
+  expect(run.exitCode, run.text).toBe(0);
+  expect(run.result.unseen).toContainEqual(expect.stringContaining('which not every top-up makes'));
+});
+
 test('a top-up stays within maxFunds', async () => {
   const fundsAfterTopUps: number[] = [];
   const deposit: Ledger['deposit'] = async (setting) => {
