@@ -38,7 +38,7 @@ const anchorsOf = (page: string): readonly string[] =>
 describe('the README', () => {
   it('begins with the commands that install, run and test it', () => {
     const [first = ''] = blocks(readme, 'sh');
-    expect(first.replaceAll(/ *#.*/g, '')).toBe('npm ci\nnpm start\nnpm test\n');
+    expect(first.replaceAll(/ *#.*/g, '')).toBe('npm ci && npm start\nnpm ci && npm test\n');
   });
 
   it('opens with the same words as the help and the package', () => {
