@@ -1,5 +1,5 @@
 /**
- * Generates the Markdown tables inside hand-written pages, for `npm run generate -- pages`. A line such as `<!-- fields of docs/system.schema.json#/ -->`
+ * Generates the Markdown tables inside the pages of the manual, for `npm run generate -- pages`. A line such as `<!-- fields of docs/system.schema.json#/ -->`
  * names the kind (see `HEADS`) and the source of the table below it. A source is a schema, or TypeScript whose comments are read by regular expressions, so
  * each description is written once, where an editor shows it too.
  */

@@ -1,4 +1,4 @@
-/** One row of a role's table of test cases. The runner reads it to select, schedule and report the case, whether that is hand-written or generated. */
+/** One row of a role's table of test cases. The runner reads it to select, schedule and report the case, whether that is a named case or a generated one. */
 export interface CaseRow {
   /** Users and stored results refer to the case by this id, so never change it. */
   readonly id: string;

@@ -1,5 +1,5 @@
 /**
- * Holds the hand-written parts of our review of the Internet-Draft, which `finality findings` prints as Markdown: its basis, open questions,
+ * Holds the model-written prose of our review of the Internet-Draft, which `finality findings` prints as Markdown: its basis, open questions,
  * small corrections, and pitfalls for implementers. No run checks these texts. "The draft" in them is the Internet-Draft, and section numbers
  * and formulas are its own.
  */

@@ -1,5 +1,5 @@
 /**
- * All fixed cases, in the order in which they run: the hand-written ones, and one for each path of `child-paths.ts`. An id is
+ * All fixed cases, in the order in which they run: the named ones, and one for each path of `child-paths.ts`. An id is
  * permanent, and `SUITE_VERSION` rises with every change of what is checked.
  */
 

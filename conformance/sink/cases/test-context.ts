@@ -1,6 +1,6 @@
 /**
  * The helpers that a case uses on top of the single calls of its `trial` (one attempt at the case). They wait for an injected fault, race two
- * requests, read what the provider has, and check how a child ends. Steps, hand-written races and generated schedules all use them.
+ * requests, read what the provider has, and check how a child ends. Steps, named races and generated schedules all use them.
  *
  * Two errors end a case early. `NotApplicable` skips it, because the sink has taken another allowed path. `NotReached` leaves it without a verdict.
  * `trial.until(condition)` lets time pass until the condition holds, for at most the time in which a sink must finish its pending work.

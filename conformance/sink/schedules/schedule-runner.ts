@@ -116,7 +116,7 @@ export class ScheduleRunner {
   }
 
   /**
-   * Translates a step of a schedule into the steps of the hand-written cases. `send.tell` sends a commit or an abort, and the fault `plain` changes
+   * Translates a step of a schedule into the steps of the named cases. `send.tell` sends a commit or an abort, and the fault `plain` changes
    * nothing, so that `onInjection` can run at the call. Kills are skipped if the sink cannot be killed.
    */
   private stepsOf(step: SinkScheduleStep): CaseSteps {

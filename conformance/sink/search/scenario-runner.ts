@@ -202,7 +202,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
 
   /**
    * Sends a prepare with the defect `id` of `WRONG_HANDLES`, for a child that the sink does not know yet. `wrong.presented` gives the fields that
-   * replace the right ones in the prepare. A defect that has no such fields is skipped here, and only its hand-written case tests it.
+   * replace the right ones in the prepare. A defect that has no such fields is skipped here, and only its named case tests it.
    */
   private async presentWrong(child: IssuedChild, id: string): Promise<void> {
     const { trial, context } = this;
