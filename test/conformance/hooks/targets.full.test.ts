@@ -81,6 +81,8 @@ describe('a service, by its routes', () => {
   const withBank = (fault: string) => ({
     ...alone(fault),
     services: { bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' } },
+    // The service reads no state from a response of its bank, so this bank never answers `pending`.
+    without: ['pending', 'pending-fails'],
     effects: { pay, charge: { at: 'bank', do: 'POST /charges' } },
   });
 
