@@ -76,14 +76,17 @@ export type PlacedCheck = Check & {
   readonly placeInEntry: RunLocation;
 };
 
+/** A shard, a short run and a run without an end, as under a filter, leave cases out. One of those may break a check that has held so far. */
+export const showsWhatHolds = (record: RunRecord): boolean =>
+  record.end !== null && record.end.conclusion !== 'part' && !isShortRun(record);
+
 /**
  * A new entry always names a suite of a test file. It names the target of a command only if another suite of the folder
  * has the same subject, so that an entry usually outlives a change of the command.
  */
 export function placedChecksOf(records: readonly RunRecord[]): readonly PlacedCheck[] {
   const runs = records.map((record) => {
-    /** What holds in a short run may still fail in the whole suite, so a short run takes no entry out of a baseline. */
-    const checks = checksOfRun(record).filter(({ verdict }) => verdict === 'violated' || !isShortRun(record));
+    const checks = checksOfRun(record).filter(({ verdict }) => verdict === 'violated' || showsWhatHolds(record));
     const subjects = new Set(checks.map(({ subject }) => subject));
     return { checks, subjects, place: placeOf(record.header), isInFile: suiteInFileOf(record.header) !== undefined };
   });

@@ -5,9 +5,15 @@
 
 import { nearestText } from '../../properties/results/unknown-name.ts';
 import type { Check } from '../check.ts';
-import { isShortRun } from '../run/short-run.ts';
-import { type Accepted, isEntryForCheck, isExpired, placedChecksOf, placesExcusedBy } from './baseline.ts';
-import { type Gate, isShard } from './gate.ts';
+import {
+  type Accepted,
+  isEntryForCheck,
+  isExpired,
+  placedChecksOf,
+  placesExcusedBy,
+  showsWhatHolds,
+} from './baseline.ts';
+import type { Gate } from './gate.ts';
 import { isForPlace, placeOf, placeText, type RunLocation } from './place.ts';
 import type { Reason } from './reason.ts';
 
@@ -23,8 +29,7 @@ const staleExcuse = (run: string | null, why: string): Reason => ({ about: 'base
 const baselineWarning = (why: string): Reason => ({ about: 'baseline', run: null, answer: 'yes', why });
 
 export function reasonsForStaleExcuses({ counting, baseline, today }: Gate): readonly Reason[] {
-  /** A shard does not show which checks hold. Neither does a short run, since a case that it leaves out may break any clause. */
-  const wholeRuns = counting.filter(({ record }) => !isShard(record) && !isShortRun(record));
+  const wholeRuns = counting.filter(({ record }) => showsWhatHolds(record));
   const allChecks = wholeRuns.flatMap(({ path, record }) =>
     record.checks.map((check): CheckOfRun => ({ check, path, place: placeOf(record.header) })),
   );

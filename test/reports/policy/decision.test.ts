@@ -170,6 +170,16 @@ describe('a gate', () => {
     expect(answer(renamed, baseline('2028-01-01'))[1]).toContain('no such check');
   });
 
+  test('keeps an excuse whose check holds or is absent in a run that has no end', () => {
+    const excuses = baseline('2028-01-01');
+    for (const checks of [[check('CEF-TIM-06')], [check('CEF-TIM-07')]]) {
+      const filtered = { ...run(checks), end: null };
+      expect(answer(filtered, excuses)).toEqual(['missing', expect.stringContaining('must run all its tests')]);
+      const words = { reason: '', owner: '', expires: TODAY };
+      expect(updatedBaseline(excuses, placedChecksOf([filtered]), words)).toEqual(excuses);
+    }
+  });
+
   test('never takes a baseline for what was not judged', () => {
     const stuck = run([check('CEF-TIM-06', 'not exercised'), check('CEF-TIM-07')]);
     expect(answer(stuck, baseline('2028-01-01'))[0]).toBe('missing');
