@@ -136,6 +136,7 @@ function coveredFeature(feature: string): Feature {
 
 export function modelOf(tables: ParsedTables): Model {
   const features = tables.features.map(coveredFeature);
+  // The field `starts` gives the first or the last child an initial state of its own.
   if (tables.hasStarts) throw new NoProof('Not covered: the field "starts".');
   for (const machine of ['head', 'leg', 'child', 'log'] as const) demandMeaning(tables, machine);
   // Without a sweeper the operator never runs, so its table does not matter.

@@ -3,6 +3,7 @@
 import type { Typed, Value } from './tables.ts';
 
 export type SafetyClaim = 'T1' | 'NoSplit' | 'NO-TIMEOUT-RELEASE';
+/** `unable`: the child can never post. `lost`: it has dropped a reservation or denied its promise. `read only`: it has nothing to post. */
 type Phase = 'fresh' | 'refused' | 'promised' | 'read only' | 'posted' | 'unable' | 'lost';
 
 /** The monitors remember this of the composite. */
@@ -26,6 +27,7 @@ interface Watched {
   readonly violated: SafetyClaim[];
 }
 
+/** `dropped`: a reservation has ended without a post. `tombstone`: the child has learned the decision unprepared, and will never prepare. */
 export function isAboutPhase({ type }: Typed): boolean {
   const types = ['posted', 'dropped', 'cannot.post', 'prepared', 'rejected', 'tombstone', 'reserved', 'child.receipt'];
   return types.includes(type);
@@ -36,6 +38,7 @@ export function isWatched(observation: Typed): boolean {
   return isAboutPhase(observation) || ['certificate.accepted', 'log.effective'].includes(observation.type);
 }
 
+/** Whether the child acts or answers as if it had no promise, for example by reserving again. */
 function isDenial({ type, handleUsable, state }: Typed): boolean {
   if (type === 'rejected') return handleUsable === false;
   if (type === 'child.receipt') return state === 'NEVER_PREPARED' || state === 'REJECTED' || state === 'RELEASED';
@@ -74,6 +77,7 @@ export function noteDecision(step: Watched, value: Value): void {
   step.violated.push(...violations(step.store, step.party.memory));
 }
 
+/** The party learns the decision: from the log's reply, or from a certificate, which is the log's signed answer inside a message. */
 export function noteLearning(step: Watched, value: Value): void {
   const { memory } = step.party;
   if (memory && memory.promise !== 'none' && value === 'ABORT') memory.promise = 'excused';

@@ -62,10 +62,12 @@ export function duty(
   return `${party.machine} ${step}`;
 }
 
+/** These faults ask a child to abort early, to undo with a used handle, to alter its prepared act, or to compensate with an invalid handle. */
 const DISTURBANCES = ['IMPATIENT', 'UNDO', 'EFFECT.changed', 'COMPENSATE.unverified'];
 
 const union = (items: readonly string[], more: readonly string[]): string[] => [...new Set([...items, ...more])].sort();
 
+/** In the log's events, `.participant` says that a child writes, and `.unproven` that not every required child has promised. */
 function logEvents(caller: CheckedParty, request: Access['request']): string[] {
   if (request === 'read') return ['READ'];
   if (request === 'ABORT') return ['CAS.ABORT'];
@@ -257,6 +259,7 @@ export function legSteps(model: Model, leg: number): LegStep[] {
   return [...deliveries, ...offer(rogueEvents(model, 'leg'), 0n, true)];
 }
 
+/** `DRIVE.OPTIONAL` is for optional children, and `DRIVE.UNPREPARED` for children that cannot prepare, which the checker does not cover. */
 function reachesLeg(order: string, isRequired: boolean): boolean {
   if (order === 'RESEND' || order === 'CRASH') return true;
   if (order === 'DRIVE.UNPREPARED') return false;

@@ -16,6 +16,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export type Typed = Fields & { readonly type: string };
 export type Value = 'COMMIT' | 'ABORT';
 
+/** A transition may `send` a message, `call` the log, `arm` a timer, `tell` the legs, `answer` as the log, or `observe` for the monitors. */
 export type TableOutput =
   | { readonly type: 'send'; readonly message: Typed }
   | { readonly type: 'call'; readonly request: 'read' | Value }
