@@ -1,7 +1,7 @@
 /**
  * Parses the name of a draft, such as `reference+late_prepare=accept+M-17`, for composites, delegated tasks and sagas
  * alike. A name is a base, followed by any number of `+switch=value`, and by at most one mutation: `+M-nn`, an alias of
- * it, or `+omit=PIECE`, which leaves a handler, a branch or an output out of a chart. The `pointer` of a problem is the
+ * it, or `+omit=NAME`, which leaves a handler, a branch or an output out of a chart. The `pointer` of a problem is the
  * wrong part of the name.
  */
 
@@ -13,7 +13,7 @@ export interface NameParts<Mutation> {
   /** The values that the name sets, by switch. */
   readonly switches: Readonly<Record<string, string>>;
   readonly mutation?: Mutation;
-  /** The piece of a chart that is left out. */
+  /** The name of the handler, branch or output that is left out of a chart. */
   readonly omitted?: string;
 }
 
@@ -52,7 +52,7 @@ export function readParts<Mutation>(
   return parsed(read);
 }
 
-/** Adds a piece that is left out to the draft, and to its name. */
+/** Records in the draft, and in its name, which handler, branch or output is left out. */
 export function withOmission<Draft extends { readonly name: string }, Chart extends string>(
   draft: Draft,
   omission: Parsed<LeftOut<Chart>>,

@@ -1,6 +1,6 @@
 /**
  * The names that the whole project shares: roles, states, error codes, time bounds and timers. They are spelled as in
- * the Internet-Draft, and as in the JSON-RPC calls that a program under test must answer.
+ * the Internet-Draft, and as in the JSON-RPC calls that a program under test must answer. The codes `EF-…` are the Internet-Draft's.
  */
 
 /** What the decision log holds for one composite (CEF-LOG-01). */
@@ -41,7 +41,7 @@ export const VERIFICATIONS = [
 ] as const;
 export type Verification = (typeof VERIFICATIONS)[number];
 
-/** The reasons for which a child votes no: a failed verification, or one of two that the draft has no code for. */
+/** The reasons for which a child votes no: a failed verification, or one of two for which the Internet-Draft has no code. */
 export const REJECTION_CODES = [
   'EF-023',
   'EF-040',

@@ -1,6 +1,6 @@
 /**
  * The schema of a trace: a header line, and then one observation on each line. Every engine writes observations, and
- * every property reads them. `kind(type, description, fields)` declares one kind of line.
+ * every property reads them. `traceLineSchema(type, description, fields)` declares one kind of line.
  *
  * The descriptions are published by `traceJsonSchema()`, and use this notation:
  * - "Oracle:" marks what has really happened, for example at the bank, whatever a party says about it.

@@ -15,7 +15,7 @@ import type { ObservationBody } from './observation.ts';
  */
 export type CompositeMessage =
   | { readonly type: 'PREPARE'; readonly retry?: true }
-  /** `evidence`: the sender attaches the log's signed answer; only a child that trusts certificates reads it. */
+  /** `evidence`: the sender attaches the log's signed answer, which a child reads only under the switch `decision_trust=certificate`. */
   | { readonly type: 'DECISION'; readonly value: Decision; readonly evidence: boolean; readonly retry?: true }
   | { readonly type: 'VOTE'; readonly vote: 'PREPARED' }
   | { readonly type: 'VOTE'; readonly vote: 'REJECTED'; readonly code: RejectionCode }
@@ -45,7 +45,7 @@ export type LogAccess =
   | { readonly operation: 'cas'; readonly value: Decision; readonly guarded?: boolean };
 
 /**
- * The orders that the coordinator's head gives to its legs. They arrive at once, and are never lost. `addresseesOf`
+ * The orders that the coordinator's head gives to its legs. They arrive at once, and are never lost. `childGroupsOfOrder`
  * says which legs get each order.
  */
 export type LegOrder =
@@ -72,7 +72,7 @@ export type LegOrder =
 export const GROUPS = ['preparing', 'unprepared', 'optional'] as const;
 export type Group = (typeof GROUPS)[number];
 
-/** The groups whose legs receive an order of the head; they are adjacent in `GROUPS`. */
+/** The groups whose legs receive an order of the head; they are adjacent in `CHILD_GROUPS`. */
 export function addresseesOf(order: string): readonly Group[] {
   switch (order) {
     case 'DRIVE.UNPREPARED':

@@ -19,7 +19,7 @@ export const CHILD_RULES = {
     readBy: 'child',
     about: 'whether and when a first prepare asks the log',
   },
-  /** A burned handle can never prepare, so a prepare that the abort has overtaken reserves nothing. */
+  /** To burn a handle is to use it up. A prepare that arrives after the abort then reserves nothing. */
   abortTombstone: {
     values: ['on', 'off'],
     switch: { name: 'abort_tombstone', ambiguity: 'AMB-06', published: 'off' },

@@ -135,7 +135,7 @@ export function referenceChild(): AnyStateMachine {
           CRASH: 'NEVER_PREPARED',
         },
       },
-      /** AMB-06: a decision for a handle that never prepared burns the handle, once the log confirms it. */
+      /** AMB-06: a decision for a handle that never prepared uses the handle up, once the log confirms it. */
       ASKING_FOR_TOMBSTONE: {
         entry: [call({ operation: 'read' })],
         on: {
@@ -249,7 +249,7 @@ export function referenceChild(): AnyStateMachine {
           settled: {},
         },
       },
-      /** The child has reported that it cannot post, and it never will (AMB-17). Only a variant leaves `stopped`. */
+      /** The child has reported that it cannot post, and it never will (AMB-17). Only a planted bug leaves `stopped`. */
       CANNOT_POST: {
         entry: ['forget the promise'],
         initial: 'stopped',

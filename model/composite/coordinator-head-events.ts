@@ -24,7 +24,7 @@ const FOLDS = [
   'FOLD.some_compensated', // At least one effect is reversed.
   'FOLD.all_ended', // Every child has answered the abort.
   // The others exist only under the mitigation profile, where fewer than all children may be enough (CEF-COO-24).
-  'FOLD.enough_votes', // As many children have voted yes as the join rule needs.
+  'FOLD.enough_votes', // As many children have voted yes as the composite needs: all, a quorum, or one.
   'FOLD.too_few_votes',
   'FOLD.preparing_settled', // The children that can prepare have all answered the commit, and enough have posted.
   'FOLD.quorum_met', // The composite has succeeded under the join rule QUORUM.

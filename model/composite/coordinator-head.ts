@@ -52,7 +52,7 @@ export function referenceHead(): AnyStateMachine {
     },
     guards: {
       'EH_C may be used': ({ context }) => context.handle === 'current',
-      /** A revocation changes something only if the handle was current until now. */
+      /** A revocation of EH_C is "news", and changes something, only if the handle was current until now. */
       'EH_C is news': ({ context }) => context.handle === 'current',
       'the reason is': ({ context }, { reason }: { readonly reason: AbortReason | null }) => context.reason === reason,
     },

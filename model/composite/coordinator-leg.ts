@@ -50,7 +50,7 @@ export const LEG_ALPHABET: readonly LegEvent[] = [
 
 export const ask = [observe({ type: 'prepare.sent' }), send({ type: 'PREPARE' })] as const;
 const askAgain = [observe({ type: 'prepare.sent' }), send({ type: 'PREPARE', retry: true })] as const;
-/** Sends the decision. `evidence` says whether the log's signed answer is attached, which a liar cannot do. */
+/** Sends the decision. `evidence` says whether the log's signed answer is attached, which a dishonest coordinator cannot do. */
 export const tellChild = (value: Decision, { evidence }: { readonly evidence: boolean }) =>
   [observe({ type: 'decision.sent', value }), send({ type: 'DECISION', value, evidence })] as const;
 const tellAgain = (value: Decision) =>

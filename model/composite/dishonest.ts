@@ -79,6 +79,7 @@ function addedLies(at: Lie['at'], outputs: readonly Output[], builtIn: readonly 
     at,
     event: { type: `ROGUE.send_${index}` },
     outputs: [
+      // `stepped` is the trace line that describes a step in free text.
       { type: 'observe', observation: { type: 'stepped', step: 'fault', text: `lies, and sends ${text}` } },
       output,
     ],

@@ -111,7 +111,7 @@ export function defineDraft<Base extends string = string>(
   definition: { readonly extends: Base } & Extending<Base>,
 ): Extending<Base>;
 export function defineDraft(...given: [definition: object]): object {
-  // This returns the definition unchanged. `withoutSurplus` only throws if there is a second argument.
+  // This returns the definition unchanged. `refusingSurplusArguments` only throws if there is a second argument.
   return withoutSurplus('defineDraft', (definition: object) => definition)(...given);
 }
 
@@ -121,7 +121,7 @@ const FIELDS = [...JSON_FIELDS, 'rules', 'machines', 'timers', 'folds', 'unreach
 
 /**
  * Checks every field of what a file exports. `onlySwitches` says that the file is JSON, which cannot hold rules or
- * machines. `problemsIn` calls its function for each field of an object, and adds a pointer to each complaint (a reason
+ * machines. `problemsOfEachField` calls its function for each field of an object, and adds a pointer to each complaint (a reason
  * and a remedy).
  */
 export function readDefinition(file: unknown, onlySwitches = false): Parsed<DraftDefinition> {

@@ -1,7 +1,7 @@
 /**
  * The type of a draft, which is one version of the protocol's rules, and the parser of its name. The name is
  * `reference` or `published`, followed by any number of `+switch=value` and at most one mutation, `+M-nn`. Instead of a
- * mutation, it may leave out one piece of a chart: `+omit=head.COLLECTING.TIMER.deadline` (a transition),
+ * mutation, it may leave one handler, branch or output out of a chart: `+omit=head.COLLECTING.TIMER.deadline` (a transition),
  * `+omit=child.HOLD.entry/alert` (an output).
  */
 
@@ -96,9 +96,9 @@ export interface DraftFileChanges {
    * properties has an `open` part, but not this flag.
    */
   readonly isOpen?: true;
-  /** The handlers that the file marks as never triggered on purpose. */
+  /** The events whose handlers the author means never to run, by machine. */
   readonly unreachable?: Unreachable;
-  /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
+  /** The mistakes that keep a handler from being checked, such as waiting for a timer that never runs. They make `verify` and `prove` inconclusive. */
   readonly unchecked?: readonly string[];
 }
 

@@ -59,7 +59,7 @@ export function runChartEdit<Values>(
   reportProgress: (line: string) => void = () => {},
 ) {
   const runWith = ({ redraw }: Redraws): unknown => change({ ...given, redraw }, rules);
-  // `Redraws` supplies `redraw`, and tells from the source text whether several calls of it build on each other.
+  // `RedrawCalls` supplies `redraw`, and tells from the source text whether several calls of it build on each other.
   const source = String(change);
   // JavaScript does not say which state an edit has misspelt. To find out, the function is run once more, on a copy of
   // the chart that records the names that are asked for.
@@ -87,7 +87,8 @@ export function runChartEdit<Values>(
 /**
  * Runs all the edits of a file. `firstChild` and `lastChild` start from the edited `child`, if there is one.
  * `reportProgress` sends a line to the parent process, which quotes the last line that begins with `@` if the file's
- * code hangs. `rulesOfFile` lacks what the name of the draft adds to `rules`. This throws what that code throws, and
+ * code hangs. `rulesOfFile` are the file's own rules, and `rules` also has what the draft's name adds, as in `my-draft.ts+M-17`. This throws
+ * what that code throws, and
  * `MachineRefused`.
  */
 export function runChartEdits(
@@ -113,6 +114,6 @@ export function runChartEdits(
     written.push(...made.written);
     notes.push(...aboutMachine(name, made.notes));
   }
-  // `surplusNotes` warns of arguments that the author has passed to an output, and that it ignores.
+  // `surplusArgumentNotes` warns of arguments that the author has passed to an output, and that it ignores.
   return { charts, notes: [...notes, ...surplusNotes(written)] };
 }

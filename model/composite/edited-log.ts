@@ -40,6 +40,7 @@ export function withSilentStepsObserved(log: ClosedMachine): ClosedMachine {
     const state = stateOfRow(log, row);
     if (next === state || outputs.length > 0) return [row, next, outputs];
     const change = stateName(next) === stateName(state) ? 'which changes its context' : `and is now ${stateName(next)}`;
+    // `stepped` is the trace line that describes a step in free text.
     const observation = { type: 'stepped', step: 'event', text: `takes ${eventTypeOf(log, row)}, ${change}` } as const;
     return [row, next, [{ type: 'observe', observation }]];
   });

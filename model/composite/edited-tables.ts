@@ -70,7 +70,7 @@ export interface ChartCheckContext {
   readonly rules: Rules;
   /** The folds that the file adds. */
   readonly folds: readonly Fold[];
-  /** The handlers that the file marks as never triggered on purpose. */
+  /** The events whose handlers the author means never to run, by machine. */
   readonly unreachable?: Unreachable | undefined;
   /** Whether a property that the file adds reads this tag. */
   readonly readsTag: (tag: string) => boolean;

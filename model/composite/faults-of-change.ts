@@ -68,7 +68,7 @@ const isWithoutTables = ({ written }: Draft): boolean => written?.isOpen === tru
 /**
  * Whether the draft gives the first or the last child a chart of its own. Such a child multiplies the size of a proof,
  * and so does each fault, so fewer faults are reported for such a draft. A transition that treats every PREPARE alike
- * then does not bring in the many faults that make a PREPARE invalid. It still brings in `refusal`, which is common.
+ * then does not bring in the many faults that make a PREPARE invalid. It still brings in the fault `refusal` (the sink declines the act), which is common.
  */
 const hasSpecialChild = ({ written }: Draft): boolean =>
   (written?.starts?.firstChild ?? written?.starts?.lastChild) !== undefined;

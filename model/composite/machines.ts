@@ -1,6 +1,6 @@
 /**
- * Gives the machines of a draft. A machine is built from the draft's rules, perhaps with one piece of its chart left
- * out (`omission`). If the draft comes from a file that edits the machine, it is the table that the file has made
+ * Gives the machines of a draft. A machine is built from the draft's rules, perhaps with one handler, branch or output left out (`omission`).
+ * If the draft comes from a file that edits the machine, it is the table that the file has made
  * (`written.machines`).
  */
 

@@ -1,11 +1,11 @@
 /**
  * Which observations each machine may put into the trace. The properties believe the trace, so a machine that a draft
- * file has edited must not be able to invent a vote or a certificate. `machine/attested.ts` removes what this table
+ * file has edited must not be able to invent a vote or a certificate. `machine/allowed-observations.ts` removes what this table
  * does not allow. The log's answers, timers, crashes, stops and revocations are reported by the engine.
  *
  * - `acts` are what the machine does itself, and it may report them in any step.
  * - `facts` are about the outside, and each has a test of whether the event that caused the step confirms it. A message
- *   that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means. `injected`
+ *   that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means. `causedByInjectedEvent`
  *   accepts only the named events, and only if they come from the engine.
  */
 import { injected, type Observable } from '../machine/attested.ts';

@@ -1,8 +1,8 @@
 /**
  * The machine of a human operator who is asked to resolve a composite that is stuck (CEF-OPS-01..03). A correct
  * operator only writes a decision to the log, where the children and the coordinator find it; a switch says whether
- * that may be COMMIT (AMB-20). Two mutations instead tell a sink directly to release or to post (M-45, M-46). Under the
- * profile without a log the operator has to do that, and reports the act as unproven (CEF-OPS-03, AMB-34).
+ * that may be COMMIT (AMB-20). Two mutations instead tell a sink directly to release or to post (M-45, M-46). Under the profile without a log
+ * (`mitigation_nocdl`) the operator has to do that, and reports the act as unproven (CEF-OPS-03, AMB-34).
  */
 import { setup } from 'xstate';
 import { call, OUTPUT_ACTIONS, observe, type RoleMachine, send } from '../machine/setup.ts';

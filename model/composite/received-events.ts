@@ -7,7 +7,7 @@ import { firstAttemptOf } from './retries.ts';
 
 /**
  * The child's event for a message. ATTEMPT and COMPENSATE ask for an effect that the sink may refuse, so their events
- * say in `act` whether it does. This is the accepted form, and an engine that injects a refusal uses `refusalOf`.
+ * say in `act` whether it does. This is the accepted form, and an engine that injects a refusal uses `refusedFormOfEvent`.
  * PREPARE has such a field too, but the engines build its event themselves, with the result of verifying the handle.
  */
 export function childEventOf(message: CompositeMessage): EventObject {
@@ -26,7 +26,7 @@ export function messageText(message: EventObject): string {
   }
 }
 
-/** The refused form of an accepted ATTEMPT or COMPENSATE. `firstAttemptOf` removes its field `retry`. */
+/** The refused form of an accepted ATTEMPT or COMPENSATE. `withoutRetryFlag` removes its field `retry`. */
 export const refusalOf = (accepted: EventObject): EventObject =>
   ({ ...firstAttemptOf(accepted), act: 'refused' }) as EventObject;
 

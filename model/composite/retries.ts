@@ -15,8 +15,8 @@ export const isRetry = (event: EventObject): boolean =>
   RETRIED_TYPES.includes(event.type) && 'retry' in event && event.retry === true;
 
 /**
- * The retry that may have been merged with this event, if there is one. The engines mark an event as a retry only if
- * the child accepts its act and its handle is valid, so a refused or failed one has none.
+ * The retry that may have been merged with this event, if there is one. The engines mark an event as a retry only if the child accepts its act
+ * (the field `act`) and its handle is valid (`verification`), so a refused or failed one has none.
  */
 export function retryOf(event: EventObject): EventObject | undefined {
   const { act = 'accepted', verification = 'ok', retry } = event as Readonly<Record<string, unknown>>;

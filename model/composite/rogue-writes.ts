@@ -17,7 +17,7 @@ export const isLie = ({ type }: EventObject): boolean => type.startsWith('ROGUE.
 export const accessStartedOn = (event: EventObject, access: LogAccess): AwaitedAccess =>
   isLie(event) ? { ...access, isLie: true } : access;
 
-/** Removes the mark `isLie` from an access whose reply nobody waits for any more, since the mark then has no effect. */
+/** Removes the field `isLie` from an access whose reply nobody waits for any more, since that field then has no effect. */
 export const abandoned = ({ isLie: _, ...access }: AwaitedAccess): LogAccess => access;
 
 /** The event that the caller's machine gets for the log's reply. */

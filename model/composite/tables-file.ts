@@ -62,7 +62,12 @@ export interface TabledComposite {
   readonly hasRoles?: boolean;
 }
 
-/** The ways in which a draft or a composite can differ from the plain model, and that no table shows. */
+/**
+ * The ways in which a draft or a composite can differ from the plain model, and that no table shows. A sweeper is an operator that
+ * keeps trying to abort. A6 and A7 are assumptions of closure: the log answers in the end, and a child prepares or a coordinator
+ * tries to decide. Composites interact if the log's key (`cdlKey`) is their id alone, or if a decision may end another composite's
+ * promise.
+ */
 const HAS_FEATURE = {
   'dishonest coordinator': ({ rules }) => rules.coordinator === 'rogue',
   sweeper: ({ rules }) => rules.abortWriters === 'and_sweeper',

@@ -61,6 +61,7 @@ function withUnnamedSenders(open: GenericPart, kind: MachineKind, table: ClosedM
   };
   const rows = table.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => {
     const event = table.alphabet[eventOfRow(table, row)] as EventObject;
+    // `moved` is the trace line which says that a party has taken an event.
     const taken: Output = { type: 'observe', observation: { type: 'moved', event: event.type, state: '', tags: [] } };
     return [
       row,

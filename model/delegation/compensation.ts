@@ -1,6 +1,6 @@
 /**
  * The context of the organization's machine, which counts the tool calls of a task, and the function by which the
- * organization answers a request to compensate (GATE-28, GATE-29, AMB-G07). An answer is a `Testimony`: `reversed`,
+ * organization answers a request to compensate (GATE-28, GATE-29, AMB-G07). An answer is a `StatedOutcome`: `reversed`,
  * `partial`, `refused`, or `nothing` if there was no effect. It is stored under the request's idempotency key, so that
  * a retry gets the same answer. The wrong values of `rules` plant bugs.
  */

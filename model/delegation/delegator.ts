@@ -146,6 +146,7 @@ export function referenceDelegator(terms: ObligationTerms): AnyStateMachine {
               ],
               STATUS: { guard: 'its end obliges', target: 'open' },
               ARCHIVE: { guard: 'the task has ended', actions: [observe({ type: 'archived' })] },
+              /** `surfaced` reports that the record is shown to reconciliation, as settled or as pending. */
               RECONCILE: { guard: 'the task has ended', actions: [observe({ type: 'surfaced', as: 'settled' })] },
             },
           },

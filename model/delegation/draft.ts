@@ -30,7 +30,7 @@ export const GATE_FAMILY: Family<DelegationDraft, Task> = {
      * evidence even for a completed task, and lets a second status replace the first (GATE-38, AMB-G03, AMB-G04).
      */
     printed: { releaseNeeds: 'evidence, if gated', terminalStatus: 'overwritten' },
-    /** Finds the piece of a chart that a name with `+omit=…` leaves out. */
+    /** Finds the handler, branch or output that a name with `+omit=…` leaves out. */
     leftOut: delegationLeftOutOf,
   }),
   parties: {

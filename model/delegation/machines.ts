@@ -1,6 +1,6 @@
 /**
- * Gives the two machines of a draft for one task, in three layers. `builtForDelegation` builds a machine from the
- * rules. `builtInDelegationMachine` also leaves out the piece that the draft omits, if any. `delegationMachineOf`
+ * Gives the two machines of a draft for one task, in three layers. `delegationMachineFromRules` builds a machine from the
+ * rules. `builtInDelegationMachine` also leaves out the handler, branch or output that the draft omits, if any. `delegationMachineOf`
  * prefers the table that the draft's file has made, if that file edits the machine.
  */
 import { editedTablesOf, type FamilyDraft } from '../family/family.ts';

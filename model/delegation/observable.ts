@@ -1,11 +1,11 @@
 /**
  * Which observations the two machines may put into the trace. The properties believe the trace, so a machine that a
- * draft file has edited must not be able to invent a write-off or an acknowledgement. `machine/attested.ts` removes
+ * draft file has edited must not be able to invent a write-off or an acknowledgement. `machine/allowed-observations.ts` removes
  * what these tables do not allow.
  *
  * - `acts` are what the machine does itself, and it may report them in any step.
  * - `facts` are about the outside, and each has a test of whether the event that caused the step confirms it. A message
- *   that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means. `injected`
+ *   that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means. `causedByInjectedEvent`
  *   accepts only the named events, and only if they come from the engine.
  */
 import { type Cause, injected, type Observable } from '../machine/attested.ts';
@@ -70,7 +70,8 @@ const observationOf = (observation: ObservationBody): Output => ({ type: 'observ
 
 /**
  * The outputs of one step of an edited delegator. If the step frees the budget or closes the obligation, and the trace
- * would not show why, an observation of the cause is added. The property GATE-TIMEOUT, that no timeout alone frees the
+ * would not show why, an observation of the cause is added, usually as free text in a line `stepped`. The property GATE-TIMEOUT, that no
+ * timeout alone frees the
  * budget, needs this: a trace has no marks between steps, so it would blame an earlier timer, or miss the present one.
  */
 export function withCause(cause: Cause, outputs: readonly Output[]): readonly Output[] {

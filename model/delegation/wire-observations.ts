@@ -2,7 +2,7 @@
  * The schemas of the trace lines that `finality test delegator` and `finality test agent` write when they test a real
  * program over A2A, with the harness playing the other side. The properties in `properties/delegation/wire/` read them.
  *
- * `kind(type, description, fields)` defines one type of line. "The extension" is our A2A extension for compensation
+ * `traceLineSchema(type, description, fields)` defines one type of line. "The extension" is our A2A extension for compensation
  * (`extension.ts`), in which the delegator's *question* asks for compensation, and the agent's *statement* is its
  * signed answer. "Oracle" marks what the harness knows to be true, whatever the tested program says.
  */

@@ -73,6 +73,7 @@ function compileForAct(
     const asPrinted = printedUnder(() => family.given(draftOfFile, act, name), builtIn);
     const edited = namingMachineInErrors(name, () => runChartEdit(name, edit, builtIn, draft.rules, asPrinted, say));
     notes.push(...aboutMachine(name, edited.notes));
+    // `written` lists every machine that the author's function has made.
     authorsMachines.push(edited.written);
     return edited.role.machine;
   };

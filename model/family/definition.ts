@@ -47,7 +47,7 @@ export type GateDraftDefinition = DefinitionOf<
 >;
 
 /**
- * The rule and the states for holds were added after a release. A program that was written for that release may call a
+ * The rule and the states for a saga's holds (reservations that may expire) were added after a release. A program that was written for that release may call a
  * draft's function with rules and states that lack them, so these types must not demand them.
  */
 type SagaRulesOfDraft = Omit<SagaRules, 'holdsAtSuccess'> & Partial<Pick<SagaRules, 'holdsAtSuccess'>>;

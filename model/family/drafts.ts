@@ -34,7 +34,7 @@ interface Sources<Table extends RuleTable, Mutation, Chart extends string> {
   readonly mutations: readonly Mutation[];
   /** The values that the draft `published` gives to rules without a switch, because the source prints them so. */
   readonly printed?: Partial<ValuesOf<Table>>;
-  /** Finds the piece of a chart that `+omit=name` leaves out. Absent if the family has no omissions. */
+  /** Finds the handler, branch or output that `+omit=name` leaves out of a chart. Absent if the family's drafts cannot omit any. */
   readonly leftOut?: (rules: ValuesOf<Table>, name: string) => Parsed<LeftOut<Chart>>;
 }
 

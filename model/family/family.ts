@@ -12,7 +12,7 @@ import type { RuleTable } from '../rule.ts';
 
 /** The machines that a draft file has edited, as finished tables for one act. */
 export interface EditedTablesForAct {
-  /** The `needs` of that act. The tables also serve any other act whose needs are all in this list. */
+  /** The cache keys of that act (`Family.cacheKeysOf`). The tables also serve any other act whose keys are all in this list. */
   readonly fits: readonly string[];
   /** The table of each edited machine, by the machine's name. */
   readonly machines: Readonly<Partial<Record<string, ClosedMachine>>>;
@@ -42,7 +42,7 @@ export interface FamilyDraft {
   readonly name: string;
   /** The first part of a built-in draft's name, such as `gate-reference`. */
   readonly base: string;
-  /** A piece of a chart that is left out on purpose, to see whether a check notices. */
+  /** A handler, branch or output that is left out of a chart on purpose, to see whether a check notices. */
   readonly omission?: { readonly name: string };
   readonly switches: Readonly<Record<string, string>>;
   readonly rules: Readonly<Record<string, string>>;
@@ -107,7 +107,7 @@ export interface Family<Draft extends FamilyDraft = FamilyDraft, Act = unknown> 
 
 const UNCHANGED: EditedTablesForAct = { fits: [], machines: {}, timers: [], messages: [] };
 
-/** The edited machines for an act with these needs; undefined if the draft file was not read for such an act. */
+/** The edited machines for an act whose cache keys are `needs`; undefined if the draft file was not read for such an act. */
 export function findEditedTables(
   { written }: Pick<FamilyDraft, 'written'>,
   needs: readonly string[],

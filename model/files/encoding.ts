@@ -1,6 +1,6 @@
 /**
  * Turns the bytes of a text file into UTF-8 without a byte order mark (BOM). The file may be UTF-8, or UTF-16 with a
- * BOM, as Windows tools save it. `utf8Of` and `textOf` take a whole file, and also unpack gzip. `Utf8Transcoder` takes
+ * BOM, as Windows tools save it. `utf8Of` and `decodeTextFile` take a whole file, and also unpack gzip. `Utf8Transcoder` takes
  * a stream chunk by chunk.
  */
 import { gunzipSync } from 'node:zlib';

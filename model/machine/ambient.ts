@@ -1,9 +1,9 @@
 /**
- * Detects whether a user's guard, action or condition depends on the clock or on `Math.random()`, which are here called
- * *ambient* sources. The engines compute a step once and then look it up, so its result must not depend on either.
+ * Detects whether a user's guard, action or condition depends on the clock or on `Math.random()`, which are here called the *sources*. The
+ * engines compute a step once and then look it up, so its result must not depend on either.
  *
- * `watchingAmbient` runs a computation, and reports which sources it has read. A read may be harmless, as when a step
- * logs the time. So `ambientProblem` repeats the computation with many false readings, and looks for a different
+ * `watchingClockAndRandom` runs a computation, and reports which sources it has read. A read may be harmless, as when a step
+ * logs the time. So `clockOrRandomProblem` repeats the computation with many false readings, and looks for a different
  * result. Both replace globals such as `Date` while they run, so the computation must be synchronous.
  */
 

@@ -2,8 +2,8 @@
  * Removes the observations that an edited machine is not entitled to report. The monitors believe every observation, so
  * an author could otherwise pass a check by mistake, with a timer that reports "a person has decided".
  *
- * A machine may always report its own actions. It may report a fact about the outside only in a step that this fact has
- * caused; we then say that the cause *attests* the observation.
+ * A machine may always report its own actions. It may report a fact about the outside only in a step that this fact has caused, so that the
+ * cause confirms the observation.
  */
 import { type ModelNote, notesNamed } from '../model-note.ts';
 import type { ObservationBody, ObservationType } from '../observation.ts';
@@ -18,14 +18,14 @@ export interface Cause {
   readonly isAddedMessage: boolean;
 }
 
-type Attests<Body> = (cause: Cause, observation: Body) => boolean;
+type Confirms<Body> = (cause: Cause, observation: Body) => boolean;
 
 /** The observations that one machine may report. All others are for the engine or for another party to report. */
 export interface Observable {
   /** The machine's own actions, which count in any step. */
   readonly acts: readonly ObservationType[];
-  /** The facts about the outside, each with the test of whether a cause attests it. */
-  readonly facts: { readonly [Body in ObservationBody as Body['type']]?: Attests<Body> };
+  /** The facts about the outside, each with the test of whether a cause confirms it. */
+  readonly facts: { readonly [Body in ObservationBody as Body['type']]?: Confirms<Body> };
 }
 
 /**
@@ -48,7 +48,7 @@ export const injected =
   ({ event }: Cause): boolean =>
     types.includes(event.type) && event.from === undefined;
 
-/** Timers and folds come from the engine, also those that a draft file has added. */
+/** Timers and folds (conditions on all children, for the coordinator) come from the engine, also those that a draft file has added. */
 const TIMER_OR_FOLD = /^(TIMER|FOLD)\./;
 
 /**
@@ -68,8 +68,8 @@ export function isOutputAllowed(output: Output, cause: Cause, { acts, facts }: O
   if (output.type !== 'observe') return true;
   const { observation } = output;
   if (acts.includes(observation.type) || OF_ANY_MACHINE.includes(observation.type)) return true;
-  const attests = facts[observation.type] as Attests<ObservationBody> | undefined;
-  return attests?.(cause, observation) === true;
+  const confirms = facts[observation.type] as Confirms<ObservationBody> | undefined;
+  return confirms?.(cause, observation) === true;
 }
 
 /**
@@ -81,18 +81,18 @@ export function withoutUnattested(
   observable: Observable,
   causes: readonly Cause[],
 ): { readonly table: ClosedMachine; readonly notes: readonly ModelNote[] } {
-  const unattested = new Map<ObservationType, Set<string>>();
+  const removed = new Map<ObservationType, Set<string>>();
   const rows = table.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => {
     const cause = causes[eventOfRow(table, row)] as Cause;
     const kept = outputs.filter((output) => isOutputAllowed(output, cause, observable));
     for (const output of outputs) {
       if (output.type !== 'observe' || kept.includes(output)) continue;
       const { type } = output.observation;
-      unattested.set(type, (unattested.get(type) ?? new Set<string>()).add(cause.event.type));
+      removed.set(type, (removed.get(type) ?? new Set<string>()).add(cause.event.type));
     }
     return [row, next, kept];
   });
-  const notes = [...unattested].map(
+  const notes = [...removed].map(
     ([type, events]) =>
       `its observation "${type}" does not count after ${[...events].join(', ')}: a fact about the outside counts only in a step that this fact has caused`,
   );

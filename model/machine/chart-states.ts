@@ -71,7 +71,7 @@ function shapeOf(context: object): string | undefined {
   });
 }
 
-/** Most events have no handler in a state. For those, XState need not be asked, nor the clock be watched. */
+/** Most events have no handler in the active states, which XState keeps in `_nodes`. For those, XState need not be asked, nor the clock be watched. */
 const mayHandle = ({ _nodes }: AnyMachineSnapshot, { type }: EventObject): boolean =>
   _nodes.some(({ transitions }) => transitions.has(type) || [...transitions.keys()].some((key) => key.includes('*')));
 

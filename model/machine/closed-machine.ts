@@ -1,5 +1,5 @@
 /**
- * A closed table: the transition table of a machine with all its rows computed. It is plain data, so it can be sent to
+ * A `CompleteTable` is the transition table of a machine with all its rows computed. It is plain data, so it can be sent to
  * another process or thread, and needs none of the code that it was made from. The engines receive the machines of a
  * draft file in this form.
  */
@@ -38,7 +38,7 @@ export const stateOfRow = ({ alphabet }: WithAlphabet, row: number): number => M
 /** The number of the event that a row handles. */
 export const eventOfRow = ({ alphabet }: WithAlphabet, row: number): number => row % alphabet.length;
 
-/** What a `MachineTable` is made from: a chart, whose rows are computed on demand, or a closed table. */
+/** What a `MachineTable` is made from: a chart, whose rows are computed on demand, or a complete table. */
 export type RoleSource = RoleMachine | ClosedMachine;
 
 export const isClosed = (source: RoleSource): source is ClosedMachine => 'rows' in source;

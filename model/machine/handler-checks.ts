@@ -1,6 +1,6 @@
 /**
  * Finds mistakes in the handlers that an author has added to a built-in machine. A handler that never runs is never
- * checked, so a pass would say nothing about it. `solo-search.ts` tells which handlers can run.
+ * checked, so a pass would say nothing about it. `single-machine-search.ts` tells which handlers can run.
  *
  * An author who means a handler never to run lists its event in the field `unreachable`, and then gets no complaint.
  */

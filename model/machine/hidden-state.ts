@@ -63,7 +63,7 @@ function authorsCode(
 const hasFunction = (written: unknown): boolean =>
   typeof written === 'function' || (typeof written === 'object' && Object.values(written ?? {}).some(hasFunction));
 
-/** The transitions that the states of a step have for its event, and those without an event. */
+/** The transitions that the active states of a step (XState's `_nodes`) have for its event, and those without an event. */
 const offeredIn = ({ snapshot, event }: ComputedStep): readonly Transition[] =>
   snapshot._nodes.flatMap((node) => [
     ...[...node.transitions].flatMap(([handled, branches]) => (isHandledBy(handled, event.type) ? branches : [])),

@@ -1,6 +1,7 @@
 /**
- * Finds out which rows of a table depend on which pieces of a chart (`omissions.ts`). It adds an observation, the mark,
- * to every piece. If the outputs of a row lack a piece's mark, leaving that piece out cannot change the row.
+ * Finds out which rows of a table depend on which handler, branch or output of a chart. Each of those is a *piece* that
+ * a mutant may leave out (`omissions.ts`). This file adds an observation, the mark, to every piece. If the outputs of a
+ * row lack a piece's mark, leaving that piece out cannot change the row.
  */
 import { type ConfigPath, containerAt, withEditedConfig } from './config-paths.ts';
 import { omissionsOf } from './omissions.ts';

@@ -1,6 +1,6 @@
 /**
- * Lists the pieces that can be left out of a chart, and leaves one out. `finality mutate --omit` tries each, to show
- * that some check notices it. A piece is a handler, one of its branches, or one output.
+ * Lists the handlers, branches and outputs of a chart, and leaves one of them out. `finality mutate --omit` tries each such omission, to show
+ * that some check notices it. Below, a *piece* is one such handler, branch or output.
  *
  * A piece is named by its place. `COLLECTING.TIMER.deadline` is the handler of an event, and `HOLD.entry/alert` is an
  * output. If a handler has several branches, the guard names the branch: `PREPARING.READ.EMPTY:otherwise`. A state is

@@ -120,7 +120,8 @@ function rowsThatTake(transition: AnyTransitionDefinition, role: RoleMachine): r
 }
 
 /**
- * Returns a test of whether a branch has its guard from a branch that the printed chart of `builtIn` leaves out. Either
+ * Returns a test of whether a branch has its guard from a branch that the printed chart of `builtIn` leaves out. The printed chart is what
+ * `finality draft show` gives the author: only the branches that this draft can take. Either
  * no printed branch has that guard, or the same handler has it on a branch that is not printed.
  */
 function unprintedGuardsOf(builtIn: RoleMachine): (transition: AnyTransitionDefinition) => boolean {

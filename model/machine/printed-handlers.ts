@@ -117,21 +117,21 @@ function removeAfter(branch: Branch, list: Handler[], original: readonly Handler
 }
 
 /** The first field that was set on the list, or on a list inside it. */
-function strayFieldOf(value: unknown): string | undefined {
+function fieldSetOnList(value: unknown): string | undefined {
   if (!Array.isArray(value)) return undefined;
   return (
-    Object.keys(value).find((key) => !/^\d+$/.test(key)) ?? value.map(strayFieldOf).find((key) => key !== undefined)
+    Object.keys(value).find((key) => !/^\d+$/.test(key)) ?? value.map(fieldSetOnList).find((key) => key !== undefined)
   );
 }
 
 function refuseFieldsOfLists(chart: NewState): void {
   for (const [state, path] of statesIn(chart)) {
     for (const [event, handler] of handlersOf(state)) {
-      const field = strayFieldOf(handler);
+      const field = fieldSetOnList(handler);
       if (field !== undefined) throw fieldOfList(field, event, path);
     }
     const actions = handlersOf(state).flatMap(([, handler]) => branchesIn(handler).map((branch) => branch.actions));
-    const field = [state.entry, state.exit, state.tags, ...actions].map(strayFieldOf).find((key) => key !== undefined);
+    const field = [state.entry, state.exit, state.tags, ...actions].map(fieldSetOnList).find((key) => key !== undefined);
     if (field !== undefined)
       throw new NameRefused(
         field,

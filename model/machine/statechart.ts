@@ -1,5 +1,5 @@
 /**
- * Draws a machine as a Mermaid or Graphviz diagram. It draws from the machine's table (`closed-machine.ts`), so the
+ * Draws a machine as a Mermaid or Graphviz diagram. It draws from the machine's table (`complete-table.ts`), so the
  * picture shows only what the machine does under the rules of its draft. States that differ only in their context are
  * drawn as one, so an event may lead from one state to several.
  */

@@ -45,7 +45,7 @@ export class MachineTable {
   private readonly states: ChartState[] = [];
   private readonly numbers = new Map<ChartState, number>();
   private readonly eventByKey = new Map<string, number>();
-  /** This is undefined if the table was made from a `ClosedMachine`, whose rows are all computed. */
+  /** This is undefined if the table was made from a `CompleteTable`, whose rows are all computed. */
   private readonly chart: ChartStates | undefined;
   private readonly limits: TableLimits;
 
@@ -184,7 +184,7 @@ export class MachineTable {
     };
   }
 
-  /** Copies a closed table. A row that it lacks is ignored, and leads back to its own state. */
+  /** Copies a complete table. A row that it lacks is ignored, and leads back to its own state. */
   private copyFrom({ states, rows }: ClosedMachine): void {
     for (const [state, { key, tags }] of states.entries()) {
       this.keys.push(key);

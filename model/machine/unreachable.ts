@@ -18,7 +18,7 @@ export const unreachableSchema = z.record(
   z.array(z.string(), "this must be a list of events, such as ['RESTART']"),
 );
 
-/** A *mark* is one entry of the field: an event that is listed under the name of a machine. */
+/** Whether the field lists this event under the name of this machine. */
 export const isMarked = (unreachable: Unreachable | undefined, machine: string, event: string): boolean =>
   unreachable !== undefined && Object.hasOwn(unreachable, machine) && unreachable[machine]?.includes(event) === true;
 
@@ -59,7 +59,7 @@ export function unknownMark(
   return undefined;
 }
 
-/** Throws `NameRefused` if `unknownMark` finds such a name for the machines of a draft. */
+/** Throws `NameRefused` if `unknownNameInUnreachable` finds such a name for the machines of a draft. */
 export function refuseUnknownMark(
   unreachable: Unreachable | undefined,
   machines: Iterable<readonly [string, AnyStateMachine]>,

@@ -1,6 +1,7 @@
 /**
  * Joins the coordinator's head and its legs in one XState machine. Its states are the head's, and its context holds the
- * state of each leg. It does by itself what the harness otherwise does between them:
+ * state of each leg. The head decides, each leg exchanges the messages with one child, and a *fold* is a condition on the tags of all legs.
+ * The machine does by itself what the harness otherwise does between them:
  *
  * - An order of the head, such as `DRIVE.COMMIT`, and a message of a child go to the legs that they concern.
  * - After each transition, the folds are tried in their order. The first whose condition on the legs holds is raised as

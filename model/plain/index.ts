@@ -38,8 +38,8 @@ type Sends<Sent> = { readonly type: 'send'; readonly message: Sent };
 type FromChild = Extract<CompositeMessage, { readonly type: (typeof FROM_CHILD)[number] }>;
 
 /**
- * What a program sends to the coordinator. The machine raises the folds (`FOLD.*`) by itself, and the lies (`ROGUE.*`)
- * exist only in the harness.
+ * What a program sends to the coordinator. The machine raises the conditions on all children (`FOLD.*`) by itself, and the steps of a
+ * dishonest coordinator (`ROGUE.*`) exist only in the harness.
  */
 export type CoordinatorEvent =
   Exclude<HeadEvent, { readonly type: `${'FOLD' | 'ROGUE'}.${string}` }> | (FromChild & { readonly child: string });

@@ -1,7 +1,7 @@
 /**
  * Removes from a chart all that one draft never uses. A built-in chart has the branches of every reading of the source
  * and of every mutation, each behind a guard that reads the draft's rules. A user who prints the chart should see only
- * the branches of that draft. They are found by trying every event in every reachable state.
+ * the branches of that draft. They are found by trying, in every reachable state, every event that the machine may get (its `alphabet`).
  */
 import type { AnyStateNode } from 'xstate';
 import { statesOf } from '../machine/chart-states.ts';

@@ -1,9 +1,9 @@
 /**
- * The pieces that can be left out of the delegation gate's two state machines without violating any clause, each with
- * the reason. `finality mutate --omit` leaves out one piece at a time, and a property must notice every piece that is
+ * The handlers, branches and actions that can be left out of the delegation gate's two state machines without violating any clause, each with
+ * the reason. `finality mutate --omit` leaves out one of them at a time, and a property must notice every omission that is
  * not listed here.
  *
- * A name has the form `machine.state.EVENT:guard/action`, and ends as soon as it has named the piece. For example,
+ * A name has the form `machine.state.EVENT:guard/action`, and ends as soon as it has named what is left out. For example,
  * `delegator.open.EVIDENCE:otherwise/say_what_came` is in the machine `delegator` and its state `open`. It names the
  * action `say_what_came` of the branch without a guard, in the handler of the event EVIDENCE. `entry` and `exit` stand
  * for the actions on entering and leaving a state.

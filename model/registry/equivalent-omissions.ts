@@ -1,9 +1,9 @@
 /**
- * The pieces that can be left out of the composite's state machines without violating any clause, each with the reason.
- * `finality mutate --omit` leaves out one piece at a time, and a property must notice every piece that is not listed
+ * The handlers, branches and actions that can be left out of the composite's state machines without violating any clause, each with the reason.
+ * `finality mutate --omit` leaves out one of them at a time, and a property must notice every omission that is not listed
  * here. A test compares the two.
  *
- * A name has the form `machine.state.EVENT:guard/action`, and ends as soon as it has named the piece. For example,
+ * A name has the form `machine.state.EVENT:guard/action`, and ends as soon as it has named what is left out. For example,
  * `child.NEVER_PREPARED.ATTEMPT:act_refused/REPORT` is the sending of REPORT, in the branch with the guard `act
  * refused`, in the child's handler of ATTEMPT. `entry`, `exit` and `always` are XState's.
  *
@@ -266,5 +266,5 @@ const BY_NAME: ReadonlyMap<string, string> = new Map(
   ),
 );
 
-/** Why a piece can be missing; undefined if there is no such reason. */
+/** Why this handler, branch or action can be left out; undefined if there is no such reason. */
 export const whyEquivalent = (omission: string): string | undefined => BY_NAME.get(omission);

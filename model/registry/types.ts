@@ -54,6 +54,6 @@ export interface NegativeControl {
  */
 export interface EquivalentOmissions {
   readonly why: string;
-  /** The names of the pieces, as they follow `omit=` in the name of a draft. */
+  /** Their names, as they follow `omit=` in the name of a draft. */
   readonly omissions: readonly string[];
 }

@@ -1,5 +1,5 @@
 /**
- * The schemas of the lines in a saga's trace. `kind(type, description, fields)` defines one type of line. A description
+ * The schemas of the lines in a saga's trace. `traceLineSchema(type, description, fields)` defines one type of line. A description
  * that begins with "Oracle" is of a line that tells what really happened, which the orchestrator may not know.
  *
  * All traces share their common fields, which are named for atomic commit: here `composite` holds the id of the saga,

@@ -1,7 +1,8 @@
 /**
  * The data in the contexts and messages of a user's system: plain values, arrays, objects, Sets and Maps. The engine
  * has to recognize a state that it has seen before, so this file gives data a canonical text, compares it, and makes
- * frozen copies of it. It also renames parties in data, for the symmetry reduction.
+ * frozen copies of it. It also renames parties in data, so that the model checker can treat states as equal that differ only by swapping
+ * interchangeable parties.
  *
  * The order of a Set, a Map or an object's keys usually does not count, so they are sorted. With `keepsOrder` it does.
  */
@@ -17,7 +18,7 @@ function isPlain(value: object): boolean {
   return isObjectPrototype(prototype) || prototype === null;
 }
 
-/** The results of `sealed` that were made with `keepsOrder`. Their text is never sorted. */
+/** The results of `frozenDataCopy` that were made with `keepsOrder`. Their text is never sorted. */
 const ORDERED = new WeakSet<object>();
 
 /** A cache takes only strings up to this `length`, and is emptied once it holds so many `texts`. */

@@ -1,7 +1,7 @@
 /**
  * The types and functions with which a user defines a system: roles that are XState machines, a network, faults, and
  * properties. JavaScript would silently drop an argument too many, so these functions check for such *surplus*
- * arguments. `withoutSurplus` makes a function throw on them, and `withWarning` attaches a warning to a result.
+ * arguments. `refusingSurplusArguments` makes a function throw on them, and `withWarning` attaches a warning to a result.
  */
 
 import type { AnyStateMachine, ContextFrom, EventFromLogic, InputFrom, SnapshotFrom } from 'xstate';

@@ -97,7 +97,7 @@ function send(to: string | ((given: Given) => Addressees), message: string, data
 }
 
 /**
- * The prover must know whether a machine reads the field `from`. It therefore also puts the sender under this key,
+ * The prover of the built-in two-phase commit must know whether a machine reads the field `from`. It therefore also puts the sender under this key,
  * where `reply` finds it without such a read.
  */
 export const FOR_REPLY = Symbol.for('composite-finality/sender');

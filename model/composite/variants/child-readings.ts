@@ -111,8 +111,8 @@ function latePrepares({ when, branch, nest }: Child, rules: ChildRules): void {
 }
 
 /**
- * A decision reaches a child that has not prepared (AMB-06). Without tombstones, the child does not remember it. Under
- * the profile without a log, the child burns its handle on the coordinator's word alone, "unproven" (CEF-LOG-08).
+ * A decision reaches a child that has not prepared (AMB-06). Under `abortTombstone: 'off'`, the child does not remember it. Under the profile
+ * without a log, the child uses up ("burns") its handle on the coordinator's word alone, "unproven" (CEF-LOG-08).
  */
 function decisionsBeforePrepare({ when, change }: Child, rules: ChildRules): void {
   const burnsUnproven = rules.abortTombstone === 'on' && rules.profile === 'mitigation_nocdl';

@@ -68,7 +68,7 @@ function addReadings({ at, when, change, branch, handle, nest, guards }: Head, r
   if (rules.stalledState === 'COMPENSATING') at('STALLED').entry = [partialReceipt('COMPENSATING')];
 
   // An abort that a child's timer has written gets the code EF-048, as in the source's pseudocode (AMB-12). The handler
-  // has one branch for each reason of an abort, in the order of `REASONS`.
+  // has one branch for each reason of an abort, in the order of `ABORT_REASONS`.
   const withPublishedCode = (original: Branch, index: number): Branch =>
     REASONS[index] === 'CHILD_TIMER_ABORT' ? { ...original, actions: [abortReceipt('EF-048')] } : original;
   if (rules.abortByChildCode === 'EF-048') change('ABORTED.receipt', 'always', (...all) => all.map(withPublishedCode));

@@ -6,11 +6,22 @@ import type { AnyStateMachine } from 'xstate';
 import type { RoleMachine } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';
 import type { ChildState } from '../../names.ts';
-import * as reference from '../coordinator-leg.ts';
+import {
+  ask,
+  attempt,
+  attemptAgain,
+  childIs,
+  compensateAgain,
+  issueCompensation,
+  LEG_ALPHABET,
+  type LegEvent,
+  referenceLeg,
+  tellChild,
+} from '../coordinator-leg.ts';
 import type { CoordinatorRules } from '../rules.ts';
 
 interface LegGuardArgs {
-  readonly event: reference.LegEvent;
+  readonly event: LegEvent;
 }
 
 /** The reference's COMMITTING handles two reports: the child has posted, or it cannot. Added branches follow these. */
@@ -22,8 +33,7 @@ const reports =
   ({ event }: LegGuardArgs): boolean =>
     applies && event.type === 'REPORT' && states.includes(event.state);
 
-export function legMachine(rules: CoordinatorRules, chart: AnyStateMachine = reference.referenceLeg()): RoleMachine {
-  const { ask, attempt, attemptAgain, childIs, compensateAgain, issueCompensation, tellChild } = reference;
+export function legMachine(rules: CoordinatorRules, chart: AnyStateMachine = referenceLeg()): RoleMachine {
   const leg = new Variant<LegGuardArgs>(chart);
   const { when, branch, handle, nest } = leg;
 
@@ -67,5 +77,5 @@ export function legMachine(rules: CoordinatorRules, chart: AnyStateMachine = ref
   nest('COMPENSATING', {
     second: { entry: [...issueCompensation(2)], on: { RESEND: { actions: compensateAgain(2) } } },
   });
-  return { role: 'coordinator-leg', machine: leg.machine(), alphabet: reference.LEG_ALPHABET };
+  return { role: 'coordinator-leg', machine: leg.machine(), alphabet: LEG_ALPHABET };
 }
