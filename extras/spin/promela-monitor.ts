@@ -31,7 +31,8 @@ const MOST_MEMORY = 20_000;
 
 /**
  * A monitor may count children, so its global state is finite only for a fixed `childCount`. This computes every combination of states that
- * so many children can reach, for all orders of observations.
+ * so many children can reach, for all orders of observations. `observer.step` takes a global state, a local state and an observation id, and returns
+ * the next two states as `globalMemory` and `localMemory`.
  */
 export function monitorOf(
   observer: Observer,

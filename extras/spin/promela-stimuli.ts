@@ -102,10 +102,10 @@ const timersOf = ({ timers }: Assembly, { events }: SmallMachine) =>
   });
 
 function atHead(exported: ExportContext, head: number): readonly string[] {
-  const { assembly, observer, observationNumbers: speech, tables } = exported;
+  const { assembly, observer, observationNumbers, tables } = exported;
   const composite = compositeOfHead(assembly, head);
   const observes = (idOf: (party: ObservedParty) => number) =>
-    `first = ${speech.number(false, (headIndex) => idOf(partyOfHead(headIndex)))}`;
+    `first = ${observationNumbers.number(false, (headIndex) => idOf(partyOfHead(headIndex)))}`;
   const who = [`side = HEAD`, head > 0 && `h = ${head}`];
   const reacts = (event: number) => [...who, `event = ${event}`];
   const then = (which: number, event: number) => `then = ${1 + assembly.heads * event + which}`;
@@ -119,7 +119,7 @@ function atHead(exported: ExportContext, head: number): readonly string[] {
       const event = tables.head.event(eventOf(each));
       const second = assembly.composites !== 2 && assembly.heads === 2;
       const statements = [spend, `revoked[${composite}] = 1`, ...reacts(event), second && then(1, event)];
-      const observed = speech.number(false, () => observer.emitted('engine', 0, { type: 'revoked' }, false));
+      const observed = observationNumbers.number(false, () => observer.emitted('engine', 0, { type: 'revoked' }, false));
       return [
         option(
           [hasBudget, !isEdited(assembly, 'head') && `!revoked[${composite}]`],
@@ -186,10 +186,10 @@ function eventOf({ name, event }: Spontaneous): EventObject {
 }
 
 function atLog(exported: ExportContext): readonly string[] {
-  const { assembly, observer, observationNumbers: speech, tables } = exported;
+  const { assembly, observer, observationNumbers, tables } = exported;
   const registers = assembly.composites === 2 && assembly.sharedRegister !== true ? [0, 1] : [0];
   const observes = (source: 'engine' | 'log', type: 'log.down' | 'log.up' | 'crashed') =>
-    `first = ${speech.number(false, () => observer.emitted(source, 0, { type }, false))}`;
+    `first = ${observationNumbers.number(false, () => observer.emitted(source, 0, { type }, false))}`;
   return assembly.spontaneous
     .filter(({ at }) => at === 'log')
     .flatMap((each) => {
@@ -226,9 +226,9 @@ function atLog(exported: ExportContext): readonly string[] {
 }
 
 function abandonedWriteOptions(exported: ExportContext): readonly string[] {
-  const { assembly, abandonedWrites: strays, tables } = exported;
+  const { assembly, abandonedWrites, tables } = exported;
   const composites = assembly.composites ?? 1;
-  return strays.flatMap(({ accesses, stage }, index) =>
+  return abandonedWrites.flatMap(({ accesses, stage }, index) =>
     Array.from({ length: composites }, (_, composite) => {
       const { access, caller } = tables.accesses[accesses[0] ?? 0] as PromelaTables['accesses'][number];
       const slot = index * composites + composite;
@@ -239,7 +239,7 @@ function abandonedWriteOptions(exported: ExportContext): readonly string[] {
           option([`stray[${slot}] > 0`], [...takes, `asked = ${tables.log.event(delayedWriteOf(access))}`], name),
         ];
       /** A log that has only read will write later. */
-      const writes = strays.findIndex((each) => each.stage === 'write' && each.accesses[0] === accesses[0]);
+      const writes = abandonedWrites.findIndex((each) => each.stage === 'write' && each.accesses[0] === accesses[0]);
       return logEventsOfAccess(assembly, access, caller).map((asked) =>
         option(
           [`stray[${slot}] > 0`, ...askedWhen(exported, asked, String(composite))],
@@ -256,14 +256,14 @@ function abandonedWriteOptions(exported: ExportContext): readonly string[] {
 }
 
 function atChild(exported: ExportContext, i: number): readonly string[] {
-  const { assembly, observer, observationNumbers: speech, tables } = exported;
+  const { assembly, observer, observationNumbers, tables } = exported;
   const { leg, child, toChild, toLeg } = tables;
   const kind = tables.kinds[i] as PromelaTables['kinds'][number];
   const composite = kind.composite ?? 0;
   const alphabet = assembly.child.alphabet.map(eventKey);
   const who = ['side = CHILD', i > 0 && `i = ${i}`];
   const reacts = (event: number) => [...who, `event = ${event}`];
-  const observes = (observed: number) => `first = ${speech.number(true, () => observed)}`;
+  const observes = (observed: number) => `first = ${observationNumbers.number(true, () => observed)}`;
   const isUp = `!down[${i}]`;
   const heads = Array.from({ length: assembly.heads }, (_, head) => head).filter(
     (head) => compositeOfHead(assembly, head) === composite,
@@ -281,7 +281,8 @@ function atChild(exported: ExportContext, i: number): readonly string[] {
     const isSame = current.join() === revoked.join();
     const deliver = (event: number, guard: string | false) => {
       const ids = observer.delivered(alphabet.indexOf(eventKey(child.events[event] as EventObject)));
-      const [first = 0, second = 0] = ids.map((observed) => speech.number(true, () => observed));
+      const [first = 0, second = 0] = ids.map((observed) => observationNumbers.number(true, () => observed));
+      // A faulty sink applies a decision to its child of the other composite too. `first` is 0 unless this message is a decision.
       const isMistaken = assembly.endsWhateverIsPending === true && assembly.composites === 2 && first !== 0;
       return option(
         [isUp, `(to_child[${i}] >> ${number}) & 1`, guard, handlesEvent('child', `child[${i}]`, event)],
@@ -386,10 +387,10 @@ function atChild(exported: ExportContext, i: number): readonly string[] {
 
 /** A lost message does not arrive until it is sent again. */
 function lossesAt(exported: ExportContext, i: number): readonly string[] {
-  const { assembly, observer, observationNumbers: speech, tables } = exported;
+  const { assembly, observer, observationNumbers, tables } = exported;
   if (assembly.loss === undefined) return [];
   const [hasBudget, spend] = budgetUse(exported, assembly.loss);
-  const lost = speech.number(true, () => observer.emitted('engine', 0, { type: 'fault', fault: 'message lost' }, true));
+  const lost = observationNumbers.number(true, () => observer.emitted('engine', 0, { type: 'fault', fault: 'message lost' }, true));
   return (['to_child', 'to_leg'] as const).flatMap((link) =>
     (link === 'to_child' ? tables.toChild : tables.toLeg).map((message, number) =>
       option(

@@ -53,6 +53,7 @@ export function tablesOf(assembly: Assembly): PromelaTables {
   const kinds = assembly.kinds ?? Array.from({ length: assembly.children }, () => DEFAULT_KIND);
   const common = [...LOG_REPLIES, ...assembly.timers.map((timer) => `TIMER.${timer}`)];
   const known = (table: MachineTable) => table.events.filter(({ type }) => common.includes(type));
+  // `eventOnceRevoked` replaces a spontaneous event once the composite's handle is revoked.
   const spontaneousAt = (place: MachineRole): readonly EventObject[] => [
     ...assembly.spontaneous.flatMap(({ at, event, eventOnceRevoked }) =>
       at === place ? [event ?? [], eventOnceRevoked ?? []].flat() : [],
@@ -71,6 +72,7 @@ export function tablesOf(assembly: Assembly): PromelaTables {
     ...(assembly.revocation === undefined ? [] : [assembly.revocation]),
     ...assembly.triggers.map(({ event }) => event),
   ]);
+  // The output `tell` gives the legs an order, and the output `send` has a message.
   const orders = [...spontaneousAt('leg'), ...sentBy(head, 'tell').map(({ order }): EventObject => ({ type: order }))];
   const toChildAnyway = [
     ...known(tables.child),
@@ -117,7 +119,7 @@ const distinct = (events: readonly EventObject[]): EventObject[] => [
   ...new Map(events.map((event) => [eventKey(event), event])).values(),
 ];
 
-/** Returns the states in which children begin. They are the first states of the child's `SmallMachine`. */
+/** Returns the states in which children begin. They are the first states of the child's `NumberedMachine`. */
 const startsOf = (kinds: readonly ChildKind[]): number[] => [...new Set(kinds.map(({ start = 0 }) => start))];
 
 /** Returns the Promela initializer of the children's states, or nothing if all children begin in the same state. */

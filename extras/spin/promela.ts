@@ -5,6 +5,8 @@
  * the comment that explains the array's layout.
  *
  * The input is an `Assembly`, which has the machines and faults for our model checker. Its `observer` gives each observation an id.
+ * In the exported text, a *letter* is a column of the monitor's table, a *voice* is the head that makes an observation, what is *said* or
+ * *heard* is an observation, and a *stray* is a write that may reach the log after its caller has stopped waiting.
  */
 import { replyEventFor } from '../../model/composite/rogue-writes.ts';
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
@@ -27,7 +29,10 @@ import {
 
 /** Spin's parser cannot read longer lists. */
 const LONGEST = 9_500;
-/** An output is encoded in the arrays as 1 + its operation + 8 * its argument. The engine's code has the same numbers. */
+/**
+ * An output is encoded in the arrays as 1 + its operation + 8 * its argument. The engine's code has the same numbers. `call` accesses the log, `arm`
+ * and `disarm` start and stop a timer, `tell` gives the legs an order, and `say` makes an observation.
+ */
 const OPERATIONS = { send: 0, call: 1, arm: 2, disarm: 3, tell: 4, say: 5 } as const;
 
 /** `title` becomes a comment. The assembly's observer must have exactly one property. */
@@ -98,7 +103,7 @@ function monitorTableText(entries: readonly number[]): readonly string[] {
 }
 
 function sizes(
-  { assembly, tables, observationNumbers: speech, conditions, abandonedWrites: strays }: ExportContext,
+  { assembly, tables, observationNumbers, conditions, abandonedWrites }: ExportContext,
   composites: number,
 ): readonly string[] {
   const registers = assembly.sharedRegister === true ? 1 : composites;
@@ -108,14 +113,14 @@ function sizes(
     define('HEADS', assembly.heads),
     define('COMPOSITES', composites),
     define('REGISTERS', registers),
-    define('VOICES', speech.headCount),
-    define('GROUPS', speech.groups.length),
-    define('VOICE(x)', place(speech.headCount === 1)),
+    define('VOICES', observationNumbers.headCount),
+    define('GROUPS', observationNumbers.groups.length),
+    define('VOICE(x)', place(observationNumbers.headCount === 1)),
     define('SERVED(x)', place(composites === 1)),
     define('REGISTER(x)', place(registers === 1)),
     define('SPLIT', assembly.logAccess === 'split' ? 1 : 0),
     define('BUDGETS', Math.max(1, Object.keys(assembly.budgets).length)),
-    define('STRAYS', Math.max(1, strays.length * composites)),
+    define('STRAYS', Math.max(1, abandonedWrites.length * composites)),
     define('HOLDING', Math.max(1, conditions.length * composites)),
     define('REPLIES', LOG_REPLIES.length),
     define('LATER', LOG_REPLIES.length),
@@ -147,6 +152,7 @@ function abandonedWritesOf(
   { logAccess }: Assembly,
   { accesses, log }: PromelaTables,
 ): readonly ExportedAbandonedWrite[] {
+  // A faulty log, which first reads and only afterwards writes, has the output `later`. With `split` accesses, a request outlives its caller.
   const writesLater = log.outputs.flat().some(({ type }) => type === 'later');
   const stages = [...(logAccess === 'split' ? ['request' as const] : []), ...(writesLater ? ['write' as const] : [])];
   const alike = new Map<string, number[]>();
@@ -161,7 +167,7 @@ function abandonedWritesOf(
 }
 
 function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: ExportContext): readonly string[] {
-  const { assembly, observer, observationNumbers: speech, tables } = exported;
+  const { assembly, observer, observationNumbers, tables } = exported;
   const machine = tables[kind];
   const links = kind === 'leg' ? tables.toChild : tables.toLeg;
   const ofChild = kind !== 'head';
@@ -190,7 +196,7 @@ function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: Expo
       case 'tell':
         return number('tell', tables.leg.event({ type: output.order }));
       case 'observe': {
-        const observed = speech.number(ofChild, (head) => observer.emitted(kind, head, output.observation, ofChild));
+        const observed = observationNumbers.number(ofChild, (head) => observer.emitted(kind, head, output.observation, ofChild));
         return observed === 0 ? [] : number('say', observed);
       }
       case 'answer':
@@ -227,6 +233,7 @@ const legend = (kind: string, { states, events }: SmallMachine): readonly string
   `   events: ${events.map((event, index) => `${index} ${eventKey(event)}`).join('; ')} */`,
 ];
 
+/** The key of a state is a JSON list that begins with the XState value. This returns that value without quotes. */
 const placeOf = (key: string): string => JSON.stringify((JSON.parse(key) as readonly unknown[])[0]).replaceAll('"', '');
 const accessText = (access: object): string => JSON.stringify(access).replaceAll('"', '');
 
@@ -234,9 +241,9 @@ const accessText = (access: object): string => JSON.stringify(access).replaceAll
 function accessesText({
   assembly,
   observer,
-  observationNumbers: speech,
+  observationNumbers,
   tables,
-  abandonedWrites: strays,
+  abandonedWrites,
 }: ExportContext): readonly string[] {
   const { log, accesses } = tables;
   const rows = log.outputs.map((outputs) => {
@@ -246,8 +253,8 @@ function accessesText({
     const id = seen.map((observation) => observer.emitted('log', 0, observation, false))[0] ?? -1;
     return {
       reply: reply === undefined ? LOG_REPLIES.length : LOG_REPLIES.indexOf(reply),
-      says: speech.number(false, () => id),
-      shows: assembly.sharedRegister === true && id >= 0 ? speech.number(false, () => observer.asForeignWrite(id)) : 0,
+      says: observationNumbers.number(false, () => id),
+      shows: assembly.sharedRegister === true && id >= 0 ? observationNumbers.number(false, () => observer.asForeignWrite(id)) : 0,
     };
   });
   const flags = (name: string, outcome: string, about: string) =>
@@ -257,7 +264,7 @@ function accessesText({
       about,
     );
   const numberObservedBy = (caller: string, idOf: (party: ObservedParty) => number) =>
-    speech.number(caller === 'child', (head) =>
+    observationNumbers.number(caller === 'child', (head) =>
       idOf(caller === 'child' || caller === 'operator' ? caller : partyOfHead(head)),
     );
   const replyTo = (machine: SmallMachine) =>
@@ -306,7 +313,7 @@ function accessesText({
       'stray_of',
       (['request', 'write'] as const).flatMap((stage) =>
         accesses.map(
-          (_, index) => 1 + strays.findIndex((each) => each.stage === stage && each.accesses.includes(index)),
+          (_, index) => 1 + abandonedWrites.findIndex((each) => each.stage === stage && each.accesses.includes(index)),
         ),
       ),
       'per access that is asked for, then per one that has been read: 1 + what it is when its caller is gone; 0: nothing',
@@ -363,7 +370,7 @@ function conditionsText({ assembly, conditions }: ExportContext): readonly strin
  * Returns the arrays of the facts. A fact holds if each of its counts is within its range, and a count is of the children that have one of
  * some tags.
  */
-function factsText({ assembly, conditions, observationNumbers: speech, tables }: ExportContext): readonly string[] {
+function factsText({ assembly, conditions, observationNumbers, tables }: ExportContext): readonly string[] {
   const { head, leg, child, kinds } = tables;
   const classes = [...new Set(assembly.facts.flatMap(({ counts }) => counts.map(({ tags }) => tags.join())))];
   const membership = ({ states }: SmallMachine) =>
@@ -423,7 +430,7 @@ function factsText({ assembly, conditions, observationNumbers: speech, tables }:
     ),
     array(
       'group_of',
-      kinds.map(({ group }) => speech.groups.indexOf(group)),
+      kinds.map(({ group }) => observationNumbers.groups.indexOf(group)),
       'per child',
     ),
     array(
