@@ -1,4 +1,7 @@
-/** Turns a composite document into the act for a simulation. The real digests and signatures are checked here, once. */
+/**
+ * Turns a composite document into the act for a simulation. The real digests and signatures are checked here, once. The document's `join_rule` says
+ * which children must post: ALL_REQUIRED, those and then the optional ones (ALL_THEN_OPTIONAL), k of them (QUORUM), or any number (BEST_EFFORT).
+ */
 import { type CompositeDocument, joinRuleOf } from '../../model/composite/composite-document.ts';
 import { verificationOfChildren, verificationOfCoordinator } from '../../model/composite/document-verification.ts';
 import type { SwitchValue } from '../../model/composite/switches.ts';
@@ -15,7 +18,8 @@ const isStrict = (document: CompositeDocument): boolean => document.claim.profil
 
 /**
  * The profile that a document claims. Mitigation has a log only if the document names one that can decide, and that the
- * coordinator and every required child can reach (CEF-PRF-07, CEF-LOG-07, AMB-34).
+ * coordinator and every required child can reach (CEF-PRF-07, CEF-LOG-07, AMB-34). `mitigation_cdl` is mitigation with a decision log, and
+ * `mitigation_nocdl` is without one.
  */
 export function profileOf(document: CompositeDocument): SwitchValue<'profile'> {
   if (isStrict(document)) return 'strict';

@@ -55,7 +55,10 @@ export const actSchema = z.strictObject({
 });
 export type Act = z.infer<typeof actSchema>;
 
-/** Says why an act cannot be simulated under a profile. Only mitigation allows quorums, and sinks that cannot prepare. */
+/**
+ * Says why an act cannot be simulated under a profile. Only mitigation, with a log (`_cdl`) or without (`_nocdl`), allows quorums, and sinks that
+ * cannot prepare.
+ */
 export function whyNotSimulable(act: Act, profile: SwitchValue<'profile'>): InputProblem | undefined {
   const rule = parseJoinRule(act.joinRule);
   const remedy = 'use ALL_REQUIRED, ALL_THEN_OPTIONAL, QUORUM(k) or BEST_EFFORT';

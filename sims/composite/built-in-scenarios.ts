@@ -28,7 +28,10 @@ export const BASE: CompositeScenario = {
   maximumEvents: 20_000,
 };
 
-/** The option `--faults` accepts these names, and failure files store them. `calm` has no faults, and `hands` has those that people cause. */
+/**
+ * The option `--faults` accepts these names, and failure files store them. `calm` has no faults, and `hands` has those that people cause. With
+ * `swarm`, each run first draws which classes of faults it has.
+ */
 export const SCENARIOS: readonly CompositeScenario[] = [
   BASE,
   { ...BASE, name: 'calm', about: 'no fault at all', faults: NO_FAULTS, swarm: false },

@@ -66,7 +66,7 @@ export class CompiledDraft {
     this.draft = draft;
     this.timers = timersOf(draft);
     this.head = new MachineTable(machineOf(draft, 'head'));
-    // A *narrated* machine also makes observations of the messages that a draft file adds.
+    // These machines also make observations of the messages that a draft file adds.
     this.leg = new MachineTable(machineWithMessageObservations(draft, 'leg'));
     this.child = new MachineTable(machineWithMessageObservations(draft, 'child'));
     this.log = new MachineTable(machineOf(draft, 'log'));
@@ -79,8 +79,8 @@ export class CompiledDraft {
       log: program('log'),
       operator: program('operator'),
     };
-    const judgement = monitorSettingsFor(draft.switches);
-    this.monitors = properties.map((property) => new CompiledMonitor(property, judgement));
+    const monitorSettings = monitorSettingsFor(draft.switches);
+    this.monitors = properties.map((property) => new CompiledMonitor(property, monitorSettings));
     this.jointMonitor = new JointMonitor(this.monitors);
   }
 
@@ -217,7 +217,8 @@ export function receivedBody(event: EventObject): ObservationBody | undefined {
     readonly verification?: Verification;
     readonly presented?: Presentation;
   };
-  // A message of `sendTo` is not the coordinator's decision or prepare, even if it has that type.
+  // A message that a draft file sends to a named receiver (`sendTo`) has a placeholder as its sender. It is not the coordinator's decision or
+  // prepare, even if it has that type.
   if (hasUnnamedSender(event)) return undefined;
   if (type === 'DECISION' && (value === 'COMMIT' || value === 'ABORT')) return { type: 'decision.received', value };
   if (type !== 'PREPARE' || verification === undefined || presented === undefined) return undefined;

@@ -33,7 +33,7 @@ export function engineObservationIdsOf(compiled: CompiledDraft): EngineObservati
 }
 
 export class EngineObservationIds {
-  /** The index of each of these ten lists is the side. */
+  /** The index of each of these ten lists is the side. From `cutOff` on, each is the fault whose words the constructor gives. */
   readonly crashed: Int32Array;
   readonly restarted: Int32Array;
   readonly logDown: Int32Array;
@@ -81,7 +81,7 @@ export class EngineObservationIds {
     this.handleRevoked = compiled.observationId('engine', { type: 'revoked' }, ABOUT_COMPOSITE);
     this.childRevoked = compiled.observationId('engine', { type: 'revoked' }, ABOUT_CHILD);
     this.stopped = compiled.observationId('engine', { type: 'stopped' }, ABOUT_CHILD);
-    // The time bounds for closing a composite and for collecting its votes are about no single child.
+    // The time bounds for closing a composite (`T_close`) and for collecting its votes (`T_collect`) are about no single child.
     this.bounds = Int32Array.from(BOUNDS, (bound) =>
       compiled.observationId('engine', { type: 'bound.passed', bound }, bound !== 'T_close' && bound !== 'T_collect'),
     );

@@ -22,7 +22,7 @@ export interface Assembly {
   readonly child: RoleSource;
   readonly log: RoleSource;
   readonly operator?: RoleSource;
-  /** Further parties, which the head and the children call. Only a proof has them, and adds their crashes itself. */
+  /** Further parties that a user's draft file adds, and which the head and the children call. Only a proof has them, and adds their crashes itself. */
   readonly calledRoles?: CalledRoles;
   /** The monitors, which check every step. Without them, only the facts of states can be checked. */
   readonly observer?: Observer;
@@ -112,7 +112,7 @@ export interface Sending {
 
 /**
  * This bound limits how many children may be in the middle of some work at once. A child *rests* directly after any order, wherever a
- * fault-free execution (one of the `usualCourses`) then changes what the head sees of the child, and at the end of that execution. Otherwise
+ * fault-free execution (one of the `faultFreeSchedules`) then changes what the head sees of the child, and at the end of that execution. Otherwise
  * the child is *busy*.
  */
 export interface BusyChildrenBound {

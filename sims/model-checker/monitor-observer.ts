@@ -26,7 +26,7 @@ interface SystemObservations extends Pick<Observer, 'prologue' | 'fired'> {
 
 /**
  * `alphabet` gives each observation of the system an integer id, and has the joint monitor, which steps all monitors at once. A step of the
- * joint monitor returns nothing: it leaves the next global state, the next local state and the verdicts (`effect`) in its fields. Those two
+ * joint monitor returns nothing: it leaves the next global state, the next local state and the verdicts (`verdict`) in its fields. Those two
  * states are what an `Observer` calls the global and the local memory.
  */
 export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fired }: SystemObservations): Observer {

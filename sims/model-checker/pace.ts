@@ -1,7 +1,7 @@
 /**
- * A long pass over a graph must pause now and then, so that the command can react to Ctrl-C. Unlike work in `Slices` (a generator that reports
- * progress, and stops early if it is sent `true`), such a pass has no partial result. `Pace` offers loops that pause, and `unlessDropped` runs
- * a pass as `Slices`.
+ * A long pass over a graph must pause now and then, so that the command can react to Ctrl-C. Unlike `InterruptibleWork` (a generator that reports
+ * progress, and stops early if it is sent `true`), such a pass has no partial result. `PauseCounter` offers loops that pause, and
+ * `runAbandoningIfInterrupted` runs a pass as `InterruptibleWork`.
  */
 import type { Progress, Slices } from './slices.ts';
 
@@ -12,7 +12,7 @@ const ITEMS_BETWEEN_PAUSES = 4_096;
 /** After an interruption, a pass may go on for so many pauses, so that a small graph still gets its verdicts. */
 const PAUSES_OF_GRACE = 32;
 
-/** A pace counts the items of all loops together, since many short loops take as long as one long loop. */
+/** This class counts the items of all loops together, since many short loops take as long as one long loop. */
 export class Pace {
   private items = 0;
 

@@ -19,7 +19,7 @@ export interface Verified {
   readonly traces: readonly FoundTrace[];
   /** The file of each failure, for `finality replay`. */
   readonly files: readonly FailureFile[];
-  /** The machines' tables, which record the transitions that were taken. The generic engine has none. */
+  /** The machines' tables, which record the transitions that were taken. The engine for a user's own models has none. */
   readonly tables?: readonly TablesAfterRun[];
   readonly interrupted: boolean;
   /** If the draft changes something that has never come up, this tells its author so. */

@@ -30,7 +30,10 @@ import {
   whyClosureIsNotJudged,
 } from './verification-result.ts';
 
-/** The prologue is the observation that announces the act. It begins every trace, so the monitors remember nothing before it. */
+/**
+ * The prologue is the observation that announces the act, which is the task, the saga or the protocol. It begins every trace, so the monitors
+ * remember nothing before it.
+ */
 const INDEX_OF_PROLOGUE = 0;
 const EMPTY_MEMORY = 0;
 
@@ -109,6 +112,7 @@ export function* verifyingAssembly(
       // A system without a head or a log has empty machines for them, which the report leaves out.
       coverage: coverageOf(space.machines, result.transitions).filter(({ transitions }) => transitions > 0),
       failures: summaries,
+      // This adds the fields `remarks` and `warnings`.
       ...engineRemarks(verifiable.remarks ?? []),
     },
     traces,

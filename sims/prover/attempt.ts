@@ -64,7 +64,7 @@ export function* attempting(
     for (const [index, problem] of problems.entries())
       for (let open = restricted(problem, isOpen); propertyIdsOf(open).length > 0; open = restricted(problem, isOpen)) {
         const moves = new Moves(open);
-        const outcome: Solution = isInterrupted ? 'interrupted' : yield* counting(name, solving(moves, maxViews));
+        const outcome: Solution = isInterrupted ? 'interrupted' : yield* counting(name, solvingProblem(moves, maxViews));
         if (outcome instanceof Fixpoint) {
           attempt.viewCounts.set(name, (attempt.viewCounts.get(name) ?? 0) + outcome.views.length);
           attempt.tables.push(moves.states.machines);
@@ -85,7 +85,7 @@ export function* attempting(
   return attempt;
 }
 
-/** Returns the problem with only the properties that pass `isKept`. */
+/** Returns the problem with only the properties that pass `isKept`. A property is a monitor, a claim, an exclusion, or the `goal` of liveness. */
 function restricted(problem: Problem, isKept: (property: { readonly id: string }) => boolean): Problem {
   const { monitors, claims, exclusions = [], goal, ...model } = problem;
   return {
@@ -100,10 +100,10 @@ function restricted(problem: Problem, isKept: (property: { readonly id: string }
 type Solution = Fixpoint | Obstacle | 'interrupted';
 
 /**
- * Solves one problem. It returns an invariant (`Fixpoint`) only after the checker has confirmed it. An `Obstacle` says which properties have
+ * Solves one problem. It returns an invariant (`Fixpoint`) only after the checker has confirmed it. A `ProofFailure` says which properties have
  * failed, why, and in which view. The generator yields a count of views.
  */
-function* solving(moves: Moves, maxViews: number): Slices<Solution, number> {
+function* solvingProblem(moves: Moves, maxViews: number): Slices<Solution, number> {
   const ids = propertyIdsOf(moves.problem);
   const { exclusions = [], goal } = moves.problem;
   if ((yield 0) === true) return 'interrupted';

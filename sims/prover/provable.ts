@@ -1,6 +1,6 @@
 /**
  * This file defines what the prover, the searches for a counterexample and the cross-check need to know of a draft. Each system builds one
- * `Provable` for `finality prove`.
+ * `ProverInput` for `finality prove`.
  */
 
 import type { Property } from '../../properties/property.ts';

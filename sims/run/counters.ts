@@ -2,7 +2,7 @@
 
 import type { JointVerdict } from '../../properties/compiled/joint-verdicts.ts';
 
-/** At first there is room for so many observation ids. `forObservations` makes more room when a system needs it. */
+/** At first there is room for so many observation ids. `countsOfObservations` makes more room when a system needs it. */
 const INITIAL_OBSERVATION_IDS = 512;
 
 /** The caller owns the counters, and gives the same ones to every simulation whose runs it wants to add up. */
@@ -20,13 +20,13 @@ export class Counters {
   readonly injections: number[] = [];
   private readonly sums: Readonly<Record<'exercised' | 'unjudged', Float64Array>>;
   /**
-   * The monitors of all properties are compiled into one automaton. An *effect* of its transitions lists the properties
-   * that the transition exercises or leaves unjudged. A run counts only effects, which is cheaper than counting each
-   * property. `effectCounts` has the counts that are not yet added to `sums`.
+   * The monitors of all properties are compiled into one automaton. The `JointVerdict` of a transition lists the properties
+   * that the transition exercises or leaves unjudged. A run counts only joint verdicts, which is cheaper than counting each
+   * property. `verdictCounts` has the counts that are not yet added to `sums`.
    */
-  private effects: readonly JointVerdict[] = [];
-  private effectCounts = new Float64Array(0);
-  private hasEffectCounts = false;
+  private jointVerdicts: readonly JointVerdict[] = [];
+  private verdictCounts = new Float64Array(0);
+  private hasVerdictCounts = false;
 
   /** `properties` is the number of the system's properties. */
   constructor(properties: number) {
@@ -35,35 +35,35 @@ export class Counters {
 
   /** How often each property was exercised. Further runs do not update the array until this getter is read again. */
   get exercised(): Float64Array {
-    if (this.hasEffectCounts) this.addEffectCounts();
+    if (this.hasVerdictCounts) this.addVerdictCounts();
     return this.sums.exercised;
   }
 
   get unjudged(): Float64Array {
-    if (this.hasEffectCounts) this.addEffectCounts();
+    if (this.hasVerdictCounts) this.addVerdictCounts();
     return this.sums.unjudged;
   }
 
-  /** Returns the array in which a run counts these effects, each at its index. */
-  forEffects(effects: readonly JointVerdict[]): Float64Array {
-    if (effects !== this.effects || effects.length > this.effectCounts.length) {
-      this.addEffectCounts();
-      this.effects = effects;
-      this.effectCounts = new Float64Array(effects.length * 2);
+  /** Returns the array in which a run counts these joint verdicts, each at its index. */
+  forEffects(jointVerdicts: readonly JointVerdict[]): Float64Array {
+    if (jointVerdicts !== this.jointVerdicts || jointVerdicts.length > this.verdictCounts.length) {
+      this.addVerdictCounts();
+      this.jointVerdicts = jointVerdicts;
+      this.verdictCounts = new Float64Array(jointVerdicts.length * 2);
     }
-    this.hasEffectCounts = true;
-    return this.effectCounts;
+    this.hasVerdictCounts = true;
+    return this.verdictCounts;
   }
 
-  private addEffectCounts(): void {
-    const { sums, effectCounts } = this;
-    for (const [number, { exercised, unjudged }] of this.effects.entries()) {
-      const count = effectCounts[number] ?? 0;
+  private addVerdictCounts(): void {
+    const { sums, verdictCounts } = this;
+    for (const [number, { exercised, unjudged }] of this.jointVerdicts.entries()) {
+      const count = verdictCounts[number] ?? 0;
       for (const property of exercised) (sums.exercised[property] as number) += count;
       for (const property of unjudged) (sums.unjudged[property] as number) += count;
     }
-    effectCounts.fill(0);
-    this.hasEffectCounts = false;
+    verdictCounts.fill(0);
+    this.hasVerdictCounts = false;
   }
 
   /** Returns the counts of observations, grown so that they have room for `count` different ids. */

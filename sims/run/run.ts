@@ -56,7 +56,7 @@ export function recordedRun<Act, Scenario extends AnyScenario>(
   return { act, scenario, tape: choices.consumed(simulation.choicePoints), ...recording };
 }
 
-/** Attaches a recorder to the simulation while `makeRun` runs that simulation once. */
+/** Attaches a recorder to the simulation while `makeRun` runs that simulation once. As the `narrator`, it is also told the stimulus of each step. */
 export function recordingOf<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   act: Act,

@@ -58,7 +58,7 @@ export interface PlannableSimulation extends Simulation {
   finishUnder(faults: Faults): FinishedRun;
 }
 
-/** A script is a plan that is ready to run once. Plans with the same settings share their simulation. */
+/** This is a plan that is ready to run once. Plans with the same settings share their simulation. */
 export interface Script {
   readonly simulation: PlannableSimulation;
   readonly faults: Faults;

@@ -29,14 +29,17 @@ export function stepName({ name, child }: ActionLabel, nameOf: Naming['nameOf'])
   return / to leg/.test(name) ? `${name} of ${nameOf(child)}` : name.replace(/\bchild\b/, nameOf(child));
 }
 
-/** Returns a sentence for a report. `traceSoFar` lets the wording refer to what has happened before the step. */
+/**
+ * Returns a sentence for a report. `traceSoFar` lets the wording refer to what has happened before the step. `stepInWords` says which `party`
+ * acts and what that party does, and `stepText` joins those into a sentence.
+ */
 export function stepWords(naming: Naming, step: Successor, traceSoFar?: readonly Observation[]): string {
   const words = stepInWords(observationsOf(naming, step), traceSoFar);
   if (words === undefined || words.role === 'engine') return stepName(step, naming.nameOf);
   return stepText(words.party, words.text, words.form);
 }
 
-/** Returns the description that a failure file stores. A replay compares it, so unlike `stepWords` it must never change. */
+/** Returns the description that a failure file stores. A replay compares it, so unlike `stepSentence` it must never change. */
 export function storedWordsOf(step: PathStep, nameOf: Naming['nameOf']): string {
   // Only the observations that matter to a reader are kept, and all of those belong to one party. Messages that a draft file adds are left
   // out.
@@ -49,7 +52,7 @@ export function storedWordsOf(step: PathStep, nameOf: Naming['nameOf']): string 
 export const storedStepWords = (naming: Naming, step: Successor): string =>
   storedWordsOf({ name: step.name, child: step.child, observations: observationsOf(naming, step) }, naming.nameOf);
 
-/** Returns the sentence of `stepWords` in parts, for the explorer's page: the party, its first phrase (`lead`), and the other phrases (`follows`). */
+/** Returns the sentence of `stepSentence` in parts, for the explorer's page: the party, its first phrase (`lead`), and the other phrases (`follows`). */
 export function stepParts(
   naming: Naming,
   step: Successor,

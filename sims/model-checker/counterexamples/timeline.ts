@@ -55,7 +55,7 @@ export function counterexampleTimeline(
 ): Timeline {
   const timeline = pathTimeline(path, states, system, property);
   const events = withViolationMarked(timeline.events, timeline.properties.indexOf(property.id));
-  // If a composite never closes, the trace ends before the endless loop. It can still show why nobody has decided.
+  // T2 is closure. If a composite never closes, the trace ends before the endless loop. It can still show why nobody has decided.
   const isOpenComposite = property.id === 'T2' && path.trace[0]?.type === 'composite.issued';
   const reason = isOpenComposite ? neverDecided(path.trace) : undefined;
   if (reason === undefined) return { ...timeline, events };
@@ -95,6 +95,7 @@ export function withMessageNames(timeline: Timeline, { steps }: TracedPath): Tim
 }
 
 function labelOfLogEvent(observation: Observation): string | undefined {
+  // `log.effective` says that the log's value has changed, and `log.answered` that a caller has got its reply.
   if (observation.type === 'log.effective') return `CAS ${observation.value}`;
   if (observation.type !== 'log.answered') return undefined;
   return `${observation.operation.toUpperCase()} ${observation.value ?? observation.outcome}`;

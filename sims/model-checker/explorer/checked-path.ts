@@ -15,8 +15,9 @@ export interface CheckedPath {
 }
 
 /**
- * Runs fresh monitors, one set for each composite, over the trace of these steps. `recorded` is the id of a property whose violation counts
- * even if the draft does not claim it. A replay passes the property that its failure file was saved for.
+ * Runs fresh monitors, one set for each composite, over the trace of these steps. `system.judgement` has the monitors' settings, and `observe`
+ * returns the ids of the violated properties. `recorded` is the id of a property whose violation counts even if the draft does not claim it. A replay
+ * passes the property that its failure file was saved for.
  */
 export function checkPath(
   { context, system }: Explorable,

@@ -1,4 +1,4 @@
-/** An explorable is one act under one draft, with all that `finality explore` needs to show its paths and to save them. */
+/** An `ExplorerInput` is one act under one draft, with all that `finality explore` needs to show its paths and to save them. */
 
 import type { Property } from '../../../properties/property.ts';
 import { propertySet } from '../../../properties/property-set.ts';
@@ -30,8 +30,8 @@ export interface Explorable {
 }
 
 /**
- * Builds the explorable of a model that claims all its properties, and whose faults all have a budget. `monitors` are the safety properties,
- * which a single step can violate. By default, liveness is checked under all assumptions of fairness (`FAIR`).
+ * Builds the explorer's input for a model that claims all its properties, and whose faults all have a budget. `monitors` are the safety properties,
+ * which a single step can violate. By default, liveness is checked under all assumptions of fairness (`ALL_FAIRNESS_ASSUMPTIONS`).
  */
 export function explorableOf(
   system: ExploredSystem,

@@ -64,7 +64,7 @@ export class Explorer {
         follows: named(follows),
         accessesLog,
         isDelivery: step.delivers !== NO_MESSAGE_TYPES,
-        // The page marks the steps that are faults.
+        // `isMishap` makes the page mark a step as a fault.
         isMishap: isAnyFault(context, step),
         violates: propertyIdsIn(context, step.violated & ~violated),
         goodEnd: hasFailed ? 'lost' : goodEndOf(goodEnds.isReachableAfter(step)),
@@ -81,7 +81,7 @@ export class Explorer {
       hasEnded: steps.length > 0 && context.space.isClosed(state),
       isLogDown: context.space.globalStateIn(state).logDown,
       next: choices.after(steps).map(({ step }) => describe(step)),
-      // This lists what has still to reach each party.
+      // `underway` lists what has still to reach each party.
       underway: pendingIn(context, state, steps).map(({ party, what }) => ({
         party: named(party),
         what: what.map(named),

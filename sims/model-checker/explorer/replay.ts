@@ -122,7 +122,8 @@ function runSavedPath(explorable: Explorable, saved: SavedPath, recorded: Proper
 
   const { steps, diverged } = retakeSteps(explorable, saved.schedule);
   const checked = checkPath(explorable, continuedWithoutFaults(explorable, steps), recorded.id);
-  // Under the very same draft every saved step must be possible. If one is not, the file does not fit, and nothing is fixed.
+  // `replayedUnder` is null for a built-in draft, which cannot have been edited. Under the very same draft every saved step must be possible. If one
+  // is not, the file does not fit, and nothing is fixed.
   const isSameDraft = saved.draft === explorable.system.name && explorable.system.replayedUnder === null;
   if (isSameDraft && diverged?.isImpossible === true) {
     const expected = saved.schedule[diverged.step - 1]?.shows ?? '';
@@ -161,6 +162,7 @@ export function replaySavedPath(
       draft: system.name,
       recordedSteps: saved.steps,
       steps: failing.length === 0 ? null : registrySteps(failing).length,
+      // `seen` explains the violation, `schedule` lists the steps up to it, and `full` lists all steps of the replay.
       seen: afterwards === undefined ? violationLines(property, failing) : [afterwards],
       schedule: scheduleOf(failing),
       diverged: mismatch,

@@ -112,6 +112,7 @@ function* checkingGraph(
   beginning: Beginning,
 ): Slices<{ readonly closure: Closure; readonly reliesOnMessages: () => boolean }, number> {
   const { nameOf, onlyActingChild } = searchable;
+  // The reduction `deadMessages` drops the messages to which no machine can react any more.
   const space = new StateSpace(assembly, { deadMessages: true });
   const begun = beginning(space);
   const tables = [space.machines];
@@ -138,7 +139,8 @@ function* checkingGraph(
     return { closure, reliesOnMessages: () => false };
   }
 
-  // A state beyond the search is taken to end well, so that every counterexample is a run of the whole system.
+  // A state is beyond the search if one of the two `bounds` has kept it from being expanded. It is taken to end well, so that every counterexample is
+  // a run of the whole system.
   const isClosed = graph.states.map((state) => isBeyondSearch(state) || space.isClosed(state));
   const stuck = nearestStuckNode(graph, isClosed);
   const lasso = findFairLasso(graph, isClosed, fairness);

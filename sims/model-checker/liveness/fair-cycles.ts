@@ -97,6 +97,7 @@ function nodesAfterPromiseOrDecision(graph: Graph): Uint8Array {
       const observation = observer?.observation(id, 0, undefined, 0);
       // A `readOnly` child has nothing to post, so its vote is no promise.
       if (observation?.type === 'prepared') return observation.readOnly !== true;
+      // `log.effective` says that the log's value has changed.
       return observation?.type === 'log.effective' && observation.value !== 'EMPTY';
     });
   };

@@ -105,7 +105,7 @@ function matcherOf(
   };
 }
 
-/** Returns an observation as a string without its position, time, cause and composite. A trace has only one composite. */
+/** Returns an observation as a string without its position (`seq`), time (`at`), cause and composite. A trace has only one composite. */
 function contentOf({ seq: _seq, at: _at, cause: _cause, composite: _composite, ...content }: Observation): string {
   return JSON.stringify(Object.entries(content).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

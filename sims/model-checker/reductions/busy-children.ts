@@ -4,7 +4,7 @@
  * search finds is still a run of the whole system.
  *
  * A child is busy unless its local state is a *resting* one. It rests at its start, directly after any order, and wherever a fault-free
- * execution from a resting state first changes what the head sees of it, or ends. The assembly gives these executions as `usualCourses`.
+ * execution from a resting state first changes what the head sees of it, or ends. The assembly gives these executions as `faultFreeSchedules`.
  */
 import type { BusyChildrenBound } from '../assembly.ts';
 import { FIRST_CHILD_FIELD, globalIdIn, localIdsIn, type StateVector } from '../state/state-vector.ts';
@@ -55,7 +55,7 @@ function restingStates(space: StateSpace, { usualCourses }: BusyChildrenBound): 
       const step = space.afterFollowUp(order, globalId, localId);
       if (step !== undefined) resting.add(space.localIdAfter(step));
     }
-    for (const delayOf of usualCourses) resting.add(nextRest(space, localId, delayOf));
+    for (const delayOf of usualCourses) resting.add(nextRestingState(space, localId, delayOf));
   }
   return new Set([...resting].map((localId) => portableKeyOfLocal(space, localId)));
 }
@@ -73,7 +73,7 @@ function ordersOf({ head, operator, leg, followUps }: Machines): readonly Follow
  * Follows one fault-free execution of a child, which always takes the action with the least `delayOf`. It stops once the head can see a
  * change, or no action leads to a new state. `start` and the result are ids of local states.
  */
-function nextRest(space: StateSpace, start: number, delayOf: (action: string) => number): number {
+function nextRestingState(space: StateSpace, start: number, delayOf: (action: string) => number): number {
   const passed = new Set([start]);
   let localId = start;
   while (space.triggers.areLocalsAlike(start, localId)) {

@@ -34,10 +34,10 @@ export class CoveredStates {
   private readonly globalHalves: Halves = { machines: [], memories: [] };
   private readonly localHalves: Halves = { machines: [], memories: [] };
   private readonly machineHalfIds = new IntLists();
-  /** The two halves of the state that `admit` is looking at, with the fields of a state vector. */
+  /** The two halves of the state that `shouldExpand` is looking at, with the fields of a state vector. */
   private readonly machines: Int32Array;
   private readonly memories: Int32Array;
-  /** Numbers the values of `machines`. */
+  /** Numbers the values of `machines`. `add` appends an integer to a list, and `number` ends the list and gives equal lists the same number. */
   private readonly machineVectorIds = new IntLists();
   /** For each value of `machines`, the values of `memories` with which it has been expanded. */
   private readonly expanded = new VectorLists();

@@ -14,7 +14,10 @@ import type { GlobalState, LocalState } from '../state/state.ts';
 import type { Machines } from '../successors/machines.ts';
 import { FutureReactions, NO_REACTION, type Signature } from './future-reactions.ts';
 
-/** The built-in child has these events, but only a fault, an attacker or an operator causes them. So most assemblies can rule them out. */
+/**
+ * The built-in child has these events, but only a fault, an attacker or an operator causes them. So most assemblies can rule them out. STOP is a
+ * legal stop, and IMPATIENT makes a child write ABORT before its timer fires.
+ */
 const FAULT_EVENTS = ['STOP', 'REVOKED', 'IMPATIENT', 'UNDO', 'COMPENSATE.unverified', 'EFFECT.changed', 'OPERATOR'];
 
 /** These are the values of an argument `isRevoked`. A child's handle is its permission to prepare. */
@@ -130,7 +133,7 @@ function crashTestOf(assembly: Assembly): (global: GlobalState) => boolean {
   return ({ budgetsUsed }) => (budgetsUsed[index] as number) < limit;
 }
 
-/** Returns the types of the events that a child never gets in this assembly. */
+/** Returns the types of the events that a child never gets in this assembly. `spontaneous` lists the events that no party sends, such as faults. */
 function impossibleChildEvents(assembly: Assembly): readonly string[] {
   // An edited leg or operator may send anything.
   if (isEdited(assembly, 'leg') || isEdited(assembly, 'operator')) return [];

@@ -1,7 +1,7 @@
 /**
  * A step is *compound* if its action has follow-ups or may make a trigger due. The step table caches how each step begins. This table caches
  * the later parts: what a follow-up does to one child, and how a head reacts to a trigger. Each part is computed once for the global and local
- * state that it reads.
+ * state that it reads. An `IntMap` maps three integers to one, and gives `ABSENT` for a key that it lacks.
  */
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
 import { grown } from '../state/int-arrays.ts';

@@ -114,7 +114,7 @@ export class Expansion {
   }
 
   /**
-   * Applies follow-ups to `next`. Then the step ends, or a trigger is due and the step goes on with each result of the reaction. A `Tally` has
+   * Applies follow-ups to `next`. Then the step ends, or a trigger is due and the step goes on with each result of the reaction. A `CompoundStepTotals` has
    * the length and the violations of the step's parts so far.
    */
   private continueCompound(
@@ -124,10 +124,10 @@ export class Expansion {
     triggersSoFar: number,
   ): void {
     const { space } = this;
-    const tally = followUps.length === 0 ? before : this.applyFollowUps(next, followUps, before);
+    const totals = followUps.length === 0 ? before : this.applyFollowUps(next, followUps, before);
     const due = space.triggers.dueIn(next);
     if (due === undefined) {
-      this.endCompound(next, tally);
+      this.endCompound(next, totals);
       return;
     }
     const reactions = this.compounds.reactionsTo(due, globalIdIn(next));
@@ -140,14 +140,14 @@ export class Expansion {
       if (!guardHolds(reaction.guard, facts)) continue;
       copyInto(next, branch);
       branch[GLOBAL_FIELD] = reaction.globalId;
-      const tallyAfter = this.findings.addPart(tally, reaction.summary);
-      this.continueCompound(branch, reaction.followUps, tallyAfter, triggersSoFar + 1);
+      const totalsAfter = this.findings.addPart(totals, reaction.summary);
+      this.continueCompound(branch, reaction.followUps, totalsAfter, triggersSoFar + 1);
     }
   }
 
   private applyFollowUps(next: StateVector, followUps: readonly FollowUp[], before: Tally): Tally {
     const { compounds } = this;
-    let tally = before;
+    let totals = before;
     for (let index = 0; index < followUps.length; index++) {
       const followUp = followUps[index] as FollowUp;
       for (let field = FIRST_CHILD_FIELD, end = endFieldOf(followUp, next); field < end; field++) {
@@ -155,18 +155,18 @@ export class Expansion {
         if (result === NOT_A_RECIPIENT) continue;
         next[GLOBAL_FIELD] = compounds.globalIdOf(result);
         next[field] = compounds.localIdOf(result);
-        tally = this.findings.addPart(tally, compounds.summaryOf(result));
+        totals = this.findings.addPart(totals, compounds.summaryOf(result));
       }
     }
-    return tally;
+    return totals;
   }
 
-  private endCompound(next: StateVector, tally: Tally): void {
-    this.findings.recordCompoundStep(tally, this.number, this.distance);
+  private endCompound(next: StateVector, totals: Tally): void {
+    this.findings.recordCompoundStep(totals, this.number, this.distance);
     if (this.symmetry) sortChildren(next);
     this.edges++;
     if (areEqual(next, this.state)) return;
     this.changingEdges++;
-    this.visited.add(next, this.number, this.distance + tally.length);
+    this.visited.add(next, this.number, this.distance + totals.length);
   }
 }

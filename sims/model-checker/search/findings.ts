@@ -55,19 +55,19 @@ export class StepFindings {
     if (violated === NO_PROPERTIES || !this.countsLengths) this.markRecorded(id);
   }
 
-  /** Adds one part to a compound step. Its violations wait in the tally until the step has ended. */
-  addPart(tally: Tally, id: SummaryId): Tally {
-    if (!this.countsLengths && this.isRecorded(id)) return tally;
+  /** Adds one part to a compound step. Its violations wait in the totals until the step has ended. */
+  addPart(totals: Tally, id: SummaryId): Tally {
+    if (!this.countsLengths && this.isRecorded(id)) return totals;
     const summary = this.summaries.get(id);
-    const length = tally.length + summary.length;
+    const length = totals.length + summary.length;
     if (!this.isRecorded(id)) this.recordCoverage(summary);
     if (summary.violated === NO_PROPERTIES) {
       this.markRecorded(id);
-      return length === tally.length ? tally : { length, violations: tally.violations };
+      return length === totals.length ? totals : { length, violations: totals.violations };
     }
-    const violations = new Map(tally.violations);
+    const violations = new Map(totals.violations);
     for (const property of indexesIn(summary.violated))
-      if (!violations.has(property)) violations.set(property, tally.length + summary.lengthToViolation);
+      if (!violations.has(property)) violations.set(property, totals.length + summary.lengthToViolation);
     return { length, violations };
   }
 

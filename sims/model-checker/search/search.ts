@@ -67,7 +67,7 @@ export function* exploring(space: StateSpace, asked: StateSearchOptions): Slices
       continue;
     }
     visited.read(number, state);
-    // Each `admit` belongs to a reduction, and returns false if an expanded state makes this one redundant.
+    // Each `shouldExpand` belongs to a reduction, and returns false if an expanded state makes this one redundant.
     const isSkipped = isBeyondBound(state) || spent?.admit(state) === false || covered?.admit(state) === false;
     if (!isSkipped) expansion.expand(number, state, frontier.currentDistance);
     expanded++;
@@ -112,7 +112,7 @@ interface Invariants {
   readonly firstViolations: ReadonlyMap<string, StateNumber>;
 }
 
-/** Serves the two options that look at single states, `never` and `visit`. */
+/** Serves the two options that look at single states: `never` lists facts that must not hold together, and `visit` is called for each state. */
 function invariantsOf({ machines, triggers }: StateSpace, { never, visit }: StateSearchOptions): Invariants {
   const forbidden = never.map(({ id, facts }) => ({ id, facts: facts.map((name) => machines.facts.indexOf(name)) }));
   const firstViolations = new Map<string, StateNumber>();

@@ -26,7 +26,7 @@ export class VisitedStates {
   private readonly options: StateSearchOptions;
   private readonly frontier: Frontier;
   private readonly onNewState: OnNewState | undefined;
-  /** If steps differ in length, a state that is already known may be reached again by a shorter path. */
+  /** The order `registry steps` gives steps different lengths, so a state that is already known may be reached again by a shorter path. */
   private readonly findsShorterPaths: boolean;
   private layout: Layout;
   private store: StateStore;

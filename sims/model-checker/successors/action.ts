@@ -34,6 +34,10 @@ export const plainAction = (name: string, results: readonly PartialStep[], isFau
 export const spontaneousAction = ({ name, budget }: Spontaneous, results: readonly PartialStep[], head = 0): Action =>
   plainAction(head === 0 ? name : `${name}, second`, results, budget !== undefined);
 
+/**
+ * These words name the next step of an access in each stage. In the stage `client`, a machine at the caller is turning the access into calls of a
+ * draft's own parties.
+ */
 const NEXT_STAGE: Readonly<Record<PendingAccess['stage'], string>> = {
   request: 'reaches the log',
   write: 'is written',

@@ -73,7 +73,7 @@ export class ChildActions {
     return this.reactions.monitoring.timerFired(disarmed, 'child', index);
   }
 
-  /** `admit` charges the event's budget, and gives undefined if that is used up. An event with `of` happens only to children of those groups. */
+  /** `chargeAndGuard` charges the event's budget, and gives undefined if that is used up. An event with `of` happens only to children of those groups. */
   private spontaneousActions(start: PartialStep, spontaneous: Spontaneous): readonly Action[] {
     const { at: role, of: groups } = spontaneous;
     if (role === 'head' || role === 'log') return [];

@@ -60,7 +60,7 @@ export class GlobalActions {
 
   /**
    * Whether an event happens to a head even in a state in which the head's machine ignores it. A coordinator that a
-   * user has edited may lack a handler for a crash, and must be able to crash all the same (`crashesAnywhere`).
+   * user has edited may lack a handler for a crash, and must be able to crash all the same (`mayHeadCrashInAnyState`).
    */
   happensEvenIfIgnored({ effect }: Spontaneous): boolean {
     return effect === 'restart' || (effect === 'crash' && crashesAnywhere(this.machines.assembly));

@@ -88,7 +88,7 @@ export class Machines {
     return byKind[kind];
   }
 
-  /** Returns the armed timers after one output of a machine. Only `arm` and `disarm` change them. */
+  /** Returns the running timers after one output of a machine. Only `arm`, which starts a timer, and `disarm` change them. */
   timersAfter(timers: TimerSet, output: Output): TimerSet {
     if (output.type !== 'arm' && output.type !== 'disarm') return timers;
     const timer = this.assembly.timers.indexOf(output.timer);

@@ -1,7 +1,7 @@
 /**
  * This file shows the monitors what happens in a step. Each method takes a partial step and one thing that has happened.
- * It returns the step with that observation recorded, the monitors' memories advanced, and their findings added. If the
- * assembly has no observer, the step is returned as it is.
+ * It returns the step with that observation recorded, the monitors' memories (one integer for the composite, and one for the child) advanced, and
+ * their findings added. If the assembly has no observer, the step is returned as it is.
  */
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { LogAccess, LogReply, Output } from '../../../model/outputs.ts';

@@ -107,7 +107,7 @@ export class NetworkActions {
     return decisionReceived === NOT_OBSERVED ? results : results.map((result) => this.misapply(result, event));
   }
 
-  /** A faulty sink (`endsWhateverIsPending`) also applies the decision to its pending act of the other composite. */
+  /** A faulty sink (`sinkMisappliesDecisions`) also applies the decision to its pending act of the other composite. */
   private misapply(step: PartialStep, decision: number): PartialStep {
     const { assembly, compositeCount, kinds, followUps } = this.machines;
     const sink = kinds[step.local.kind]?.sink;

@@ -64,7 +64,7 @@ export class Triggers {
     this.passedTests = Array.from({ length: assembly.heads }, () => []);
   }
 
-  /** Must be called once for each new global state. */
+  /** `StateSpace` calls this once for each new global state, when it gives the state its id. */
   addGlobal({ heads }: GlobalState, id: number): void {
     const table = this.machines.head;
     this.headsIdByGlobal[id] = this.headsAsRead.idOf(heads);
@@ -74,7 +74,7 @@ export class Triggers {
     }
   }
 
-  /** Must be called once for each new local state. */
+  /** `StateSpace` calls this once for each new local state. A *tag* is a label on a state of a machine. */
   addLocal(local: LocalState, id: number): void {
     const { machines } = this;
     const childTags = machines.child.tags[local.child];

@@ -52,7 +52,7 @@ export function* checking(moves: Moves, views: readonly View[], rankings?: Ranki
     const ownMoves = peers.map((view) =>
       ([] as ChildMove[]).concat(...moves.ofChild(view)).filter((move) => mayHappenIn(view, move)),
     );
-    // A kind is `MANY` unless only one child can be of it, such as the last child. Such a child never meets its own kind.
+    // A kind is `KIND_WITH_MANY_CHILDREN` unless only one child can be of it, such as the last child. Such a child never meets its own kind.
     const kinds = peers.map(({ local }) => states.singleKindOf(local));
     const movesBeside = (kind: number): readonly Move[] => {
       const ofOthers = ownMoves.filter((_, position) => kind === MANY || kinds[position] !== kind);

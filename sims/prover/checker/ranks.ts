@@ -17,7 +17,10 @@ export interface Edge {
   readonly isOfAnotherChild: boolean;
 }
 
-/** Returns a function that checks both rankings at the view with an index, given all edges from that view. */
+/**
+ * Returns a function that checks both rankings at the view with an index, given all edges from that view. A move's `fairness` is `weak` if the move
+ * is always fair, `until started` for a coordinator's start or restart, and otherwise `none`.
+ */
 export function rankChecker(
   states: ViewStates,
   views: readonly View[],

@@ -77,7 +77,7 @@ export class Fixpoint {
   exercised: MonitorSet = NO_MONITORS;
   private readonly moves: Moves;
   private readonly facts: KnownFacts;
-  /** The key of a view is its heads, its shared state and its local state. */
+  /** The key of a view is its heads, its shared state and its local state. For a key that it lacks, an `IntMap` gives `ABSENT`. */
   private readonly viewIndexes = new IntMap();
   /** The key of a bucket is its heads and its shared state. A `Memo` takes three integers, so the third is 0. */
   private readonly buckets = new Memo<Bucket>();
@@ -170,7 +170,8 @@ export class Fixpoint {
         if (!interferes || this.moves.problem.hasOneChild) continue;
         const { states } = this.moves;
         const kind = states.singleKindOf(local);
-        // The key also has the child's kind. `MANY` is -1, so `kind - MANY` counts from 0.
+        // The key also has the child's kind if only one child is of that kind. `KIND_WITH_MANY_CHILDREN` is -1, so `kind - KIND_WITH_MANY_CHILDREN`
+        // counts from 0.
         const key = interferenceKeyOf(move) * (states.machines.kinds.length + 1) + kind - MANY;
         if (this.knownInterferences.get(bucket.firstIndex, move.shared, key) !== ABSENT) continue;
         this.knownInterferences.set(bucket.firstIndex, move.shared, key, 1);

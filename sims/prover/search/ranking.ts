@@ -31,7 +31,10 @@ export function rankingsOf({ states }: Moves, fixpoint: Fixpoint, goal: ViewClai
     let candidates: readonly string[] | undefined;
     for (const index of component) {
       const fair = new Set<string>();
-      /** An action does not help if it can be taken within the component, or if its timer can be started anew there. */
+      /**
+       * A move's `fairness` is `weak` if it is always fair, and `until started` for a coordinator's start or restart. An action does not help if it
+       * can be taken within the component, or if its timer can be started anew there.
+       */
       const unhelpful = new Set<string>();
       fixpoint.forEachMove(index, ({ name, fairness, isFaultFree, restartedTimers }, to, isOfAnotherChild) => {
         if (isOfAnotherChild || !isFaultFree) return;

@@ -80,7 +80,7 @@ export class ViewStates {
     return this.machines.groupOf(this.locals.get(local));
   }
 
-  /** Returns the child's kind if no other child is of that kind, and otherwise `MANY`. */
+  /** Returns the child's kind if no other child is of that kind, and otherwise `KIND_WITH_MANY_CHILDREN`. */
   singleKindOf(local: number): number {
     const { kind } = this.locals.get(local);
     return this.problem.isOnlyOneOf?.(this.machines.kinds[kind] as ChildKind) === true ? kind : MANY;

@@ -22,7 +22,7 @@ export const NO_MONITORS: MonitorSet = 0;
 export const monitorsIn = <Monitor>(set: MonitorSet, monitors: readonly Monitor[]): readonly Monitor[] =>
   monitors.filter((_, index) => ((set >> index) & 1) === 1);
 
-/** A broadcast is the id of a list of things that every child's leg does within one step. `Moves.receive` applies it to one child. */
+/** A broadcast is the id of a list of things that every child's leg does within one step. `Moves.applyBroadcast` applies it to one child. */
 export type Broadcast = number;
 export const NO_BROADCAST: Broadcast = 0;
 
@@ -69,7 +69,7 @@ export interface Rankings {
   readonly unstarted: Ranking;
 }
 
-/** An obstacle says why the properties with these ids are not proved, and in which view the proof has failed. */
+/** This says why the properties with these ids are not proved, and in which view the proof has failed. */
 export interface Obstacle {
   readonly ids: readonly string[];
   readonly view?: View;

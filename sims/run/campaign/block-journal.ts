@@ -15,7 +15,10 @@ export function blockKey({ draft, from, runs }: Pick<BlockJob, 'draft' | 'from' 
   return `block ${typeof draft === 'string' ? draft : draft.name} ${String(from).padStart(9, '0')}+${runs}`;
 }
 
-/** Wraps a runner, so that it does only the blocks that the journal lacks. Shrinking takes seconds, and is not stored. */
+/**
+ * Wraps a runner, so that it does only the blocks that the journal lacks. Shrinking takes seconds, and is not stored. The journal's `recalled` reads
+ * a key, and `keep` writes one.
+ */
 export function journaled(runner: RunJobs, journal: WorkJournal): RunJobs {
   async function doJob(job: BlockJob): Promise<BlockResult>;
   async function doJob(job: ShrinkJob): Promise<RunCounterexample | undefined>;
@@ -42,7 +45,10 @@ export function blockValue({ hashes, ...block }: BlockResult): unknown {
 }
 
 const countsByProperty = z.array(z.int().min(0)).max(1024);
-/** Journals of earlier releases are read with this schema, so its keys must not change. `BlockResult` says what each field holds. */
+/**
+ * Journals of earlier releases are read with this schema, so its keys must not change. `BlockResult` says what each field holds. `struck` counts the
+ * injections of each fault.
+ */
 const blockSchema = z.strictObject({
   from: z.int().min(0),
   runs: z.int().min(0),

@@ -77,7 +77,7 @@ export class Campaign<Act, Scenario extends AnyScenario> {
       exercised: [...counters.exercised],
       unjudged: [...counters.unjudged],
       witnesses,
-      // This says how often each fault was injected.
+      // Journals store under `struck` how often each fault was injected.
       struck: system.faults(plan.act, plan.scenarios).map((_, fault) => counters.injections[fault] ?? 0),
       hashes,
       failing: found.failing,

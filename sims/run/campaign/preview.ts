@@ -40,7 +40,7 @@ export class CampaignPreview<Act, Scenario extends AnyScenario> {
     const required = system.properties.filter((property) => system.isRequired(property)).map(({ id }) => id);
     const first = failing.find(({ property }) => required.includes(property));
     if (first === undefined) return undefined;
-    // The polish is a costly last pass of shrinking, which a preview can do without.
+    // Adding an early fault is a costly last pass of shrinking, which a preview can do without.
     const shrunk = shrink(system, inputOf(plan, first), first.property, WITHOUT_POLISH, QUICK_SHRINK_BUDGET);
     return shrunk && summaryOf(system as System, shrunk, first.run, failureOf(system, shrunk));
   }

@@ -103,7 +103,7 @@ function counterexampleOf<Act, Scenario extends AnyScenario>(
   const input = inputOf(plan, failing);
   let shrunk: RunCounterexample<Act, Scenario> | undefined;
   try {
-    // The polish is a costly last pass, which tries to shorten the run by adding an early fault. Without it, the run may stay longer.
+    // A costly last pass would try to shorten the run by adding an early fault. Without that pass, the run may stay longer.
     shrunk = shrink(system, input, property, WITHOUT_POLISH, QUICK_SHRINK_BUDGET);
   } catch (error) {
     if (!isLimit(error)) throw error;

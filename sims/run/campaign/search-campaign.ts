@@ -59,6 +59,7 @@ export async function searchCampaign<Act, Scenario extends AnyScenario>(
     minimum,
     properties: system.properties.map((property) => propertyResult(system, plan.act, property, total, minimum)),
     witnesses: total.witnesses,
+    // `struck` counts the injections of each fault. The blocks that early releases stored lack it.
     ...(total.struck === undefined ? {} : { faults: faultCounts(system, plan, total.struck) }),
     corpus: corpusResults,
     failures: found.map(({ summary }) => summary),

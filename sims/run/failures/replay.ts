@@ -118,6 +118,7 @@ export function replayResult(
     alsoViolated: run.violations
       .map(({ property }) => property)
       .filter((property) => property !== reported && system.isRequired(propertyOf(system, property))),
+    // `full` has all steps of the replay. After a divergence, `recorded` has those of the file for comparison.
     full: recordedSteps(run, run.trace.length),
     ...(replayed.verdict === 'DIVERGED' ? { recorded: [...failure.recorded] } : {}),
     ...(violation === undefined ? {} : { timeline: failureTimeline(system, run, violation) }),

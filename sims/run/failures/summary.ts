@@ -42,6 +42,7 @@ interface ViolationInWords {
 export function violationInWords(system: System, run: SimulatedRunRecord, violation: RunViolation): ViolationInWords {
   const property = propertyOf(system, violation.property);
   const trace = traceUntilViolation(run, violation);
+  // A scenario may run several copies of the act, and each step must then name its copy.
   const hasSeveralActs = system.concurrentCopies(run.scenario) > 1;
   return {
     seen: violationLines(property, trace, ({ at }) => ` at ${at} ms`, hasSeveralActs),

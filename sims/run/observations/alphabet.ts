@@ -1,5 +1,5 @@
 /**
- * An alphabet translates between the observations of one act and their integer ids, and owns the monitors that read those ids. An id stands
+ * This class translates between the observations of one act and their integer ids, and owns the monitors that read those ids. An id stands
  * for an *abstract observation*, which lacks its time and the names of its act, party and child. Each system has a subclass that
  * supplies these names.
  */
@@ -29,9 +29,9 @@ export abstract class Alphabet {
   readonly observationIds = new ObservationIds();
 
   constructor(properties: readonly Property[]) {
-    /** A judgement has the monitors' settings. Only the monitors of composites read the switches in it, and composites do not use this class. */
-    const judgement = monitorSettingsFor(REFERENCE_SWITCHES);
-    this.jointMonitor = new JointMonitor(properties.map((property) => new CompiledMonitor(property, judgement)));
+    /** Only the monitors of composites read the switches in these settings, and composites do not use this class. */
+    const monitorSettings = monitorSettingsFor(REFERENCE_SWITCHES);
+    this.jointMonitor = new JointMonitor(properties.map((property) => new CompiledMonitor(property, monitorSettings)));
   }
 
   /** Returns the id of an observation by this role, about a required child or else about the whole act. */

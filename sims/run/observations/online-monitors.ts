@@ -51,7 +51,7 @@ export class OnlineMonitors extends RunVerdicts {
     const childIndex = act * this.childrenPerAct + child;
     const localState = child === NO_CHILD ? INITIAL_STATE : (this.localStates[childIndex] as number);
     monitor.step(this.globalStates[act] as number, localState, id, observationIds.all[id] as AbstractObservation);
-    /** A step of the joint monitor returns nothing, and leaves the next states and its verdicts (`effect`) in the monitor's fields. */
+    /** A step of the joint monitor returns nothing, and leaves the next states and its verdicts (`verdict`) in the monitor's fields. */
     this.globalStates[act] = monitor.nextGlobalState;
     if (child !== NO_CHILD) this.localStates[childIndex] = monitor.nextLocalState;
     const hash = (observationIds.hashes[id] as number) + act + (child + 1) * CHILD_HASH_FACTOR;

@@ -53,14 +53,14 @@ export class RunVerdicts {
     this.lowHash = LOW_HASH_SEED;
   }
 
-  /** Adds one observation. Its `effect` lists the properties that the observation exercises, violates or leaves unjudged. */
-  protected add(observationHash: number, effect: JointVerdict | undefined): void {
+  /** Adds one observation. `jointVerdict` lists the properties that the observation exercises, violates or leaves unjudged. */
+  protected add(observationHash: number, jointVerdict: JointVerdict | undefined): void {
     this.highHash = Math.imul(this.highHash ^ observationHash, HIGH_HASH_FACTOR);
     this.lowHash = Math.imul(this.lowHash ^ observationHash, LOW_HASH_FACTOR) ^ (this.lowHash >>> 13);
-    if (effect !== undefined) {
-      for (const property of effect.exercised) this.count('exercised', property);
-      for (const property of effect.unjudged) this.count('unjudged', property);
-      for (const property of effect.violated) this.violate(property);
+    if (jointVerdict !== undefined) {
+      for (const property of jointVerdict.exercised) this.count('exercised', property);
+      for (const property of jointVerdict.unjudged) this.count('unjudged', property);
+      for (const property of jointVerdict.violated) this.violate(property);
     }
     this.observationCount++;
   }

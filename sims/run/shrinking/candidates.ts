@@ -51,7 +51,10 @@ export class CandidateRunner<Act, Scenario extends AnyScenario> {
     this.remainingRuns -= runs;
   }
 
-  /** Returns undefined if the budget is spent, if the run does not violate the property, or if it is longer than `maxLength`. */
+  /**
+   * The `budget` is a number of runs. Returns undefined if the budget is spent, if the run does not violate the property, or if it is longer than
+   * `maxLength`.
+   */
   run(input: RunInput<Act, Scenario>, maxLength?: Length): Candidate<Act, Scenario> | undefined {
     if (this.remainingRuns-- <= 0) return undefined;
     const { act, scenario, tape } = input;

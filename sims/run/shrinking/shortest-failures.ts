@@ -32,7 +32,10 @@ interface Shrunk<Act, Scenario extends AnyScenario> {
   readonly counterexample: RunCounterexample<Act, Scenario>;
 }
 
-/** After all runs of a property are shrunk, so many of the shortest are shrunk again with `polish`, which is the costly last pass. */
+/**
+ * After all runs of a property are shrunk, so many of the shortest are shrunk again with `polish`, which is a costly last pass that tries to shorten
+ * a run by adding an early fault.
+ */
 const RUNS_TO_POLISH = 6;
 
 /**

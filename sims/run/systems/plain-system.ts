@@ -6,7 +6,7 @@ import type { AnyScenario } from '../../system.ts';
 import type { Counters } from '../counters.ts';
 
 export abstract class PlainSystem<Act, Scenario extends AnyScenario> {
-  /** A judgement tells the monitors which switches a draft has. Only the monitors of composites read those, so any switches do. */
+  /** These settings tell the monitors which switches a draft has. Only the monitors of composites read those, so any switches do. */
   readonly judgement: MonitorSettings = monitorSettingsFor(REFERENCE_SWITCHES);
 
   /** The violation of any property counts against the draft. */

@@ -72,7 +72,7 @@ function stepIndexOf({ steps }: Pick<SimulatedRunRecord, 'steps'>, seq: number):
 /** Causes are ignored, because two drafts may reach the same observation for different reasons. */
 const contentOf = (observation: Observation | undefined): string => JSON.stringify({ ...observation, cause: 0 });
 
-/** Names the party's state after the step that contains `seq`. The result is empty if the party has no state machine. */
+/** Names the party's state after the step that contains `seq`, as in `PREPARED.HOLD`. The result is empty if the party has no state machine. */
 function stateAfter<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   run: SimulatedRunRecord<Act, Scenario>,

@@ -24,6 +24,7 @@ export function runTimeline<Act, Scenario extends AnyScenario>(
   const timeline = violationTimeline(traceOfAct, {
     property: system.properties.find(({ id }) => id === violation.property),
     properties: system.properties,
+    // `judgement` has the settings of the monitors, such as the draft's switches.
     judgement: system.judgement,
     clock: 'ms',
     ...(states.some(({ parties }) => parties.length > 0) && { machines: machinesOf(states) }),

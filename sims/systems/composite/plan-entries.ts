@@ -130,7 +130,7 @@ export function compositeEntryKinds(act: Act, timers: readonly string[], hasRogu
   const [delayMs, atMs, forMs] = [duration(DELAYS), duration(MOMENTS), duration(OUTAGES)];
 
   type Fields = EntryKind['fields'];
-  /** A random plan has at most `mostDrawn` such entries. A field `ordinal(n)` is drawn from 1 to n. */
+  /** A random plan has at most `mostDrawn` such entries. A field `ordinalField(n)` is drawn from 1 to n. */
   const faults = (
     mostDrawn: number,
     names: readonly (CountedFault | TimedFault)['fault'][],

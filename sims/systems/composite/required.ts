@@ -46,7 +46,7 @@ export function canComeUp({ occasion }: Property, act: Act): boolean {
 
 function isAssumptionMet(assumption: AssumptionId, switches: Draft['switches']): boolean {
   switch (assumption) {
-    // With `relay`, a child obeys the coordinator's message without evidence from the log.
+    // The profile `mitigation_nocdl` is mitigation without a decision log. With `relay`, a child obeys the coordinator's message without evidence from the log.
     case 'decision_trust is not relay':
       return switches.decision_trust !== 'relay';
     case 'decision_trust is not relay, unless no log decides':

@@ -80,7 +80,10 @@ export const SWITCH_SUPPORT: { readonly [Name in CompositeSwitchName]: Row<Switc
   post_atomic: MODELLED_BY_ALL,
 };
 
-/** Why the engine cannot pass a property under this draft. Undefined if it can. A violation that it finds counts anyway. */
+/**
+ * Why the engine cannot pass a property under this draft. Undefined if it can. A violation that it finds counts anyway. Under the rule
+ * `whatever_is_pending`, a sink applies a decision to its acts of all composites.
+ */
 export function whyNotJudged(
   engine: Engine,
   { switches, rules }: Pick<Draft, 'switches' | 'rules'>,

@@ -42,10 +42,12 @@ export type CompositePlan = CampaignPlan<Act, CompositeScenario>;
 export class CompositeSystem implements System<Act, CompositeScenario> {
   readonly draft: Draft;
   readonly name: string;
+  /** A worker thread builds this system again from this data. */
   readonly sent: SentDraft;
   readonly replayedUnder: string | null;
   readonly failureFile = FAILURE_FILE;
   readonly properties = PROPERTIES;
+  /** These are the settings of the monitors. */
   readonly judgement: MonitorSettings;
   private compiledDraft: CompiledDraft | undefined;
   private knownOriginals: readonly CompositeSystem[] | undefined;
@@ -70,6 +72,7 @@ export class CompositeSystem implements System<Act, CompositeScenario> {
     return isRequired(property, this.draft);
   }
 
+  /** Whether a draft file lists its claims without this property, which then gets no verdict. */
   isLeftOut(property: Property): boolean {
     return isLeftOut(property, this.draft);
   }
@@ -139,6 +142,7 @@ export class CompositeSystem implements System<Act, CompositeScenario> {
     }));
   }
 
+  /** Counts the notable situations that the runs have met, such as a child that enters HOLD. */
   witnesses(counters: Counters): ReturnType<typeof countWitnesses> {
     return countWitnesses(this.compiled, counters);
   }
@@ -197,8 +201,8 @@ export const COMPOSITE: SystemKind<Act, CompositeScenario> = {
   named: (name) => mapped(parseDraft(name), (draft) => new CompositeSystem(draft)),
   misfit(system: System<Act, CompositeScenario>, act: Act, scenario: CompositeScenario): InputProblem | undefined {
     const { draft } = system as CompositeSystem;
-    const misfit = whyNotSimulable(act, draft.switches.profile);
-    if (misfit !== undefined) return misfit;
+    const problem = whyNotSimulable(act, draft.switches.profile);
+    if (problem !== undefined) return problem;
     const read = readScenario(scenario);
     return read.ok ? undefined : read.problems[0];
   },

@@ -34,6 +34,7 @@ const rejected =
   ({ body }: AbstractObservation) =>
     body.type === 'rejected' && body.code === code;
 
+/** A composite ends as QUORUM_MET if enough children of a quorum have posted, and as ATTEMPTED under the join rule BEST_EFFORT. */
 const SUCCESSFUL_ENDS: readonly CompositeState[] = ['EFFECTUATED', 'QUORUM_MET', 'ATTEMPTED'];
 
 export const WITNESSES: readonly Witness[] = [

@@ -1,6 +1,6 @@
 /**
  * This file compiles a draft of the gate for the engines, which work on integers. The machines of the delegator and of the organization become
- * tables. The base class `Alphabet` gives each observation an id, and joins the monitors into one.
+ * tables. The base class `ObservationCodec` gives each observation an id, and joins the monitors into one.
  */
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import { delegationMachineOf } from '../../../model/delegation/machines.ts';

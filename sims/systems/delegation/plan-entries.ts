@@ -8,11 +8,11 @@ import { CALL, ROLES } from './timing.ts';
 
 const LINKS = ['delegator -> organization', 'organization -> delegator'] as const;
 /** With `answer follows the end`, a late answer comes right after the end of the task. */
-const AT_WORK = ['call has no effect', 'message to a delegate lost', 'answer follows the end'] as const;
+const WORK_FAULTS = ['call has no effect', 'message to a delegate lost', 'answer follows the end'] as const;
 const REFUSALS = ['undo refused', 'undo refused in part'] as const;
 const FAILURES = ['task fails', 'task rejected'] as const;
-/** In a visit, a person or a job asks the delegator to release the budget, to archive the task or to reconcile it. */
-const VISITS = ['release requested', 'archive job', 'reconciliation'] as const;
+/** With these faults, a person or a job asks the delegator to release the budget, to archive the task or to reconcile it. */
+const JOB_REQUESTS = ['release requested', 'archive job', 'reconciliation'] as const;
 /** The revoked identity is the organization's. A write-off is `unasked` if the delegator has not escalated to a person. */
 const RARE_EVENTS = ['identity revoked', 'unasked write-off', 'late answer', 'run repeats'] as const;
 /** An acknowledgement says that all effects are reversed, and a declaration that there were none. The `flaw` says what is wrong with a forged one. */
@@ -28,12 +28,12 @@ export type CountedTaskFault = Readonly<
   | { fault: 'message delayed' | 'message duplicated'; link: Link; nth: number; delayMs: number }
   | { fault: 'partition'; link: Link; nth: number; forMs: number }
   | { fault: 'work delayed'; nth: number; delayMs: number }
-  | { fault: Of<typeof AT_WORK | typeof REFUSALS>; nth: number }
+  | { fault: Of<typeof WORK_FAULTS | typeof REFUSALS>; nth: number }
 >;
 
 /** These faults happen at a time, whatever the two parties are doing then. */
 export type TimedTaskFault = Readonly<
-  | { fault: 'cancel' | Of<typeof FAILURES | typeof VISITS | typeof RARE_EVENTS>; atMs: number }
+  | { fault: 'cancel' | Of<typeof FAILURES | typeof JOB_REQUESTS | typeof RARE_EVENTS>; atMs: number }
   | { fault: Of<typeof FORGERIES>; flaw: Flaw; atMs: number }
   | { fault: 'wrong approval'; flaw: ApprovalFlaw; atMs: number }
 >;
@@ -61,7 +61,7 @@ const faults = (
   fields: EntryKind['fields'],
 ): EntryKind => ({ key: 'fault', names, fields, mostDrawn });
 
-/** A field `ordinal(n)` is drawn from 1 to n. Most drawn plans get the entry that `isUsual`. */
+/** A field `ordinalField(n)` is drawn from 1 to n. Most drawn plans get the entry that `isUsual`. */
 export const TASK_ENTRY_KINDS: readonly EntryKind[] = [
   { ...faults(1, ['cancel'], { atMs: afterStart(WHILE_IT_RUNS) }), isUsual: true },
   faults(3, ['crash'], { party: oneOf(ROLES), afterMessage: ordinal(4), forMs }),
@@ -70,13 +70,13 @@ export const TASK_ENTRY_KINDS: readonly EntryKind[] = [
   faults(5, ['message duplicated'], { link, nth: ordinal(5), delayMs }),
   faults(2, ['partition'], { link, nth: ordinal(5), forMs }),
   faults(3, ['work delayed'], { nth: ordinal(4), delayMs }),
-  faults(3, AT_WORK, { nth: ordinal(2) }),
+  faults(3, WORK_FAULTS, { nth: ordinal(2) }),
   faults(2, REFUSALS, { nth: ordinal(3) }),
   faults(1, FAILURES, { atMs: afterStart(WHILE_IT_RUNS) }),
-  faults(2, VISITS, { atMs }),
+  faults(2, JOB_REQUESTS, { atMs }),
   ...RARE_EVENTS.map((name) => faults(1, [name], { atMs })),
   faults(2, FORGERIES, { flaw: oneOf(FLAWS), atMs }),
   faults(2, ['wrong approval'], { flaw: oneOf(APPROVAL_FLAWS), atMs }),
-  // `CALL` is the time that one call of the organization takes.
+  // `CALL_DURATION_MS` is the time that one call of the organization takes.
   faults(1, ['organization gone'], { atMs: oneOf(oneTo(7).map((calls) => calls * CALL)) }),
 ];

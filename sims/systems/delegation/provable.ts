@@ -44,7 +44,8 @@ export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[
       name,
       problems: [{ assembly, conditions: [], hasOneChild: true, monitors: RELEASE, claims: [] }],
     })),
-    // Every draft of the gate claims all properties, and adds none of its own.
+    // Every draft of the gate claims all properties, and adds none of its own. `unchecked` lists the mistakes in a draft file that keep a handler
+    // from being checked.
     unclaimed: () => null,
     own: [],
     unchecked: draft.written?.unchecked,

@@ -43,6 +43,7 @@ export const delegationSchema: z.ZodType<Delegation> = z.strictObject({
   }),
 });
 
+/** The base class holds the `draft`, and `compiled` caches the result of `compile` for each task. `GATE_FAMILY` parses and builds the drafts of the gate. */
 export class DelegationSystem
   extends FamilySystem<DelegationDraft, Delegation, DelegationScenario, CompiledDelegation>
   implements System<Delegation, DelegationScenario>
@@ -76,7 +77,7 @@ export class DelegationSystem
     return this.compiled(delegation).trace(recorder, end);
   }
 
-  /** Returns the tables of the two machines, under the keys that `Tables` has for a coordinator and a child. */
+  /** Returns the tables of the two machines, under the keys that `TablesAfterRun` has for a coordinator and a child. */
   tables(delegation: Delegation): TablesAfterRun {
     const { delegator, organization } = this.compiled(delegation);
     return { head: delegator, child: organization };
@@ -90,6 +91,7 @@ export class DelegationSystem
     return scenario.tasks === 1 ? [] : [[delegation, { ...scenario, tasks: scenario.tasks - 1 }]];
   }
 
+  /** Shrinking prefers the run with fewer copies of the task. */
   size(_delegation: Delegation, { tasks }: DelegationScenario): readonly [number] {
     return [tasks];
   }

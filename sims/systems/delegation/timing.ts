@@ -5,7 +5,7 @@ import { needsOfTask, type Task } from '../../../model/delegation/machines.ts';
 import type { OrganizationEvent } from '../../../model/delegation/organization-events.ts';
 import { editedTablesOf } from '../../../model/family/family.ts';
 
-/** The index of a party in `ROLES`. */
+/** The index of a party in `TASK_PARTY_ROLES`. */
 export type TaskSide = 0 | 1;
 export const DELEGATOR: TaskSide = 0;
 export const ORGANIZATION: TaskSide = 1;
@@ -16,7 +16,7 @@ export const LATENCY = 10;
 /** The delegator repeats a request after `retry`, and escalates to a person after `deadline`. */
 const DURATIONS = { retry: 400, deadline: 1_500 };
 /** A person takes this long to answer an escalation. */
-const OVERSIGHT = 6_000;
+const ESCALATION_ANSWER_MS = 6_000;
 /** A person takes this long for each request for approval. */
 const APPROVAL = 80;
 /** A call of the organization takes this long to have its effect. */
@@ -40,7 +40,7 @@ export const AUTOMATIC_EVENTS: readonly (readonly [TaskSide, DelegatorEvent | Or
   [ORGANIZATION, { type: 'DELEGATES.report' }, LATENCY],
   [ORGANIZATION, { type: 'APPROVAL' }, APPROVAL],
   [ORGANIZATION, { type: 'FINISH' }, FINISHING],
-  [DELEGATOR, { type: 'WRITE_OFF' }, OVERSIGHT],
+  [DELEGATOR, { type: 'WRITE_OFF' }, ESCALATION_ANSWER_MS],
 ];
 
 /**
@@ -68,7 +68,7 @@ export interface TaskTimer {
   readonly duration: number | undefined;
 }
 
-/** Returns the delegator's two built-in timers, and then those that a draft file adds. */
+/** Returns the delegator's two built-in timers, and then those that a draft file adds. `needsOfTask` is the key of the file's machines for this task. */
 export function timersOf(draft: DelegationDraft, task: Task): readonly TaskTimer[] {
   const durations = new Map(Object.entries({ ...DURATIONS, ...draft.written?.durations }));
   const builtIn = Object.keys(DURATIONS).map((name) => ({ name, of: 'delegator' }));

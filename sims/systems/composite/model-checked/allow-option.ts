@@ -6,7 +6,10 @@ import { type Parsed, parsed, refused } from '../../../../model/input.ts';
 import { FAULTS, MODEL_CHECKED_FAULTS } from '../../../composite/faults.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 
-/** One fault that the model checker knows, with its name in `--allow` and the member of the bounds that limits it. */
+/**
+ * One fault that the model checker knows. `name` is its name in `--allow`, `bound.limits` is the field of the bounds that limits it, and
+ * `bound.usual` is its default value there.
+ */
 type Fault = (typeof MODEL_CHECKED_FAULTS)[number];
 
 export const MOST_ALLOWED = 15;
@@ -78,7 +81,7 @@ export function boundOptions(bounds: Partial<CompositeBounds>): string[] {
   ];
 }
 
-/** Prints bounds as a list that `allowedFrom` parses. */
+/** Prints bounds as a list that `parseAllowOption` parses. */
 export function allowedText(bounds: Partial<CompositeBounds>): string {
   const items = MODEL_CHECKED_FAULTS.flatMap(({ name, bound: { limits } }) => {
     const value = bounds[limits];

@@ -27,6 +27,7 @@ export function eventsAtChild(
   handle: Verification | 'revoked',
   isChildEdited: boolean,
 ): readonly EventObject[] {
+  // A message that a draft file sends to a named receiver has a placeholder as its sender, and arrives unchanged.
   if (hasUnnamedSender(message)) return [message];
   if (message.type === 'PREPARE') return prepareEvents(isRetry(message), bounds, handle, isChildEdited);
   const accepted = childEventOf(message);
@@ -43,6 +44,7 @@ function prepareEvents(
   handle: Verification | 'revoked',
   isChildEdited: boolean,
 ): readonly EventObject[] {
+  // `PRESENTATIONS` gives, for each wrong handle or effect that an attacker may present, the result of a correct verification.
   const attacks = bounds.attacks > 0 ? WRONG_PRESENTATIONS.map((wrong) => prepare(PRESENTATIONS[wrong], wrong)) : [];
   const storeDown = bounds.storeDown ? [prepare(STORE_DOWN, 'bound')] : [];
   if (handle === 'revoked')

@@ -33,8 +33,8 @@ export const promiseTags = ({ written }: Draft): readonly string[] =>
   written === undefined ? [PROMISED] : [PROMISED, NOTHING_TO_POST];
 
 /**
- * Returns the model checker's input for this act. Its monitors check `properties`. A *narrated* machine also observes the messages that a
- * draft file adds.
+ * Returns the model checker's input for this act. Its monitors check `properties`. `machineWithMessageObservations`
+ * returns a machine that also observes the messages that a draft file adds.
  */
 export function compositeAssembly(
   draft: Draft,
@@ -78,6 +78,7 @@ export function compositeRules(
   const logChecksVotes = rules.commitGuard === 'log_checks_votes' || edited.includes('log');
   // Where no child can tell a retry from the first message, the two count as one message, which saves states.
   const keepsRetries = tellsRetriesApart(draft);
+  // A message that a draft file sends to a named receiver (`hasUnnamedSender`) stays as it is.
   const asSeenByChild = (message: CompositeMessage): CompositeMessage =>
     keepsRetries || hasUnnamedSender(message) ? message : firstAttemptOf(message);
   return {

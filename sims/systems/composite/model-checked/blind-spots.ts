@@ -16,7 +16,10 @@ import { isStepProperty } from './observer.ts';
 /** A mutant needs so many required children, unless it names another number. */
 const USUAL_CHILDREN = 2;
 
-/** Returns, for each property that cannot be trusted in this search, the reason for the report. */
+/**
+ * Returns, for each property that cannot be trusted in this search, the reason for the report. `finality explain ID` describes ids such as `EXTRA`,
+ * `BIND` and `I2w`.
+ */
 export function blindSpots(
   draft: Draft,
   act: Act,

@@ -44,6 +44,7 @@ export function compositeExplorable(
       // A replay finds a built-in draft by itself, so only the draft of a file must be named to it.
       replayedUnder: draft.written === undefined ? null : draft.name,
       properties: PROPERTIES,
+      // `judgement` has the settings of the monitors.
       judgement: monitorSettingsFor(draft.switches),
       isRequired: (property) => isRequired(property, draft),
     },

@@ -52,7 +52,7 @@ function indexOfAccess(access: LogAccess): number {
 
 export function compositeObserver(draft: Draft, act: Act, properties: readonly Property[]): Observer {
   const compiled = new CompiledDraft(draft, properties);
-  const ofEngine = new EngineObservationIds(compiled);
+  const engineIds = new EngineObservationIds(compiled);
   // A step of the joint monitor returns nothing, and leaves the next global state, the next local state and its verdicts in the monitor's
   // fields.
   const monitor = compiled.jointMonitor;
@@ -73,7 +73,7 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     };
   };
   // The prologue is the observation that begins every trace.
-  const prologue = ofEngine.issued(
+  const prologue = engineIds.issued(
     act.children.map((child) => ({
       child: child.child,
       required: child.required,
@@ -90,7 +90,7 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     // A path ends at rest, with no legal stop (A4) and with a log that answers (A6). `A7` says whether a coordinator
     // has run until a child was prepared or the log had decided, and `up` whether a coordinator is still running.
     ended: (globalMemory, { A7, up }) =>
-      step(globalMemory, EMPTY_MEMORY, ofEngine.runEnded({ quiet: true, A4: true, A6: true, A7, up })),
+      step(globalMemory, EMPTY_MEMORY, engineIds.runEnded({ quiet: true, A4: true, A6: true, A7, up })),
     // The reduction of covered states asks the joint monitor in which single monitors two memories differ.
     memories: monitor,
     statesOf: (index, globalMemory, localMemory) => monitor.statesOf(index, globalMemory, localMemory),
@@ -102,13 +102,13 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     // If two composites share a register of the log, a write of one is foreign to the other.
     asForeignWrite: (id) => compiled.foreign(id),
     // Each of the two is `NOT_OBSERVED` unless the event is that kind of message.
-    delivered: (event) => [ofEngine.decisionReceived(event), ofEngine.prepareReceived(event)],
-    fired: (party, timer) => ofEngine.timerFired(SIDES[party], timer),
-    crashed: (party) => ofEngine.crashed[SIDES[party]] as ObservationId,
-    restarted: (party) => ofEngine.restarted[SIDES[party]] as ObservationId,
-    invoked: (party, access) => ofEngine.logInvoked(SIDES[party], indexOfAccess(access)),
+    delivered: (event) => [engineIds.decisionReceived(event), engineIds.prepareReceived(event)],
+    fired: (party, timer) => engineIds.timerFired(SIDES[party], timer),
+    crashed: (party) => engineIds.crashed[SIDES[party]] as ObservationId,
+    restarted: (party) => engineIds.restarted[SIDES[party]] as ObservationId,
+    invoked: (party, access) => engineIds.logInvoked(SIDES[party], indexOfAccess(access)),
     answered: (party, access, reply) =>
-      ofEngine.logAnswered(SIDES[party], indexOfAccess(access), LOG_REPLIES.indexOf(reply)),
+      engineIds.logAnswered(SIDES[party], indexOfAccess(access), LOG_REPLIES.indexOf(reply)),
     countRegistrySteps: registryStepCounter(observation),
     observation,
   };
@@ -126,7 +126,7 @@ function observationEncoder(compiled: CompiledDraft): Observer['emitted'] {
       id = compiled.observationId(ROLES[source], body, isAboutChild);
       cache?.set(body, id);
     }
-    // `SECOND_HEAD` is the model checker's number for the second coordinator, and `SECOND` is its name in a trace.
+    // `SECOND_HEAD` is the model checker's number for the second coordinator, and `SECOND_COORDINATOR_NAME` is its name in a trace.
     return head === SECOND_HEAD ? compiled.bySecond(id, SECOND) : id;
   };
 }

@@ -14,7 +14,7 @@ import type { CompositeBounds } from './bounds.ts';
 export type SeenInRuns = Sample<Act, AnyScenario>;
 
 /** In this scenario a child that has promised is stopped by law. What follows is rare in random runs, so a third of the runs has this scenario. */
-const AFTER_A_SPLIT = MAIN_SCENARIOS.filter(({ name }) => name === 'promises-broken');
+const LEGAL_STOP_SCENARIOS = MAIN_SCENARIOS.filter(({ name }) => name === 'promises-broken');
 
 /** Makes the runs with a fixed seed, and yields their number so far. */
 export function inSeededRuns(
@@ -28,7 +28,7 @@ export function inSeededRuns(
   const planOf = (scenarios: readonly CompositeScenario[]) => ({ act, scenarios: within(scenarios), seed: '1' });
   return sampling(system, [
     { plan: planOf(MAIN_SCENARIOS), runs: Math.ceil((runs * 2) / 3) },
-    { plan: planOf(AFTER_A_SPLIT), runs: Math.floor(runs / 3) },
+    { plan: planOf(LEGAL_STOP_SCENARIOS), runs: Math.floor(runs / 3) },
   ]);
 }
 

@@ -8,7 +8,10 @@ import { type ClosedMachine, eventOfRow, isClosed } from '../../../../model/mach
 import { MachineTable } from '../../../../model/machine/table.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
 
-/** The built-in legs report only these on an order. A monitor reacts to each in the same way, whichever leg is first. */
+/**
+ * An *order* is an event that a head gives to its legs. The built-in legs make only these observations on an order. A monitor reacts to each in the
+ * same way, whichever leg is first.
+ */
 const COMMUTING: readonly ObservationBody['type'][] = ['prepare.sent', 'decision.sent', 'compensation.issued'];
 
 /** On the order RESEND, each built-in leg repeats its last message, so their reports differ. The monitors judge each one alone. */

@@ -22,7 +22,7 @@ const NOT_EXPLORED: ReadonlySet<Observation['type']> = new Set([
   'log.up',
   'run.ended',
 ]);
-/** These observations show that a sink has refused something, or that somebody has attacked it. */
+/** These observations show that a sink has refused something, or that somebody has attacked it by changing its effect or by trying to undo that effect. */
 const REFUSALS: ReadonlySet<Observation['type']> = new Set(['rejected', 'prepare.failed', 'compensation.answered']);
 const ATTACKS: ReadonlySet<Observation['type']> = new Set(['effect.changed', 'undo.refused', 'compensation.posted']);
 

@@ -77,7 +77,7 @@ function settingsOf(draft: Draft): typeof BASE_SETTINGS {
 export const faultsOfSmallSettings = (draft: Draft): CompositeBounds =>
   Object.assign({ ...FAULT_FREE }, ...settingsOf(draft).map(({ bounds }) => bounds));
 
-/** Checks Theorem 2 in each setting, up to the first that violates it. */
+/** Checks Theorem 2 in each setting, up to the first that violates it. The generator yields its progress. */
 export function checkingSmallSettings(draft: Draft, act: Act, mostStates = MOST_STATES): Slices<Closure> {
   const settings = settingsOf(draft).map(({ children, bounds }) =>
     searchableComposite(draft, smallerAct(act, children), { ...FAULT_FREE, ...bounds }),

@@ -32,6 +32,7 @@ function atLeast(count: number, pattern: ChildPattern): FactCondition {
   return count < 1 ? IMPLIES_NOTHING : some(pattern, count === 1);
 }
 
+/** Returns what a fold's quantifier implies. `except` is the number of children that `all` may leave out. */
 function quantified({ quantifier }: Fold, pattern: ChildPattern): FactCondition {
   switch (quantifier.kind) {
     case 'all':

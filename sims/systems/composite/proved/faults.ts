@@ -82,7 +82,7 @@ export const withBothAccesses = (bounds: CompositeBounds, draft: Draft): readonl
  * Replaces faults by those that have the same effect on views. A view never promises that a message arrives, so no loss is needed. An outage
  * of the log becomes a series of accesses that find no log, which also covers a lost reply to an access without effect.
  *
- * An edited machine may react to anything while it waits for the log. So even an atomic access then comes one step after its request.
+ * An edited machine may react to anything while it waits for the log. So even an atomic access then comes one step after its request (`late`).
  */
 export function forViews(bounds: CompositeBounds, draft: Draft): CompositeBounds {
   const isEdited = editedMachines(draft).length > 0;

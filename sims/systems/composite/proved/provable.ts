@@ -52,6 +52,7 @@ export function provableComposite(
   const unprepared = act.children.some((child) => groupOf(child) === 'unprepared')
     ? ', also such that cannot prepare'
     : '';
+  // `judgement` has the settings of the monitors.
   const system = { ...draft, properties: PROPERTIES, judgement: monitorSettingsFor(draft.switches) };
   const simulated = new CompositeSystem(draft);
   /** This keeps every child, and lowers a quorum to one that these few children can reach. */

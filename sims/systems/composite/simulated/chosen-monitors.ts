@@ -17,8 +17,8 @@ function jointMonitorOf(compiled: CompiledDraft, properties: readonly Property[]
   const key = properties.map(({ id }) => id).join();
   const known = monitors.get(key);
   if (known !== undefined) return known;
-  const judgement = monitorSettingsFor(compiled.draft.switches);
-  const monitor = new JointMonitor(properties.map((property) => new CompiledMonitor(property, judgement)));
+  const monitorSettings = monitorSettingsFor(compiled.draft.switches);
+  const monitor = new JointMonitor(properties.map((property) => new CompiledMonitor(property, monitorSettings)));
   monitorsByDraft.set(compiled, monitors.set(key, monitor));
   return monitor;
 }
@@ -32,16 +32,16 @@ export function verdictsOn(
 ): Verdicts {
   const monitor = jointMonitorOf(compiled, properties);
   const count = records.length / RECORD_SIZE;
-  // The monitor frees its table if that has grown too large. It then steps over all records, and writes the number of an *effect* into each.
-  // An effect lists the properties that the observation has violated or left unjudged.
+  // The monitor frees its table if that has grown too large. It then steps over all records, and writes the number of a `JointVerdict` into each.
+  // That verdict lists the properties that the observation has violated or left unjudged.
   monitor.trim();
   monitor.stepAll(records, count, monitorStates.fill(0), compiled.abstractObservations);
   const violatedAt: number[] = [];
   const isUnjudged: boolean[] = [];
   for (let seq = 0; seq < count; seq++) {
-    const effect = records[RECORD_SIZE * seq + VERDICT_FIELD] as number;
-    if (effect === NO_JOINT_VERDICT) continue;
-    const { violated, unjudged } = monitor.verdicts[effect] as JointVerdict;
+    const verdictNumber = records[RECORD_SIZE * seq + VERDICT_FIELD] as number;
+    if (verdictNumber === NO_JOINT_VERDICT) continue;
+    const { violated, unjudged } = monitor.verdicts[verdictNumber] as JointVerdict;
     for (const index of violated) violatedAt[index] ??= seq;
     for (const index of unjudged) isUnjudged[index] = true;
   }

@@ -75,14 +75,17 @@ export function replyArrives(run: CompositeRun, call: LogCall, reply: LogReplyIn
 const isAwaited = (call: LogCall): boolean => !call.caller.party.isDown && call.caller.awaitedCall === call;
 
 function reachesLog({ world, rules }: CompositeRun, { caller, fault }: LogCall): boolean {
-  /** CEF-LOG-08: in this profile the coordinator's own journal replaces the log, and children cannot ask it. */
+  /** CEF-LOG-08: in the profile without a decision log, the coordinator's own journal replaces the log, and children cannot ask it. */
   if (rules.profile === 'mitigation_nocdl' && caller.machine === 'child') return false;
   return fault !== 'log request lost' && world.now >= caller.party.noLogUntil;
 }
 
 // ---- the log --------------------------------------------------------------------------------------------------------
 
-/** Some drafts let the log check a COMMIT, so the event says what such a check would find. */
+/**
+ * Some drafts let the log check a COMMIT, so the event says what such a check would find: a child has sent it, the composite's handle is revoked, or
+ * too few children have promised (`commitUnproven`).
+ */
 function eventAtLog(run: CompositeRun, { caller, access, fault }: LogCall): MachineEvent {
   const { log } = run.events;
   const node = fault === 'log replica answers' ? log.replica : log.primary;
@@ -177,7 +180,7 @@ export function endOutage(run: CompositeRun, party: Process): void {
   for (const instance of party.instances) observeAt(run, instance, run.engineIds.logUp);
 }
 
-/** This happens to at most one party. Another one must still reach the log, or no reading of the assumption A6 holds. */
+/** This happens to at most one party. Another one must still reach the log, or no reading holds of the assumption A6, that the log answers in the end. */
 function cutOffPermanently(run: CompositeRun, party: Process): void {
   if (run.isLogGone) return;
   run.isLogGone = true;

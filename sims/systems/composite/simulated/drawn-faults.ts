@@ -47,6 +47,7 @@ function choicePointsOf({
   ];
 }
 
+/** The base class's `answer` sets the function that is called whenever the run asks at a fault point. That function returns undefined for no fault. */
 export class DrawnCompositeFaults extends DrawnFaults {
   /** These are the names of the choice points. A choice point is known by its index in this list. */
   readonly choicePoints: readonly string[];
@@ -77,8 +78,8 @@ export class DrawnCompositeFaults extends DrawnFaults {
   }
 
   private answerForParty(party: Process): void {
-    const { distributions, choicePoints: sites } = this;
-    const log = sites.indexOf(`log ${party.name}`);
+    const { distributions, choicePoints } = this;
+    const log = choicePoints.indexOf(`log ${party.name}`);
     this.answer(party.logCallPoint, () => this.counted(this.draw(distributions.logCall, log)));
     /** A reply draws from the distribution of calls, and takes only a delay from it. */
     this.answer(party.logReplyPoint, () => {
@@ -87,10 +88,10 @@ export class DrawnCompositeFaults extends DrawnFaults {
       this.counted(drawn);
       return drawn.fault;
     });
-    const crash = sites.indexOf(`crash ${party.name}`);
+    const crash = choicePoints.indexOf(`crash ${party.name}`);
     const crashes = party.role === 'sink' ? distributions.childCrash : distributions.coordinatorCrash;
     this.answer(party.crashPoint, () => this.counted(this.draw(crashes, crash)));
-    const clock = sites.indexOf(`clock ${party.name}`);
+    const clock = choicePoints.indexOf(`clock ${party.name}`);
     for (const point of party.timerPoints)
       this.answer(point, () => this.counted(this.draw(distributions.timer, clock)));
     /** The links of all composites between two parties have one point. */

@@ -20,7 +20,7 @@ export function deliverToLeg(run: CompositeRun, leg: Instance, message: MachineE
 
 export function deliverToChild(run: CompositeRun, child: Instance, message: MachineEvent): void {
   const isPrepare = message === PREPARE_MESSAGE || message === PREPARE_RETRY;
-  const event = isPrepare ? verdictOnPrepare(run, child, message) : verdictOfProvider(run, child, message);
+  const event = isPrepare ? eventForPrepare(run, child, message) : eventAfterProviderAnswer(run, child, message);
   run.narrate?.(`message to ${child.name}: ${inWords(run.compiled.child.events[event])}`);
   if (isPrepare) {
     observe(run, run.engineIds.prepareReceived(event), child.composite, child.child);
@@ -56,7 +56,7 @@ const verificationOf = ({ act }: CompositeRun, { child }: Instance): Verificatio
   act.children[child]?.verification as Verification;
 
 /** Returns the event that a prepare becomes, once the sink has checked the handle and asked its provider. */
-function verdictOnPrepare(run: CompositeRun, child: Instance, message: MachineEvent): MachineEvent {
+function eventForPrepare(run: CompositeRun, child: Instance, message: MachineEvent): MachineEvent {
   const { verdicts, presented, refused, atOnce, again } = run.events.child.prepare;
   const fault = run.world.faultAt(child.party.preparePoint)?.fault;
   // `EF-081` is the specification's error code for a consume store that is down.
@@ -74,7 +74,7 @@ function verdictOnPrepare(run: CompositeRun, child: Instance, message: MachineEv
 }
 
 /** A provider may refuse a compensation, or a post that had no prepare. Any other message stays as it is. */
-function verdictOfProvider(run: CompositeRun, child: Instance, message: MachineEvent): MachineEvent {
+function eventAfterProviderAnswer(run: CompositeRun, child: Instance, message: MachineEvent): MachineEvent {
   const { refusals, attempt, attemptAgain, attemptRefused } = run.events.child;
   const refusal = refusals[message];
   if (refusal === undefined) return message;
@@ -86,7 +86,10 @@ function verdictOfProvider(run: CompositeRun, child: Instance, message: MachineE
   return isRefused ? refusal : message;
 }
 
-/** Describes an event for the name of a step. Failure files store these words, and a replay compares them. */
+/**
+ * Describes an event for the name of a step. `presented: 'bound'` says that the handle is the right one, and is left out. Failure files store these
+ * words, and a replay compares them.
+ */
 function inWords(event: EventObject | undefined): string {
   const { type, ...rest } = (event ?? { type: 'nothing' }) as Readonly<Record<string, unknown>>;
   const values = Object.entries(rest)

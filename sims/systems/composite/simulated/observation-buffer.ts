@@ -2,7 +2,7 @@
  * This class keeps the observations of one run, and checks them after the run has ended. No party depends on the monitors, and one tight loop
  * over all observations is faster than a call for each. `observation-records.ts` of the compiled monitors describes the records and the slots.
  * In short, a *record* is one observation as a few integers, and a *slot* is an index into `monitorStates`. The monitors
- * write the number of an *effect* into each record, which says what the observation has exercised or violated.
+ * write the number of a `JointVerdict` into each record, which says what the observation has exercised or violated.
  */
 
 import type { JointVerdict } from '../../../../properties/compiled/joint-verdicts.ts';
@@ -83,19 +83,20 @@ export class ObservationBuffer {
       observationHashes: hashesById,
     } = this.compiled;
     const { records, monitorStates, hashOffsets } = this;
-    // The monitor frees its table if that has grown too large. It then steps over all records, and writes an effect into each.
+    // The monitor frees its table if that has grown too large. It then steps over all records, and writes the number of a verdict into each.
     monitor.trim();
     for (let slot = 0; slot < monitorStates.length; slot++) monitorStates[slot] = 0;
     monitor.stepAll(records, count, monitorStates, observationsById);
+    // By the number of a joint verdict, `violating` has 1 if that verdict violates a property, and otherwise 0.
     const { violating } = monitor;
     const countsById = counters.forObservations(observationsById.length);
-    const effectCounts = counters.forEffects(monitor.verdicts);
+    const verdictCounts = counters.forEffects(monitor.verdicts);
     let highHash = HIGH_HASH_SEED;
     let lowHash = LOW_HASH_SEED;
     let violations = 0;
     for (let at = 0; at < RECORD_SIZE * count; at += RECORD_SIZE) {
       const id = records[at + OBSERVATION_ID_FIELD] as number;
-      const effect = records[at + VERDICT_FIELD] as number;
+      const verdictNumber = records[at + VERDICT_FIELD] as number;
       const offset =
         (hashOffsets[records[at + GLOBAL_SLOT] as number] as number) +
         (hashOffsets[records[at + LOCAL_SLOT] as number] as number);
@@ -103,8 +104,8 @@ export class ObservationBuffer {
       highHash = Math.imul(highHash ^ hash, HIGH_HASH_FACTOR);
       lowHash = (Math.imul(lowHash ^ hash, LOW_HASH_FACTOR) + 1) | 0;
       (countsById[id] as number)++;
-      (effectCounts[effect] as number)++;
-      violations += violating[effect] as number;
+      (verdictCounts[verdictNumber] as number)++;
+      violations += violating[verdictNumber] as number;
     }
     this.hash = (highHash >>> 0) * 2 ** LOW_HASH_BITS + (lowHash >>> (32 - LOW_HASH_BITS));
     if (this.violated !== NO_PROPERTIES) this.violatedAt.fill(-1);
@@ -121,12 +122,12 @@ export class ObservationBuffer {
 
   /** Fills `violatedAt`. The loop goes backwards, so that the first violation of each property is written last. */
   private findViolations(count: number): PropertySet {
-    const { verdicts: effects, violating } = this.compiled.jointMonitor;
+    const { verdicts, violating } = this.compiled.jointMonitor;
     let all = NO_PROPERTIES;
     for (let seq = count - 1; seq >= 0; seq--) {
       const number = this.records[RECORD_SIZE * seq + VERDICT_FIELD] as number;
       if (violating[number] === 0) continue;
-      const { violated, sets } = effects[number] as JointVerdict;
+      const { violated, sets } = verdicts[number] as JointVerdict;
       for (const monitor of violated) this.violatedAt[monitor] = seq;
       all |= sets.violated;
     }

@@ -79,17 +79,17 @@ function carryOut(run: CompositeRun, due: OutsideFault): boolean {
     default: {
       const head = composite.at(run.coordinator);
       const actor = due.child === undefined ? head : (head.legs[child.child] as Instance);
-      return run.rules.coordinator === 'rogue' && lie(run, actor, events.rogue[due.fault]);
+      return run.rules.coordinator === 'rogue' && takeRogueStep(run, actor, events.rogue[due.fault]);
     }
   }
 }
 
 /** Lets a rogue coordinator take a step against its rules, and marks the call to the log that the step has opened, if any. */
-function lie(run: CompositeRun, liar: Instance, event: MachineEvent): boolean {
-  const earlierCall = liar.awaitedCall;
-  const hasLied = stepIfUp(run, liar, event);
-  if (liar.awaitedCall !== undefined && liar.awaitedCall !== earlierCall) liar.awaitedCall.isLie = true;
-  return hasLied;
+function takeRogueStep(run: CompositeRun, rogue: Instance, event: MachineEvent): boolean {
+  const earlierCall = rogue.awaitedCall;
+  const hasStepped = stepIfUp(run, rogue, event);
+  if (rogue.awaitedCall !== undefined && rogue.awaitedCall !== earlierCall) rogue.awaitedCall.isLie = true;
+  return hasStepped;
 }
 
 function stepIfUp(run: CompositeRun, instance: Instance, event: MachineEvent): boolean {

@@ -44,7 +44,7 @@ export class Process implements SimulatedParty {
   /** Until these two moments, the process reaches no other party, and does not reach the log. */
   cutOffUntil = 0;
   noLogUntil = 0;
-  /** This is when the process last restarted, regained the log or got its reply. A time bound allows for that. */
+  /** This is when the process last restarted, regained the log or got its reply. A time bound gives the process some more time after that moment. */
   lastExcuseAt = 0;
 
   constructor({ name, role, side, restarts, durations, timers, point }: ProcessOptions) {

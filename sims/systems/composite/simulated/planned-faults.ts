@@ -43,6 +43,7 @@ export function compositePlanLanguage(compiled: CompiledDraft, declared: Act): P
 
   return {
     kinds: compositeEntryKinds(declared, compiled.timers, compiled.draft.rules.coordinator === 'rogue'),
+    // Returns the simulator and the faults for one run. An entry with the key `with` is a setting, and any other entry is a fault.
     scriptOf(plan) {
       const faults = new PlannedFaults();
       const settings: CompositeSetting[] = [];
@@ -60,7 +61,10 @@ export function compositePlanLanguage(compiled: CompiledDraft, declared: Act): P
   };
 }
 
-/** `longestMs` is the longest duration that any plan may have. It decides when the faults end, and when a run is at rest. */
+/**
+ * `longestMs` is the longest duration that any plan may have. It decides when the faults end, when a run is at rest, and the deadline of a `patient
+ * coordinator`.
+ */
 function scenarioOf(act: Act, settings: ReadonlySet<CompositeSetting['with']>, longestMs: number): CompositeScenario {
   // A scenario gives its durations in thousandths of the shortest TTL.
   const longest = (1000 * longestMs) / shortestTtl(act);

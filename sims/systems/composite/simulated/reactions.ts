@@ -14,15 +14,16 @@ import type { Instance } from './parties.ts';
 import type { CompositeRun } from './run.ts';
 
 /** A head that takes more steps than this without a new event is in a loop. */
-const MOST_STEPS_TO_REST = 64;
+const MAX_FOLDS_PER_EVENT = 64;
 
 /** Takes one step, after which a coordinator also reacts to what now holds of its legs. `event` is undefined if the machine has no such event. */
 export function react(run: CompositeRun, instance: Instance, event: MachineEvent | undefined): void {
   if (event === undefined) return;
   step(run, instance, event);
-  if (instance.party.role === 'coordinator') bringToRest(run, headOf(instance));
+  if (instance.party.role === 'coordinator') reactToFolds(run, headOf(instance));
 }
 
+/** Takes one transition of a machine, and carries out its outputs in their order. Unlike `stepAndReactToFolds`, it checks no fold. */
 export function step(run: CompositeRun, instance: Instance, event: MachineEvent): void {
   const { next, operations } = instance.program.step(instance.state, event);
   if (next !== instance.state && instance.party.role === 'coordinator') headOf(instance).isAtRest = false;
@@ -57,9 +58,9 @@ export function step(run: CompositeRun, instance: Instance, event: MachineEvent)
 const headOf = ({ composite, party }: Instance): Instance => composite.at(party);
 
 /** Gives a head the event of each fold that holds and that the head handles, until none is left. */
-function bringToRest(run: CompositeRun, head: Instance): void {
+function reactToFolds(run: CompositeRun, head: Instance): void {
   for (let steps = 0; !head.isAtRest; steps++) {
-    if (steps === MOST_STEPS_TO_REST) throw new MachineRefused('coordinator-head: it never comes to rest');
+    if (steps === MAX_FOLDS_PER_EVENT) throw new MachineRefused('coordinator-head: it never comes to rest');
     const event = run.folds.next(head.state, head.legs);
     if (event === undefined) head.isAtRest = true;
     else step(run, head, event);

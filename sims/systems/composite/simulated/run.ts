@@ -36,7 +36,10 @@ export interface OutsideSource {
   readonly point: FaultPoint<OutsideFault>;
 }
 
-/** These events happen besides the world's messages, timers and restarts. */
+/**
+ * These events happen besides the world's messages, timers and restarts. A faulty log first reads and then `writes late`. A `bound` is a time limit
+ * of the specification. In a `sweep`, an operator tries to abort an old composite.
+ */
 export type CompositeEvent = Readonly<
   | { kind: 'start'; head: Instance }
   | { kind: 'log request arrives' | 'log writes late'; call: LogCall }
@@ -156,7 +159,7 @@ export class CompositeRun {
     this.operatorTarget = 0;
   }
 
-  /** Names the event that happens now. It is undefined unless a reader wants that, so `narrate?.(…)` builds no string in vain. */
+  /** Names the event that happens now. It is undefined unless a reader wants that, so `nameStep?.(…)` builds no string in vain. */
   get narrate(): ((what: string) => void) | undefined {
     return this.listeners.narrator === undefined ? undefined : this.tellNarrator;
   }

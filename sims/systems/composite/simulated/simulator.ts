@@ -54,8 +54,8 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   private knownDrawnFaults: DrawnCompositeFaults | undefined;
 
   constructor(compiled: CompiledDraft, act: Act, scenario: CompositeScenario) {
-    const misfit = whyNotSimulable(act, compiled.draft.rules.profile);
-    if (misfit !== undefined) throw new RangeError(`${misfit.pointer}: ${misfit.reason}`);
+    const problem = whyNotSimulable(act, compiled.draft.rules.profile);
+    if (problem !== undefined) throw new RangeError(`${problem.pointer}: ${problem.reason}`);
     this.compiled = compiled;
     this.act = act;
     this.scenario = scenario;

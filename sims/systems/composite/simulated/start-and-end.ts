@@ -9,13 +9,13 @@ import type { CompositeRun } from './run.ts';
 import { hasEverPromised } from './time-bounds.ts';
 
 /** Returns the id of each composite's first observation, which names its children and its join rule. */
-export function issuedObservationIdOf({ act, groups, engineIds: ids, isLastOptional }: CompositeRun): number {
+export function issuedObservationIdOf({ act, groups, engineIds, isLastOptional }: CompositeRun): number {
   const children = act.children.map(({ child }, index) => ({
     child,
     required: groups[index] !== 'optional',
     ...(groups[index] === 'unprepared' ? { unprepared: true } : {}),
   }));
-  return ids.issued(children, isLastOptional ? 'ALL_THEN_OPTIONAL' : act.joinRule);
+  return engineIds.issued(children, isLastOptional ? 'ALL_THEN_OPTIONAL' : act.joinRule);
 }
 
 export function beginRun(run: CompositeRun, issuedId: number): void {
@@ -44,7 +44,7 @@ export function endRun(run: CompositeRun, quiet: boolean): void {
   run.narrate?.('end of run');
   run.world.cause = NO_CAUSE;
   const up = run.coordinators.some(({ isDown }) => !isDown);
-  /** Without a log, all parties must be able to reach the coordinator instead. */
+  /** In the profile without a log (`mitigation_nocdl`), all parties must be able to reach the coordinator instead. */
   const isDecisionKept = up || rules.profile !== 'mitigation_nocdl';
   /** The `global` reading of A6 asks only that some party reaches the log, so one that is cut off does not break it. */
   const A6 = isDecisionKept && (!run.isLogGone || switches.A6_scope === 'global');

@@ -65,7 +65,7 @@ function endOf({ world: { now }, timing }: CompositeRun, bound: Bound, { party }
 }
 
 /**
- * A bound that is due has passed only if nothing has excused the party for as long as it may take (AMB-26, AMB-27).
+ * A bound that is due has passed only if nothing has hindered the party, such as a crash or a wait for the log, for as long as it may take (AMB-26, AMB-27).
  * Otherwise it is due again later. Every bound passes once in a run, but T_hold passes once for each HOLD.
  */
 export function hasBoundPassed(run: CompositeRun, instance: Instance, bound: Bound): boolean {
@@ -90,7 +90,7 @@ function isExcused(run: CompositeRun, instance: Instance, bound: Bound): boolean
 /** A party can do nothing while it is down or waits for the log. */
 const isBlocked = ({ party, awaitedCall }: Instance): boolean => party.isDown || awaitedCall !== undefined;
 
-/** A party is also excused while it cannot reach the log, and for one response time and one retry after its last excuse has ended. */
+/** A party is also excused while it cannot reach the log, and for one response time and one retry after it has restarted, regained the log or got its reply. */
 function isOrWasHindered({ world: { now }, timing }: CompositeRun, instance: Instance): boolean {
   const { noLogUntil, lastExcuseAt } = instance.party;
   return isBlocked(instance) || now < noLogUntil || now - lastExcuseAt < timing.responseTime + timing.retry;

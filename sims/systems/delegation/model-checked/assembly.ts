@@ -33,6 +33,7 @@ export function delegationAssembly(
     child: delegationMachineOf(draft, delegation, 'delegator'),
     leg: delegationMachineOf(draft, delegation, 'organization'),
     timers: compiled.timers.map(({ name }) => name),
+    // These are the types of the messages that a draft file adds. `needsOfTask` is the key of the file's machines for this task.
     addedMessages: editedTablesOf(draft, needsOfTask(delegation)).messages,
     facts: [],
     triggers: [],

@@ -19,7 +19,7 @@ export interface AutomaticEvent {
   readonly yieldsTo: MachineEvent | undefined;
 }
 
-/** Calls end one after the other, so a call that the organization has not recorded (`unseen`) ends only after the recorded one. */
+/** Calls end one after the other, so a call that the organization has not recorded (`unseen`) has its effect (`lands`) only after the recorded one. */
 export const automaticEventsOf = (tables: Tables): readonly AutomaticEvent[] =>
   AUTOMATIC_EVENTS.map(([side, event, delayMs]) => ({
     side,

@@ -28,6 +28,7 @@ const MOMENTS = 8;
 const bitOf = (faultClass: FaultClass): number => 1 << DELEGATION_FAULT_CLASSES.indexOf(faultClass);
 const choicePointName = (kind: string, { index }: Task): string => `${kind} ${index + 1}`;
 
+/** The base class's `answer` sets the function that is called whenever the run asks at a fault point. That function returns undefined for no fault. */
 export class DrawnTaskFaults extends DrawnFaults {
   /** These are the names of the choice points. A choice point is known by its index in this list. */
   readonly choicePoints: readonly string[];
@@ -110,6 +111,7 @@ export class DrawnTaskFaults extends DrawnFaults {
         : undefined,
     );
 
+    // The choice point `people` draws the outside events, and the durations that a draft leaves open.
     const people = choicePointOf('people');
     this.answer(points.timer, () => ({ delayMs: drawDuration(this.choices, people) }));
     for (const [slot, point] of points.outside.entries()) {

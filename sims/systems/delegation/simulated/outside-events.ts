@@ -23,8 +23,8 @@ export interface OutsideEvent {
 const SOON = 20;
 const LATER = 400;
 
-/** A person or a job asks the delegator to release the budget, to archive the task or to reconcile it. */
-const VISITS: readonly DelegatorEvent[] = [{ type: 'RELEASE' }, { type: 'ARCHIVE' }, { type: 'RECONCILE' }];
+/** A person or a job asks the delegator to release the budget, to archive the task or to reconcile it. Scenarios call this class `visit`. */
+const JOB_REQUESTS: readonly DelegatorEvent[] = [{ type: 'RELEASE' }, { type: 'ARCHIVE' }, { type: 'RECONCILE' }];
 /** This evidence would free the budget, but has a `flaw`, such as a missing signature. */
 const FORGERIES: readonly DelegatorEvent[] = FLAWS.flatMap((flaw): readonly DelegatorEvent[] => [
   { type: 'EVIDENCE', evidence: 'acknowledgement', says: 'reversed', flaw },
@@ -52,7 +52,7 @@ export const outsideEventsFor = ({ approved }: TaskEffectCounts): readonly Outsi
   at(DELEGATOR, 'writeOff', [{ type: 'WRITE_OFF.unasked' }], LATER),
   at(ORGANIZATION, 'lateAnswer', [{ type: 'ANSWER.late' }]),
   ...[0, LATER].flatMap((timeStepMs) => [
-    at(DELEGATOR, 'visit', VISITS, timeStepMs),
+    at(DELEGATOR, 'visit', JOB_REQUESTS, timeStepMs),
     at(DELEGATOR, 'forgery', FORGERIES),
     at(ORGANIZATION, 'repeatedRun', [{ type: 'RUN.repeats' }]),
     ...(approved > 0 ? [at(ORGANIZATION, 'forgery', WRONG_APPROVALS)] : []),

@@ -38,6 +38,7 @@ import { POINT, partyOf, type Stimulus, Task, type TaskMachine, type TaskParty, 
 
 const NEVER = Number.POSITIVE_INFINITY;
 
+/** If the caller sets a `narrator`, that is told in words which event begins each step. A run is *quiet* if it ends with only retries left. */
 export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMachine, Stimulus> {
   readonly compiled: CompiledDelegation;
   readonly act: Delegation;
