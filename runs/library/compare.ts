@@ -2,8 +2,6 @@
  * Implements `compare(baseline, changed)`, which says whether a changed draft keeps its claims, such as atomicity, and which other rules it
  * violates (its *departures*). This file reads the options, opens the record, runs `compareDrafts` on worker threads, and reports each answer
  * as soon as it is known. Two user-defined systems are compared by the code of their own kind of model.
- *
- * sink and the searches => The test of a sink and the searches each call `onStart`. The returned options pass only the first call on.
  */
 
 import { setImmediate } from 'node:timers/promises';
@@ -79,7 +77,7 @@ export async function compare(
   return compareReadDrafts(drafts, { a, b, children, mostStates, workers }, startingOnce(options));
 }
 
-/** A sink and the searches each announce their start. */
+/** The test of a sink and the searches each call `onStart`. The returned options pass only the first call on. */
 function startingOnce(options: CompareOptions): CompareOptions {
   let hasStarted = false;
   const onStart = (): void => {

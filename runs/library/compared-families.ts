@@ -1,8 +1,6 @@
 /**
  * Finds out whether the drafts `a` and `b` of `finality compare` belong to a *family*: the built-in model of delegated tasks, or that of
  * sagas. If they do, the code of that family is loaded, and says what to search. Drafts of composites belong to no family.
- *
- * file is run only => The document `on` or a built-in name tells the family. Only if neither can is the draft file `b` run to find out.
  */
 
 import type { Family } from '../../model/family/family.ts';
@@ -13,7 +11,7 @@ import { familyOf } from '../kinds/definitions.ts';
 import { kindRecordedAs, modelKindOf } from '../kinds/index.ts';
 import type { ComparedFamily } from '../kinds/searches.ts';
 
-/** A file is run only if neither a name nor the document tells the family. */
+/** The document `on` or a built-in name tells the family. Only if neither can is the draft file `b` run to find out. */
 function familyAsked(a: string, b: string, on: string | undefined): Family | undefined {
   if (on === undefined) {
     const names = [a, b].filter((name) => !isDraftFile(name));

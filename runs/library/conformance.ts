@@ -2,8 +2,6 @@
  * Implements `runConformance`, which tests a real program in one role: first by named cases, then by generated schedules. The harness
  * simulates all other parties. `ConformanceRun` opens the target and the record, hides secrets, and makes the outcome. `describeConformance`
  * uses that class too, once for all tests of a suite.
- *
- * case that has passed may => A case that has passed may have the log of an earlier attempt, which shows no failure.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -247,7 +245,7 @@ export class ConformanceRun {
     /** A saved schedule has only the options of the target, and not those that judge. */
     const schedules = savedSchedules({ ...result, options: targetOptionsIn(options, conceal.command) ?? '' });
     const outcome = finishTest(record, { result, schedules }, options);
-    /** A case that has passed may have a log of an earlier run, which shows no failure. */
+    /** A case that has passed may have the log of an earlier attempt, which shows no failure. */
     const logs = outcome.ok ? [] : [...this.logs.values()];
     if (record.isStored) for (const each of logs) writeOrNotice(logPath(each.id), logText(each));
     return { ...outcome, logs, schedules };

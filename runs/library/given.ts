@@ -2,8 +2,6 @@
  * Resolves the inputs of the library's functions. A caller may give a document, a draft or a model as a path or as a value. The readers tell
  * the kind of an input by its file name, so a value gets a made-up name, such as `inline.task.json`, and is passed on in `inline`. The file
  * also has the helpers that refuse options without effect.
- *
- * composite has a => A composite document has a `coordinator`, as a user-defined protocol does, but only a document has a `format`.
  */
 
 import { fileURLToPath } from 'node:url';
@@ -62,7 +60,7 @@ export function resolveInputs(
   }
   /** A document names its kind in `format`. Anything else counts as a composite. */
   const kind = /^composite-finality\/(task|workflow)$/.exec(String(Object(input).format))?.[1] ?? 'composite';
-  /** A composite has a `coordinator` too. */
+  /** A composite document has a `coordinator`, as a user-defined protocol does, but only a document has a `format`. */
   const isOwn = (isProtocol(input) || isSystem(input)) && !('format' in input);
   const file = isOwn ? resolveDraftInput(input).name : `inline.${kind}.json`;
   return { file: nameWith(file, options.set), draft, inline: { document: input, definition }, files: others };

@@ -1,9 +1,6 @@
 /**
  * Declares the options and the `Outcome` that all functions of the library share. Each function calls `openRun` to begin its record, and then
  * `finish`, or `finishPart` for a shard, to end the record, write the reports and compute the exit code.
- *
- * shard exits as => Ends a shard, whose work `did` describes. It exits as a whole run does, except that only a warning makes it inconclusive,
- * since another shard may exercise what this one has not.
  */
 import { isWarning } from '../../properties/results/remarks/index.ts';
 import {
@@ -100,7 +97,10 @@ export function finish<R extends Finished>(
   };
 }
 
-/** A shard exits as a whole run does, except that only a warning makes it inconclusive: what it has not judged may be in another shard. */
+/**
+ * Ends a shard, whose work `did` describes. It exits as a whole run does, except that only a warning makes it inconclusive, since another shard may exercise
+ * what this one has not.
+ */
 export function finishPart<R extends Finished>(
   run: OpenRun,
   report: R,

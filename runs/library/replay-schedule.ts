@@ -1,9 +1,6 @@
 /**
  * Implements `finality replay` for a failure that `finality test` has saved. The file names its target, so the replay is `finality test
  * --schedule FILE` against that target. `name` is always the id of a stored failure, or a path.
- *
- * file may come from => A file may come from anywhere, so its target runs only if the failure is in this folder's own store or the target is
- * built in. A target with options other than `--power-loss` never runs. The error then has the command to type.
  */
 import * as z from 'zod';
 import { bySchema } from '../../model/files/document.ts';
@@ -25,7 +22,10 @@ export function testerOfFailure(name: string): Tester | undefined {
   return TESTERS.find(({ failureKind }) => failureKind === kind);
 }
 
-/** A file may come from anywhere, so the program that it names runs only for an id of this folder's own store. */
+/**
+ * A file may come from anywhere, so its target runs only if the failure is in this folder's own store or the target is built in. A target with options other
+ * than `--power-loss` never runs. The error then has the command to type.
+ */
 export function replaySchedule(tester: Tester, name: string, options: RunOptions): ReturnType<Tester['test']> {
   const schedule = pathOf(name);
   const kind = new RegExp(`^${tester.failureKind}$`);

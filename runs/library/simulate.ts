@@ -2,8 +2,6 @@
  * Implements `simulate` and `finality sim`. A campaign is many seeded runs of one model, each of which is checked against every property. The
  * runs are divided into *blocks*, which worker threads run and the record stores one by one, so that a campaign can be resumed or split into
  * shards. This file also repeats one run by its number (`traceOfRun`), and runs one fault plan (`runOfPlan`).
- *
- * system or a protocol of one's => Returns an empty object for a user-defined system or protocol, which has no draft.
  */
 
 import type { Remark } from '../../properties/results/remarks/index.ts';
@@ -166,7 +164,7 @@ function subjectOf(asked: ResolvedInputs, options: TraceOptions): SimulationInpu
 /** `remarks` has what reading the document has found. A campaign that is put together from records lacks those. */
 type PlannedCampaign = ReadPlan & Pick<SimulationInput, 'remarks'>;
 
-/** A system or a protocol of one's own has no draft. */
+/** Returns an empty object for a user-defined system or protocol, which has no draft. */
 const draftIn = (system: System): object => ('draft' in system ? Object(system.draft) : {});
 
 /** Returns the remarks and the accepted warnings of the user's model file or draft file. */

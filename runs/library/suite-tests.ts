@@ -5,9 +5,6 @@
  * Each test runs one *piece* of the suite: a case, or the search. With several jobs, the second test starts the remaining cases *ahead*, and
  * each later test only waits for its result. If the run is stored, its *ruling* says whether a failure fails its test, is accepted by a
  * baseline, or is left to the CI gate.
- *
- * `beforeEach` of => Starts the remaining cases. A `beforeEach` of the user may empty the tables of a running case. So unless the user has
- * given `jobs`, this needs *lanes*: private copies of the service and its stores, one for each running case.
  */
 
 import { resolve } from 'node:path';
@@ -238,7 +235,10 @@ export class SuiteTests {
     return followsFirst && hasManyJobs && test.cases.length > 0 && place.isFiltered !== true && !suite.hasFailedFatally;
   }
 
-  /** A `beforeEach` of the user may empty the tables of a running case. So unless the user has given `jobs`, that needs lanes, whose stores are the suite's own. */
+  /**
+   * Starts the remaining cases. A `beforeEach` of the user may empty the tables of a running case. So unless the user has given `jobs`, this needs *lanes*:
+   * private copies of the service and its stores, one for each running case.
+   */
   private runAhead({ seconds, limits }: Test, { run, suite }: BegunSuite): void {
     const needsLanes = this.options.jobs === undefined;
     const limitsOfCase = limits ?? { caseSeconds: seconds };

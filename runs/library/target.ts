@@ -1,11 +1,6 @@
 /**
  * Opens the program under test. `withTarget` turns the caller's input, such as `stdio:python3 sink.py` or a function, into a target, runs some
  * work on it, and leaves no process or temporary folder behind. Errors that leave this file have their secrets hidden.
- *
- * sink that is given => Returns the role of this name. A sink whose target begins with `hooks:` is tested in the role `hooks`.
- *
- * copy, because => Returns a copy of the error without secrets. It is a copy because the stack, the cause and other fields may quote a secret
- * too.
  */
 
 import type { HttpCommands } from '../../conformance/harness/process/targets/http.ts';
@@ -37,7 +32,7 @@ export type { RoleName } from '../role-named.ts';
 
 export const ROLE_NAMES: string = Object.keys(ROLE_LOADERS).join(', ');
 
-/** A sink that is given by its hooks is tested as those. */
+/** Returns the role of this name. A sink whose target begins with `hooks:` is tested in the role `hooks`. */
 export function roleFrom(name: string, input?: AnyTarget): Role {
   const role = roleNamed(name === 'sink' && typeof input === 'string' && input.startsWith('hooks:') ? 'hooks' : name);
   if (role === undefined) throw usageError(`"${name}" is no role that can be tested; there is ${ROLE_NAMES}`);
@@ -138,7 +133,7 @@ export async function withTarget<T>(
   }
 }
 
-/** A copy, because the stack, the cause and other members of an error may quote a secret too. */
+/** Returns a copy of the error without secrets. It is a copy because the stack, the cause and other fields may quote a secret too. */
 export function concealed(error: unknown, conceal: Conceal): Error {
   if (error instanceof InputError) {
     const problems = error.problems.map((each) => ({ ...each, reason: conceal.quoted(each.reason) }));
