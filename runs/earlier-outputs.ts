@@ -17,8 +17,8 @@ const OUR_SARIF =
   /^\{\s*"\$schema":\s*"[^"]*sarif[^[]*\[\s*\{\s*"tool":\s*\{\s*"driver":\s*\{\s*"name":\s*"composite-finality"/;
 
 /**
- * Only a record that has finished with exit code 0 is removed. `--resume` may still need an unfinished one, and `keepDisplaced` keeps a failed one for the CI
- * gate, so that a retry cannot hide the failure.
+ * Only a record that has finished with exit code 0 is removed. `--resume` may still need an unfinished one, and `saveRecordBeforeOverwrite` keeps a failed one
+ * for the CI gate, so that a retry cannot hide the failure.
  */
 const OUR_GREEN_RECORD =
   /^\{"format":"composite-finality\/events".*\n\{"event":"finished"[^\n{]*"exitCode":0\b[^\n]*\s*$/s;

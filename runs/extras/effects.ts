@@ -51,7 +51,7 @@ export interface EffectsOptions extends RunOptions, WarningOptions, Pick<Conform
   readonly depth?: Count;
   /** Tries only these faults. One text may have several, with commas between. */
   readonly only?: string | readonly string[];
-  /** Plays every pair, without pruning. */
+  /** Runs every pair of faults, without pruning. */
   readonly all?: boolean;
   /** Leaves the program's clock alone, so that every wait takes real time. */
   readonly realTime?: boolean;

@@ -1,6 +1,6 @@
 /**
- * Registers `finality test effects` and `finality test party`, which have no JSON-RPC contract. `obeys` says which options of `finality test` apply, and the
- * others are refused. Each engine is imported only when its test runs.
+ * Registers `finality test effects` and `finality test party`, which have no JSON-RPC contract. `acceptsOption` says which options of `finality test` apply,
+ * and the others are refused. Each engine is imported only when its test runs.
  */
 
 import * as z from 'zod';

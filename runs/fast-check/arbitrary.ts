@@ -13,7 +13,7 @@ import { Schedule, type SimulatorOfDraft } from './schedule.ts';
 /** One way to make the choices of a site smaller. */
 type Pass = (choices: readonly number[]) => Iterable<readonly number[]>;
 
-/** From coarse to fine: no choice at all, chunks made benign or deleted, single choices lowered. */
+/** From coarse to fine: no choice at all, chunks set to 0 (the choice without a fault) or deleted, single choices lowered. */
 const PASSES: readonly Pass[] = [
   () => [[]],
   function* (choices) {
@@ -47,7 +47,7 @@ export class Schedules<Id extends string, Scenario extends AnyScenario> extends 
     this.#schema = schema;
   }
 
-  /** The schedule of a scenario, by name or whole, and a tape: for fast-check's `examples`, or to play one that was stored as JSON. */
+  /** The schedule of a scenario, by name or whole, and a tape: for fast-check's `examples`, or to run one that was stored as JSON. */
   of({
     scenario,
     tape,

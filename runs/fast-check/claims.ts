@@ -71,7 +71,7 @@ export async function searchPlans(
 const PLANS_OF_A_REFERENCE = 1_000;
 const MOST_PLANS_FOR_A_BUG = 20_000;
 
-/** What the main job asks of fast-check: all claims of the two references, and the timer's planted bug in each of the two. */
+/** What `finality main` asks of fast-check: all claims of the two references, and the timer's planted bug in each of the two. */
 export async function checkClaims(seed: string): Promise<NonNullable<MainResult['fastCheck']>> {
   const { atomicity, closure, noReleaseOnTimeout, budgetIsKept } = CLAIMS;
   return {

@@ -1,4 +1,8 @@
-/** The arbitrary of schedules for hooks. The real kit makes the calls, so no schedule has a call that the contract rules out. */
+/**
+ * The arbitrary of schedules for hooks. The real kit makes the calls, so no schedule has a call that the contract rules out.
+ *
+ * A step's `at` names a call: `key-1 post#2` is the second call of `post` for the first order. `WAIT` is the step that advances the clock before a post.
+ */
 
 import * as fc from 'fast-check';
 import { type HooksOptions, storesIn } from '../../conformance/harness/hooks-options.ts';

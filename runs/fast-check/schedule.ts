@@ -28,7 +28,7 @@ export interface PlayedRun<Id extends string> {
 export class Schedule<Id extends string = string, Scenario extends AnyScenario = AnyScenario> {
   /** Which faults may be injected, and how often. */
   readonly scenario: Scenario;
-  /** One array of choices per site. 0 is the benign choice, and so is every choice past the end of an array. */
+  /** One array of choices per site. 0 is the choice without a fault, and so is every choice past the end of an array. */
   readonly tape: ChoiceSequence;
   readonly #simulatorOf: SimulatorOfDraft;
 

@@ -1,6 +1,10 @@
 /**
  * The arbitrary of schedules for a sink. The harness leaves out a step or a fault that the contract does not allow at its moment, such
  * as COMMIT before every child has promised. So every list of steps is a valid schedule, however fast-check has shrunk it.
+ *
+ * `conformance/sink/search/scenario.ts` defines the steps. `tell` sends a decision to a child, and `decide` writes it into the log. `to its timer` advances the
+ * clock to `beforeMs` before the child's timer. `tell of another list` sends a decision for another digest of the composite. The methods `world.*` are calls to
+ * the provider.
  */
 import * as fc from 'fast-check';
 import type { Injection } from '../../conformance/harness/search/faults.ts';
@@ -129,6 +133,7 @@ function phasesOf(children: readonly number[]): Lists<readonly ScenarioStep[]> {
     sent(plainRecord({ do: fc.constant('prepare'), child }), ['world.reserve', 'log.read'], anyChild);
   const tell = (child: fc.Arbitrary<number>): StepArbitrary =>
     sent(plainRecord({ do: fc.constant('tell'), child, value }), ['log.read', 'world.post', 'world.release'], anyChild);
+  // These steps end all faults but one, until the pending posts are done: the log is unreachable, or (`post beside`) the posts of one composite are refused.
   const lastingFault = fc.oneof(
     just({ do: 'post without the log' }),
     plainRecord({ do: fc.constant('post beside'), child: anyChild }),
@@ -185,7 +190,7 @@ function faultsOf(child: number): Lists<Injection<string>> {
 
 type Traits = Omit<Composite, 'children'>;
 
-/** For each composite: its TTL, its acts and its names. They shrink to none. */
+/** Draws the optional fields of each composite: its TTL, its acts, and ids that are easy to confuse. They shrink to none. */
 function traits(): fc.Arbitrary<readonly Traits[]> {
   const ofAll = concatenated<Traits>(
     inPercent(30, fc.tuple(plainRecord({ ttlMs: fc.constantFrom(1_000, 60_000, 40 * DAY_MS, 2 ** 32 + 1_000) }))),

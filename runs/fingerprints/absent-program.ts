@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import type { RunRecord } from '../../reports/index.ts';
 import { wordsOf } from './target-files.ts';
 
-/** The line that such a run has under `Not seen`. Records store this text, and `neverBegan` compares it. */
+/** The line that such a run has under `Not seen`. Records store this text, and `lackedItsProgram` compares it. */
 export const NO_PROGRAM = 'the target itself: its program is not on this machine';
 
 export function hasNoProgram(target: string): boolean {

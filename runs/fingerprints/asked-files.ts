@@ -1,6 +1,8 @@
 /**
  * Digests the files and folders that a command was given, for its record. The CI gate later digests them again, to see whether the record is out of date.
  * Records store these digests, so the way in which they are computed must not change.
+ *
+ * `actDigest` is the SHA-256 of a value's canonical JSON. `header.folder` is the folder of the run, relative to the repository's root.
  */
 
 import { createHash } from 'node:crypto';
@@ -26,8 +28,8 @@ interface OptionsWithFiles {
 
 /** Returns the files and folders that these options name. A draft file comes with the files that it imports. */
 export function filesOfOptions({ draft = '', faults = '', corpus, schedule }: OptionsWithFiles): readonly string[] {
-  const played = [corpus, schedule].filter((path) => typeof path === 'string');
-  return [...withImported(fileOfDraft(draft)), ...(isDocumentName(faults) ? [faults] : []), ...played];
+  const ofSchedules = [corpus, schedule].filter((path) => typeof path === 'string');
+  return [...withImported(fileOfDraft(draft)), ...(isDocumentName(faults) ? [faults] : []), ...ofSchedules];
 }
 
 /** If a folder would take the record beyond this many files, only the folder's digest is stored, and a changed file in it cannot be named. */

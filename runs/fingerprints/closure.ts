@@ -1,6 +1,10 @@
 /**
  * Turns a function of a user's model, such as a property's condition, into data that can be digested: its code, and the values that its closure captures. So
- * `n <= MAX` gets another digest when `MAX` changes, wherever `MAX` is defined. Policies store these digests, so the output of `meaningOf` must not change.
+ * `n <= MAX` gets another digest when `MAX` changes, wherever `MAX` is defined. Policies store these digests, so the output of `digestibleValueOf` must not
+ * change.
+ *
+ * A function with the field `conditions` is our wrapper around the author's conditions, so only its `kind` and those are read. `attempt` returns undefined if
+ * its callback throws.
  */
 import assert from 'node:assert';
 import util from 'node:util';

@@ -2,6 +2,8 @@
  * Reads the parts of a condition that `closure.ts` misses: methods, getters, private and non-enumerable fields, bound arguments, and calls at any depth.
  * Policies store digests of what `closure.ts` reads, so that file cannot be extended, and this one gives a second digest.
  * A value of a kind that is not handled here makes the condition *opaque*. `system-form.ts` then digests the source files in its place.
+ *
+ * A function with the field `conditions` is our wrapper around the author's conditions, so only its `kind` and those are read.
  */
 import { types } from 'node:util';
 import { isLibraryFunction, isMachine, MAX_DEPTH, namesUsedBy, tokensOf, usedBy } from './closure.ts';

@@ -24,7 +24,10 @@ type Invariant = Readonly<Record<'stands' | 'without', readonly string[]>>;
 
 type Entry = readonly [name: string, digest: string];
 
-/** Returns the value's digest, and a second one if the first does not cover all of it. `file` is the name of the system or draft. */
+/**
+ * Returns the value's digest, and a second one if the first does not cover all of it. The second one's name ends in `IN_DEPTH` if the hidden parts could be
+ * read, and in `OR_ITS_SOURCE` if the source files are digested instead. `file` is the name of the system or draft.
+ */
 function entriesOf(name: string, value: unknown, file: string): readonly Entry[] {
   const plain: Entry = [name, shortDigest(meaningOf(value))];
   const deep = inDepth(value);

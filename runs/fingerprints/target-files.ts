@@ -1,4 +1,9 @@
-/** The files that a target names. What they import or start is not looked for, since a record also has the state of the repository. */
+/**
+ * The files that a target names. What they import or start is not looked for, since a record also has the state of the repository.
+ *
+ * A target is `stdio:COMMAND`, `module:FILE`, a URL, or one of those after `hooks:`. In a command, `{here}` stands for the folder of the file that has the
+ * command.
+ */
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { readBytes } from '../files.ts';
@@ -37,6 +42,7 @@ export function filesOfTarget(target: string, start = ''): TargetFiles {
   const [, kind = '', rest = ''] = /^(\w+):(.*)$/s.exec(target) ?? [];
   if (kind === 'module') return { files: [rest].filter(isFile), program: [rest].filter(isFile) };
   if (kind !== 'hooks') return filesOfCommand(kind === 'stdio' ? rest : start);
+  // These prefixes name the kind of the hooks, and are no part of the command.
   const where = rest.replace(/^(post-only:|reversible:)+/, '');
   return filesOfTarget(/^(stdio|module|https?):/.test(where) ? where : `stdio:${where}`);
 }

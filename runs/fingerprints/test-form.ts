@@ -1,7 +1,7 @@
 /**
  * Makes the *normal form* of a file that describes a test: a flat map from dotted paths to numbers, booleans and short digests. For example, `{ serve: { port:
- * 80 } }` gives `{ 'serve.port': 80 }`. Every field is in the form unless it is left out here. Policies store these forms, so their computation must not
- * change.
+ * 80 } }` gives `{ 'serve.port': 80 }`. The patterns below name fields of effects files and system files. Every field is in the form unless it is left out
+ * here. Policies store these forms, so their computation must not change.
  */
 import { hash } from 'node:crypto';
 import { isObject } from '../../model/input.ts';
@@ -38,7 +38,7 @@ export function formOf(fields: object, leftOut?: RegExp): TestForm {
         return asOneDigest(path.endsWith('.after') ? value : value.toSorted());
     }
     const inner = Object.entries(value);
-    /** An empty section says nothing, but an empty `reply` or `sign` does. */
+    /** An empty section says nothing, but an empty `reply`, or `sign` (a matcher of responses), does. */
     const isOneDigest = inner.length === 0 ? path.includes('.') : !inner.every(([name]) => PLAIN_NAME.test(name));
     return isOneDigest ? asOneDigest(value) : inner.flatMap(([name, each]) => entriesOf(`${path}.${name}`, each));
   }

@@ -1,4 +1,8 @@
-/** The code in a repository, as git sees it: a commit, and the files that differ from it. Nothing here writes into `.git`. */
+/**
+ * The code in a repository, as git sees it: a commit, and the files that differ from it. Nothing here writes into `.git`.
+ *
+ * Two constants take the place of a digest: `REMOVED` for a file that does not exist, and `OUTPUT` for one into which this process prints.
+ */
 import { hash } from 'node:crypto';
 import { accessSync, constants, existsSync, lstatSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +15,7 @@ const STORE = /(^|\/)\.finality(-\w+)?(\/|$)/;
 /** What an installation or a run leaves behind is no source, unless it is tracked. */
 const BY_PRODUCT = /(^|\/)(node_modules|__pycache__)(\/|$)|\.log$|(^|\/)failures\/[^/]+\.(json|trace\.ndjson)$/;
 const STATUS = ['status', '--porcelain', '-z', '--untracked-files=all', '--no-renames', '--ignore-submodules=none'];
-/** This entry stands for the changes beyond those that a record lists. */
+/** This entry stands for the changes beyond the `MAX_CHANGES` that a record lists. */
 const FURTHER_FILES = '(further uncommitted files)';
 
 const digestOfJson = (value: unknown): string => hash('sha256', JSON.stringify(value));

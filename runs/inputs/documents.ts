@@ -63,7 +63,10 @@ export function scheduleFrom(path: string, role: Searchable): SavedSchedule {
 /** The definitions of drafts that were given as values, which are needed again for another profile. */
 const DEFINITIONS = new WeakMap<Draft, object>();
 
-/** Reads a draft from its name, its file or its definition. Pass `keepsCharts` if the draft will run on the generic engine in any case. */
+/**
+ * Reads a draft from its name, its file or its definition. Pass `keepsCharts` if the draft will run on the generic engine in any case, which needs the file's
+ * charts and not only their tables.
+ */
 export function draftFrom(name: string, definition?: object, keepsCharts = false): Draft {
   refuseUnfitXState();
   const isFile = isDraftFile(name);
@@ -172,6 +175,7 @@ export function corpusFrom(folder: string, system: System): readonly CorpusSched
       notice(`note: ${path} has the steps of a search, which seeded runs cannot take: give it to finality replay`);
       return [];
     }
+    // The `tape` has the random choices of the failing run.
     const { format, id, property, act, scenario, tape } = failure;
     if (format !== failureFile.format)
       throw badInput(

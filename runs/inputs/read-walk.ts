@@ -1,6 +1,6 @@
 /**
- * Reads a *walk*: a path of steps that the model checker or `finality explore` has saved as a failure. It also builds the system on which the path is replayed
- * (`Walkable`). The file does not state its kind of model, so that is told from the fields of its `setting`.
+ * Reads a path of steps that the model checker or `finality explore` has saved as a failure. It also builds the system on which the path is replayed
+ * (`PathReplayModel`). The file does not state its kind of model, so that is told from the fields of its `setting`.
  */
 
 import { type Parsed, parsed, refused } from '../../model/input.ts';

@@ -53,6 +53,7 @@ export function definitionWith(definition: unknown, settings: readonly string[],
   if (all.length === 0) return parsed(definition);
   const values = valuesAfter(all, defaults);
   if (!values.ok) return values;
+  // The user's code runs with substitutes for the clocks and `Math.random`.
   const restore = installStandIns();
   try {
     return parsed(rebuiltWith(definition, values.value));

@@ -174,6 +174,7 @@ function closureFrom({ liveness, closure, without }: VerifySettings, composites:
   const unknown = dropped.find((each) => !['A5', 'A6', 'A7'].includes(each));
   if (unknown !== undefined)
     throw usageError(`--without ${without}: ${unknown} is none of A5, A6, A7 (--allow stop drops A4)`);
+  // A5 to A7 are the assumptions of fairness under which Theorem 2 claims closure.
   const fairness = { A5: !dropped.includes('A5'), A6: !dropped.includes('A6'), A7: !dropped.includes('A7') };
   return { kind: 'within the bounds', fairness };
 }
@@ -194,6 +195,7 @@ async function compositeProof(
   if (/=([2-9]|1\d)/.test(allow ?? ''))
     notice(`note: --allow ${allow}: in a proof each fault may occur any number of times`);
   const allowed = (names: string): readonly CompositeBounds[] => {
+    // The prover reads a budget of 1 as any number of faults of that kind.
     const bounds = eachUpTo(boundsFrom({ allow: names, composites: 1, logAccess: logAccess ?? 'atomic' }, draft), 1);
     return logAccess === undefined ? withBothAccesses(bounds, draft) : [bounds];
   };
@@ -204,6 +206,7 @@ async function compositeProof(
     const tabled = generic?.draftForProof(draft) ?? draft;
     if (tabled instanceof MachineRefused) throw usageError(`--tables: ${tabled.message}`, 'Leave the option out.');
     return tablesFileOf(tabled, {
+      // A composite's `joinRule` says which children must prepare before it can commit.
       joinRule: parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' },
       hasUnpreparedChild: act.children.some((child) => groupOf(child) === 'unprepared'),
       hasRoles: Object.keys(draft.open?.roles ?? {}).length > 0,

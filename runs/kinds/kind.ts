@@ -74,7 +74,7 @@ export interface ModelKind {
   simulation(file: string, options: SimulationOptions): SimulationInput;
   /** Says what the runs of a campaign could not have found. */
   afterCampaign?(system: System, runs: number, hasFailures: boolean): readonly Remark[];
-  /** What reading the file of the system's draft has found. The default is what `FILE_DETAILS` has of that draft. */
+  /** What reading the file of the system's draft has found. The default is what `FILE_DETAILS_BY_DRAFT` has of that draft. */
   fileOf?(system: System): FileWarnings | undefined;
   recordedSystem(recorded: RecordedSystem): System;
   /** Returns the normal form of the test, which a policy stores. The default is the form of the system's draft. */

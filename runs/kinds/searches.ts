@@ -1,6 +1,6 @@
 /**
  * Defines what `verify`, `prove`, `compare`, `replay` and `explore` need of a kind of model. Only those commands load the engines behind these interfaces. A
- * *walk* is a path that the model checker has saved, and `Slices` is a generator that yields its progress.
+ * `SavedPath` is a counterexample that the model checker has saved, and `Slices` is a generator that yields its progress.
  */
 
 import type * as z from 'zod';
@@ -57,7 +57,7 @@ export type Verifier = (
   limits: Limits,
 ) => PreparedVerification | Promise<PreparedVerification>;
 
-/** `faults` and `test`: what a policy holds later runs to. */
+/** `provable` is the prover's input. A policy stores `faults` and `test`, and demands the same of later runs. */
 export interface AskedProof {
   readonly provable: Provable;
   readonly faults: readonly string[];
@@ -108,7 +108,7 @@ export interface Searches {
   walkable(saved: SavedPath, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
   /** For a kind with a family of drafts. */
   comparison?(asked: AskedComparison): ComparedFamily;
-  /** For the kind of one's own models. Returns undefined if neither name is a system. */
+  /** Only for user-defined models. Returns undefined if neither name is a system. */
   ownComparison?(
     names: Pair<string>,
     mostStates: number | undefined,

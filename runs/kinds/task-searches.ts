@@ -1,6 +1,8 @@
 /**
  * Plans `verify`, `prove`, `compare` and `replay` for a delegated task (see `searches.ts` for the fields). Without a document, a proof and a comparison use
  * one example task of each kind.
+ *
+ * The `scope` of closure says where liveness is checked: in the same bounds as safety, with one kind of fault at a time (`small`), or not at all.
  */
 
 import { type DelegationDraft, GATE_FAMILY } from '../../model/delegation/draft.ts';

@@ -101,6 +101,7 @@ async function compareReadDrafts(
   asked: ParsedArguments,
   options: CompareOptions,
 ): Promise<Comparison> {
+  // `file` has the warnings of the changed draft's file, and `better` is another comparison that the report recommends.
   const { change, file, better, composites } = drafts;
   const { children, mostStates, workers } = asked;
   const { on, allow, accept } = options;
@@ -127,13 +128,16 @@ async function compareReadDrafts(
       trustsCoordinator: acceptance.accepted?.includes(DISHONEST_COORDINATOR) === true,
       hasChosenFaults: allow !== undefined,
       acceptsUntaken: acceptsUntaken(options, file),
+      // The author gives a property up by leaving it out of the draft's list of claims.
       isGivenUp: (id) =>
         composites !== undefined && PROPERTIES.some((each) => each.id === id && isLeftOut(each, composites[1])),
       comparesProofs: mostStates >= MAX_STATES,
+      // So many searches run at once.
       lanes: workers,
       stop,
       show,
       pause: setImmediate,
+      // This is called if no search has taken a changed transition.
       idle: (text) => notice(`note: ${text}`),
       progress: (done, of) => show(`Checking the other rules in one draft: ${done} of ${of} searches`),
       ...early.listeners,

@@ -1,6 +1,9 @@
 /**
  * Declares and validates the options of `runConformance` and `finality test`. `planConformance` turns them into the plan of the run, which says which
  * cases and generated schedules to run, and into the header of its record. The CI gate compares that stored plan with its policy.
+ *
+ * A role's `generator` draws its schedules. A role without `withExtras` cannot apply the options for hooks. The *short run* is a selection
+ * of cases for daily work.
  */
 
 import { hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
@@ -59,7 +62,7 @@ export interface ConformanceOptions extends TargetOptions, RunOptions, WarningOp
    * role. If you test two functions in the same role, give each suite its own name.
    */
   readonly name?: string;
-  /** A folder of schedules to play before the generated ones. */
+  /** A folder of schedules to run before the generated ones. */
   readonly corpus?: string;
   /** Stop the search after this many kinds of failure. The default is 3. */
   readonly maxFailures?: Count;

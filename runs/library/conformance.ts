@@ -181,7 +181,7 @@ export class ConformanceRun {
   }
 
   /**
-   * Opens the target, calls `suite` with the options of the whole run, and closes the target. The result may have secrets until `described`
+   * Opens the target, calls `suite` with the options of the whole run, and closes the target. The result may have secrets until `resultForReport`
    * has hidden them.
    */
   judge(

@@ -103,7 +103,7 @@ function runnerTestsOf(suite: SuiteTests, tests: readonly Test[], hasJobs: boole
     const parts = test.isPartOfOneTest === true ? tests.filter(({ group }) => group === test.group) : [test];
     if (test !== parts[0]) return [];
     const isAlone = parts.length === 1;
-    /** A case that runs ahead of its test may have to wait for its turn, and has a limit of its own. */
+    /** With several jobs, a case may start before its test. It may have to wait for its turn, and has a limit of its own. */
     const hasNoLimit = test.seconds === 0 || hasJobs;
     const seconds = hasNoLimit ? Infinity : parts.reduce((sum, part) => sum + part.seconds, MARGIN_SECONDS);
     const runnerTest: RunnerTest = {

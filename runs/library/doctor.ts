@@ -27,7 +27,7 @@ export interface DoctorOptions extends TargetOptions, ModelOptions, Control, Pic
   readonly callTimeout?: Count;
 }
 
-/** The exit code for each status of the target after the check. */
+/** The exit code for each status of the target after the check: it works (`well`), it can be tested and will not pass, or it cannot be used. */
 const CODES = { well: EXIT.held, fails: EXIT.violated, unusable: EXIT.targetUnusable } as const;
 
 type Checkup = Pick<Outcome<CheckupResult>, 'ok' | 'exitCode' | 'result' | 'text'>;

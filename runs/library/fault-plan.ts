@@ -1,6 +1,9 @@
 /**
  * Runs one fault plan on a document under a draft, for `finality sim --plan` and for `composite-finality/fast-check`. A *fault plan* is a list
  * of entries, each of which names one fault and the occasion for it. An entry with the field `with` is a setting for the whole run.
+ *
+ * `language.scriptOf` turns a plan into a simulation and its faults. `runUnder` runs that simulation and checks all properties. `finishUnder` makes the same
+ * run, and checks a property only when asked.
  */
 import type { DocumentKind } from '../../model/files/document.ts';
 import { parsed } from '../../model/input.ts';
@@ -159,7 +162,7 @@ function unappliedIn<Entry>(subject: PlanSubject<Entry>, plan: readonly Entry[],
   /** The last observation has the time of the last event, even if no party has taken that. */
   const traceTextOf = ({ trace }: Recorded): string =>
     JSON.stringify(trace.map((each) => (isEnd(each) ? { ...each, at: 0 } : each)));
-  const course = traceTextOf(run);
+  const traceOfWholePlan = traceTextOf(run);
   const unapplied: number[] = [];
   let needed = plan;
   for (const [index, entry] of [...plan.entries()].reverse()) {
@@ -167,7 +170,7 @@ function unappliedIn<Entry>(subject: PlanSubject<Entry>, plan: readonly Entry[],
     const setting: unknown = Object(entry).with;
     if (setting !== undefined && plan.findIndex((each) => Object(each).with === setting) === index) continue;
     const without = needed.toSpliced(index, 1);
-    if (traceTextOf(record(subject, without)) !== course) continue;
+    if (traceTextOf(record(subject, without)) !== traceOfWholePlan) continue;
     needed = without;
     unapplied.unshift(index);
   }

@@ -140,7 +140,7 @@ export function beginWithOptions(caller: keyof typeof OPTIONS_OF, options: objec
   refuseMisspellingsOf(OPTIONS_OF[caller], caller, options);
 }
 
-/** The same for the options of a suite. An unknown name that is no misspelling gets a warning. */
+/** Removes the earlier outputs, and refuses misspelt options, for a suite. An unknown name that is no misspelling gets a warning. */
 export function checkOptionNames(caller: string, options: object, further: readonly string[] = []): void {
   begin(options);
   const known = [...Object.keys(SUITE_OPTIONS), ...further];

@@ -1,6 +1,6 @@
 /**
  * Declares the options and the `Outcome` that all functions of the library share. Each function calls `openRun` to begin its record, and then
- * `finish`, or `finishPart` for a shard, to end the record, write the reports and compute the exit code.
+ * `finishRunAndReport`, or `finishShard` for a shard, to end the record, write the reports and compute the exit code.
  */
 import { isWarning } from '../../properties/results/remarks/index.ts';
 import {

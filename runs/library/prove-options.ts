@@ -12,13 +12,13 @@ import type { WarningOptions } from './warning-rules.ts';
 export interface ProveOptions extends RunOptions, WarningOptions {
   /** The draft whose rules the model follows: a name, a file, or what `defineDraft` returns. The default is `reference`. */
   readonly draft?: DraftInput;
-  /** A composite, for its profile and join rule; a delegated task; or a protocol of one's own. */
+  /** A composite, for its profile and its rule for which children must prepare; a delegated task; or a protocol of one's own. */
   readonly document?: Input;
-  /** The faults, joined by commas, or `none`. Each strikes any number of times. */
+  /** The faults, joined by commas, or `none`. Each may happen any number of times. */
   readonly allow?: string;
   /** Whether an access to the log is one step (`atomic`), or three (`split`): the request, the effect and the reply. */
   readonly logAccess?: 'atomic' | 'split';
-  /** Give up an invariant that has more views than this. */
+  /** Give up an invariant that has more views than this. A view is one participant's state with the shared state. */
   readonly maxViews?: Count;
   /** Seeded runs under the same faults, which cross-check the proof; 0: none. */
   readonly runs?: Count;

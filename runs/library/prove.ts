@@ -1,6 +1,6 @@
 /**
  * Implements `prove`, which proves the properties of a draft for any number of children and faults, or finds a counterexample. The code for
- * each kind of model says what is to be proved (`AskedProof`). This file reads the options, runs the prover, and stores and reports the
+ * each kind of model says what is to be proved (`PreparedProof`). This file reads the options, runs the prover, and stores and reports the
  * result. The size of a proof is counted in *views*, each of which is one participant's state with the shared state.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Implements `replay`, which runs the saved failure of a model again, under the current machines or under another draft. A failure file has
- * one of two forms: a *walk*, which is a path of steps that a search has found, or the recorded choices (`tape`) of a simulated run.
+ * one of two forms: a path of steps that a search has found, or the recorded choices (`tape`) of a simulated run.
  */
 
 import { type InputProblem, type Parsed, parsed, refused } from '../../model/input.ts';
@@ -29,7 +29,7 @@ import { type Control, finish, type Outcome, openRun, type RunOptions } from './
 export interface ReplayOptions extends Omit<RunOptions, keyof Control | 'resume'> {
   /** Another draft; needed if the failure was found in a draft or protocol of one's own. */
   readonly draft?: Input;
-  /** The text has every stimulus and what followed, not only registry steps. */
+  /** The text has every event that a party receives, and what follows from it, not only registry steps. */
   readonly full?: boolean;
 }
 
@@ -87,9 +87,10 @@ async function rerunFailure(
       return system.ok ? parsed(chosen(system.value)) : system;
     });
     if (!read.ok) return read;
-    const { value: walk } = read;
-    const rerun = 'open' in walk ? walk.replayed() : replaySavedPath(walk.explorable, walk.saved);
-    return parsed({ ...rerun, system: walk.system });
+    const { value: savedPath } = read;
+    // A path of the generic engine (`open`) replays itself. Any other path is replayed in the state space `explorable`.
+    const rerun = 'open' in savedPath ? savedPath.replayed() : replaySavedPath(savedPath.explorable, savedPath.saved);
+    return parsed({ ...rerun, system: savedPath.system });
   }
   const read = readAnyFailure(value, named);
   if (!read.ok) return read;

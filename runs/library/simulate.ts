@@ -2,6 +2,8 @@
  * Implements `simulate` and `finality sim`. A campaign is many seeded runs of one model, each of which is checked against every property. The
  * runs are divided into *blocks*, which worker threads run and the record stores one by one, so that a campaign can be resumed or split into
  * shards. This file also repeats one run by its number (`traceOfRun`), and runs one fault plan (`runOfPlan`).
+ *
+ * `journaled` makes a runner skip the blocks that the record has, and store the others. A `CampaignPreview` makes the first runs in this thread.
  */
 
 import type { Remark } from '../../properties/results/remarks/index.ts';

@@ -1,6 +1,8 @@
 /**
  * Describes one simulated run for a reader: its steps as lines of text, and its first violation as a sentence. `fault-plan.ts` puts these into
  * the message of a failed test.
+ *
+ * An observation's `seq` is its index in the trace, and its `at` is its time in ms. A violation's `at` is the `seq` of the observation that completes it.
  */
 import type { Observation } from '../../model/observation.ts';
 import { traceWords } from '../../properties/event-words.ts';
@@ -33,6 +35,7 @@ export function stepsOf(
   const words = traceWords(cut);
   /** With several composites in one run, each sentence must name its composite. */
   const isShared = system.concurrentCopies(scenario) > 1;
+  // The generic engine reports its steps as observations of the type `stepped`.
   const shown = cut.filter(
     ({ seq, type, role }) => steps.has(seq) || ALWAYS_SHOWN.has(type) || (type === 'stepped' && role === 'engine'),
   );

@@ -1,6 +1,7 @@
 /**
  * Says for each option of a suite, and for each member of an option, whether it affects the effort: how hard a run
- * tries, which a CI policy can demand. For example, `ledger: { pastOrders: 10, … }` adds this to the effort of its run:
+ * tries, which a CI policy can demand. `with` lists the features that a run has, and `atLeast` its amounts. For example, `ledger: { pastOrders: 10, … }` adds
+ * this to the effort of its run:
  *
  *     { with: ['ledger'], atLeast: { 'ledger.pastOrders': 10 } }
  *

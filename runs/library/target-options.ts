@@ -8,7 +8,7 @@ import { quoted } from '../../reports/index.ts';
 import { withoutValue } from '../secrets.ts';
 
 /** The options whose value is one string. */
-const VALUED = [
+const OPTIONS_WITH_STRING_VALUE = [
   'probe',
   'startCmd',
   'killCmd',
@@ -43,7 +43,7 @@ export type TargetOptions = HooksOptions & {
   readonly cardKey?: string;
   /** For an agent: other origins to which the agent's card may send requests, joined by commas. */
   readonly allowOrigin?: string;
-  /** For an agent: `warn` (the default) or `fail`, if a canceled task leaves an effect standing. */
+  /** For an agent: `warn` (the default) or `fail`, if a canceled task leaves an effect that is not undone. */
   readonly leftStanding?: string;
   /** Confirms that a target behind HTTP, or a `provider` or `database` on another machine, is no production system. */
   readonly yesSandbox?: boolean;
@@ -58,12 +58,12 @@ export const commandsIn = (options: TargetOptions): readonly string[] => {
   const { provider } = options;
   const ofStores = storesIn(options).flatMap(([, store]) => [store, Object(store).setup]);
   const ofHooks = [...ofStores, provider, Object(provider).run].filter((each) => typeof each === 'string');
-  return [...VALUED.flatMap((name) => options[name] ?? []), ...ofHooks];
+  return [...OPTIONS_WITH_STRING_VALUE.flatMap((name) => options[name] ?? []), ...ofHooks];
 };
 
 /** Returns the options as flags for a shell, or undefined if there are none. Secrets are hidden before the quoting, so that the quotes stay whole. */
 export function targetOptionsIn(options: TargetOptions, conceal = (text: string): string => text): string | undefined {
-  const words = VALUED.flatMap((name) => {
+  const words = OPTIONS_WITH_STRING_VALUE.flatMap((name) => {
     const value = options[name];
     return value === undefined ? [] : [`${flagOf(name)} ${quoted(conceal(value))}`];
   });
@@ -75,11 +75,11 @@ export function targetOptionsIn(options: TargetOptions, conceal = (text: string)
 
 const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
-const REPEATED: readonly string[] = [...VALUED, 'yesSandbox', 'powerLoss', 'level', 'callTimeout', 'workflow'];
+const OPTIONS_OF_REGRESSION_TEST: readonly string[] = [...OPTIONS_WITH_STRING_VALUE, 'yesSandbox', 'powerLoss', 'level', 'callTimeout', 'workflow'];
 
 /** The options that a regression test needs too, as the library takes them, without secrets. */
 export function optionsToRepeat(options: TargetOptions, conceal: (text: string) => string): Record<string, unknown> {
-  const given = Object.entries(options).filter(([name, value]) => REPEATED.includes(name) && value !== undefined);
+  const given = Object.entries(options).filter(([name, value]) => OPTIONS_OF_REGRESSION_TEST.includes(name) && value !== undefined);
   return {
     ...Object.fromEntries(given.map(([name, value]) => [name, typeof value === 'string' ? conceal(value) : value])),
     ...(options.headers && { headers: options.headers.map(withoutValue) }),

@@ -1,6 +1,9 @@
 /**
  * Opens the program under test. `withTarget` turns the caller's input, such as `stdio:python3 sink.py` or a function, into a target, runs some
  * work on it, and leaves no process or temporary folder behind. Errors that leave this file have their secrets hidden.
+ *
+ * An opened target may have `written`, the content of the file that describes it, and `threw`, which receives its uncaught errors. `role.withExtras` adds the
+ * options for hooks to a target.
  */
 
 import type { HttpCommands } from '../../conformance/harness/process/targets/http.ts';
@@ -104,24 +107,24 @@ export async function withTarget<T>(
   if (ignored.length > 0) throw new InputError(shown, ignored, EXIT.usage);
   const scratch = new Scratch();
   let target: TargetBase | undefined;
-  const strayErrors = new UncaughtErrorWatch(input);
+  const uncaughtErrors = new UncaughtErrorWatch(input);
   try {
     const isModule = name.startsWith('module:');
     if (isModule) options.beforeLoading?.();
     const open = () => openTarget(role, input, name, commands);
-    target = orThrow(shown, await (isModule ? strayErrors.inside(open) : open()), EXIT.usage);
+    target = orThrow(shown, await (isModule ? uncaughtErrors.inside(open) : open()), EXIT.usage);
     if (role.withExtras !== undefined) target = orThrow(shown, role.withExtras(target, options), EXIT.usage);
-    strayErrors.onUnexpected = target.threw;
+    uncaughtErrors.onUnexpected = target.threw;
     ({ conceal } = namingOf(role, input, options, target.written));
     const shownTarget = { ...target, name: shown };
     const run = () => work(shownTarget, scratch, conceal);
     /** An asynchronous context slows every promise down, so a target in another process gets none. */
     const runsInThisProcess = typeof input === 'function' || target.threw !== undefined;
-    return await (runsInThisProcess ? strayErrors.inside(run) : run());
+    return await (runsInThisProcess ? uncaughtErrors.inside(run) : run());
   } catch (error) {
     throw concealed(error, conceal);
   } finally {
-    strayErrors.close();
+    uncaughtErrors.close();
     await target
       ?.end?.()
       .catch((error: unknown) => {

@@ -1,6 +1,6 @@
 /**
- * Has the steps that every run of `finality test` shares, whatever its role: `limitsOf` reads the limits, `openTest` opens the record,
- * `untilEnded` stops the work on a signal or a timeout, and `finishTest` reports. In a header, `build` is `files` if digests of files identify
+ * Has the steps that every run of `finality test` shares, whatever its role: `parseTestLimits` reads the limits, `openRecordOfTest` opens the record,
+ * `runUntilSignalOrTimeout` stops the work on a signal or a timeout, and `finishTest` reports. In a header, `build` is `files` if digests of files identify
  * the target.
  */
 
@@ -59,7 +59,7 @@ export function openTest(
   return run;
 }
 
-/** The caller's signal or the timeout aborts `end`, with the reason that is given for what did not run. */
+/** Calls `onStart`, and then `work`. The caller's signal or the timeout aborts `end`, with the reason that is given for what did not run. */
 export async function untilEnded<Result>(
   { signal, onStart }: RunOptions,
   seconds: number | undefined,

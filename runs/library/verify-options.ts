@@ -1,6 +1,6 @@
 /**
  * Declares the options of `verify`, the model checker, and their defaults. The code for each kind of model reads them as `VerifySettings`, and
- * calls `refuseAllBut` with the options that it obeys. The comments of `VerifyOptions` are what users see in their editors.
+ * calls `refuseVerifyOptionsExcept` with the options that it obeys. The comments of `VerifyOptions` are what users see in their editors.
  */
 
 import type { Count } from '../inputs/documents.ts';
@@ -30,7 +30,7 @@ export interface VerifyOptions extends RunOptions, WarningOptions, SettingOption
   readonly symmetry?: boolean;
   /** With `false`, a state keeps the messages that no party can receive any more. */
   readonly deadMessages?: boolean;
-  /** With `false`, each number of a state takes a whole word. */
+  /** With `false`, the numbers of a state are not packed into bit fields, and each takes a whole machine word. */
   readonly packing?: boolean;
   /** With `false`, the run does not check that the composite always closes. */
   readonly closure?: boolean;
@@ -68,7 +68,7 @@ export const SYSTEM_RUNS = 200;
 export const ORDERS = { steps: 'breadth first', registry: 'registry steps', depth: 'depth first' } as const;
 
 /** Options that mean nothing for some kinds of input. */
-const SPECIAL = [
+const KIND_SPECIFIC_OPTIONS = [
   ...['draft', 'children', 'allow', 'composites', 'logAccess', 'order', 'symmetry', 'deadMessages', 'packing'],
   ...['closure', 'proofs', 'liveness', 'deadlock', 'without', 'runs', 'despiteLint'],
 ];
@@ -77,9 +77,9 @@ export type VerifySettings = ResolvedInputs &
   Omit<VerifyOptions, 'draft'> &
   Required<Pick<VerifyOptions, keyof typeof VERIFY_DEFAULTS>>;
 
-/** Refuses those of the special options that are not among `own`. */
+/** Refuses the kind-specific options that are not among `own`. `what` names the kind of model in the message. */
 export const refuseAllBut = (options: VerifyOptions, what: string, own: readonly string[]): void =>
-  refuseIdle(options, what, (option) => SPECIAL.includes(option) && !own.includes(option));
+  refuseIdle(options, what, (option) => KIND_SPECIFIC_OPTIONS.includes(option) && !own.includes(option));
 
 /** The default limit is low, because a state of the liveness graph costs some kilobytes: it holds every step with its observations. */
 const USUAL_GRAPH_STATES = 400_000;

@@ -1,4 +1,8 @@
-/** Reads which warnings fail a run, from the options of the library or the command, and from the user's file. */
+/**
+ * Reads which warnings fail a run, from the options of the library or the command, and from the user's file.
+ *
+ * A warning's id may have a subject after its name, and `nameInId` returns the name alone. `REMARKS` lists the names of all warnings and notes.
+ */
 import * as z from 'zod';
 import { nearestText } from '../../model/nearest-name.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * Runs long work so that it reports its progress and stops on an abort signal. `onWorkers` runs it on worker threads. `inSlices` and
- * `underControl` run it in this thread, in short slices between which the event loop turns.
+ * Runs long work so that it reports its progress and stops on an abort signal. `withWorkerPool` runs it on worker threads. `runGeneratorWithProgress` and
+ * `runWithProgressAndAbort` run it in this thread, in short slices between which the event loop turns.
  */
 
 import { availableParallelism } from 'node:os';

@@ -1,6 +1,6 @@
 /**
  * Collects the evidence that a violation of a clause would be noticed, for `finality explain` and the generated docs. A `Witness` is one known way to violate
- * the clause (`breach`), such as a mutation or a faulty sink, with the checks that catch it.
+ * the clause (`breach`), such as a mutation or a sink with a built-in bug (`habit`), with the checks that catch it.
  */
 import { DELEGATION_MUTATIONS } from '../../model/delegation/mutations.ts';
 import type { ClauseId } from '../../model/registry/clauses.ts';

@@ -1,6 +1,9 @@
 /**
  * The text of our review of the Internet-Draft, which `finality findings` prints. Each issue has the search that shows it, and a repair that is searched too.
  * docs/generated/findings.md is made from this list, and its issues are numbered in this order.
+ *
+ * A1 to A7 and I1 to I3 are assumptions and invariants, CDL is the decision log, and AMB-… are our ids of ambiguous passages. In an issue, `says` is what the
+ * text says, and `checked` is what the repaired model covers.
  */
 import type { ReviewIssue } from '../../properties/results/findings.ts';
 import type { ReviewSearch } from './evidence.ts';

@@ -29,14 +29,14 @@ export class GivenRuns {
     return [...this.named, ...this.unnamedInStore()];
   }
 
-  /** Call it with the gate's decision. After a yes, the GitHub Action holds no failure against these runs. */
+  /** Call this with the gate's decision. A yes removes the copies of these records by which the GitHub Action would fail. */
   settle({ answer }: Decision): void {
     if (answer === 'yes') removeVerdicts(this.named);
   }
 
   /**
    * The records in the store that count although the command line does not name them:
-   * - A run of the same subject as a named one, which has not passed. Otherwise `latest`, or a file that `--events` wrote
+   * - A run of the same subject as a named one, which has not passed. Otherwise the argument `latest`, or a file that `--events` wrote
    *   twice, would hide what the run before it found.
    * - The placeholder of a command that never opened its run.
    * - Any record in a fallback folder, which a gate that is given `.finality/runs` would miss.
@@ -47,7 +47,7 @@ export class GivenRuns {
       const read = namedPaths.has(resolve(path)) ? undefined : readRun(path);
       if (read?.ok !== true) return [];
       const record = read.value;
-      /** `runsKept` gives absolute paths only there. That folder outlives a job, so only this job's records count. */
+      /** `storedRecordPaths` gives absolute paths only there. That folder outlives a job, so only this job's records count. */
       const isInTemporaryFolder = isAbsolute(path);
       if (isInTemporaryFolder && !isSameJob(record.header.job, this.job)) return [];
       const contradicts =
@@ -68,6 +68,7 @@ export class GivenRuns {
       ...this.code.changesSince(run),
       gateRelease: VERSION,
       otherFiles: otherFilesOf(record, this.policyFolder),
+      // The test has run in this job, and knew that a gate follows.
       isLeftToGate: isGated && isSameJob(job, this.job),
     };
   }

@@ -3,9 +3,11 @@
  *
  * 1. The constructor creates the record's file, or reopens that of a killed run.
  * 2. `keep` appends each finished unit of work at once, so that a kill costs at most the line that was being written.
- * 3. `end`, or `endPart` for a shard, replaces the file by the complete record. A run that has failed with an error
+ * 3. `end`, or `endShard` for a shard, replaces the file by the complete record. A run that has failed with an error
  *    calls only `close`, and leaves its record unfinished.
  * 4. `ruling` says what a CI gate means for the exit code.
+ *
+ * The *envelope* is a file beside the record, with the times and the host of the run.
  */
 
 import { existsSync, lstatSync } from 'node:fs';
@@ -142,7 +144,7 @@ export class OpenRun implements WorkJournal {
     this.close();
   }
 
-  /** Puts what has been checked so far into the record of a run that `mayBeCutShort`. The record still has no end. */
+  /** Puts what has been checked so far into the record of a run that has called `markInterruptedUntilEnd`. The record still has no end. */
   keepChecksSoFar(report: Report): void {
     const { file, header } = this;
     if (file.path === '' || isDeviceOrPipe(file.path)) return;

@@ -9,6 +9,8 @@
  * | a suite whose program was missing | the same suite has run |
  * | a run that a person has interrupted | the same plan is complete |
  * | an interrupted run of a few cases | all cases of its suite have run |
+ *
+ * A record's `end` is null until its run has finished, and has the conclusion `part` for a shard. The kind `conformance` is a run of `finality test`.
  */
 import { hash } from 'node:crypto';
 import { closeSync, existsSync, lstatSync, readFileSync, renameSync } from 'node:fs';

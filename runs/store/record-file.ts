@@ -1,6 +1,8 @@
 /**
  * The file of one record while its run writes it. `begin` or `resume` opens it, `append` adds lines until `close`, and
  * `replace` puts the complete record in its place. A failed write is reported once, and does not stop the run.
+ *
+ * `saveRecordBeforeOverwrite` copies an earlier failed or killed record into the store, so that the gate still sees it.
  */
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Writes the files that commands leave behind, such as failures, traces, reports and starters, and refuses paths that would overwrite something else. It also
- * draws the seed for `--seed random`.
+ * Writes the files that commands leave behind, such as failures, traces, reports and the starter programs of `finality init`, and refuses paths that would
+ * overwrite something else. It also draws the seed for `--seed random`.
  */
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';

@@ -1,4 +1,9 @@
-/** `--resume`: finds the record of the killed run, and decides whether its finished units can be used. */
+/**
+ * `--resume`: finds the record of the killed run, and decides whether its finished units can be used.
+ *
+ * A record's `end` is null until its run has finished. The kind `conformance` is a run of `finality test`, and `planKeyOf` is equal for runs that were asked
+ * the same.
+ */
 import { existsSync } from 'node:fs';
 import { isOfSameCode, isSameJob, jobText, planKeyOf, type RunHeader, type RunUnit } from '../../reports/index.ts';
 import { InputError, usageError } from '../input-error.ts';
@@ -23,7 +28,7 @@ export function prepareResume(header: RunHeader, events: string | undefined): Ki
   const read = readRun(path);
   if (!read.ok) throw new InputError(path, read.problems);
   const { header: earlier, units, end } = read.value;
-  /** Releases differ in what they judge, so one run never has the work of two. `keepDisplaced` keeps the record. */
+  /** Releases differ in what they judge, so one run never has the work of two. The old record is kept for the gate. */
   if (earlier.release !== header.release && earlier.kind === header.kind) {
     notice(
       `--resume: ${runName(path)} is of finality ${earlier.release}, which judged other things, so it begins anew`,

@@ -5,7 +5,7 @@
  *
  * 1. `startCommand` writes the placeholder.
  * 2. `handOverPlaceholder` is called when the run opens its own record. The caller removes the placeholder.
- * 3. `setRuling` is called when that record is complete.
+ * 3. `setGateEffect` is called when that record is complete.
  * 4. `endCommand` closes a placeholder that was never handed over, and returns the exit code.
  */
 import { closeSync } from 'node:fs';
@@ -35,6 +35,7 @@ let placeholder: { readonly path: string; readonly record: RunRecord } | undefin
 
 export function startCommand(args: readonly string[]): void {
   const command = commandOf(args);
+  // A record's `about` lists named facts. Those of a placeholder identify its command.
   const about = [
     { name: 'command', value: command },
     /** The kind of record that the command would have written. */

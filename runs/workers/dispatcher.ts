@@ -1,6 +1,8 @@
 /**
  * Distributes jobs among worker threads. A thread computes the transition tables of each draft that it is given, which is slow. So the jobs of one draft go to
  * the same threads where possible.
+ *
+ * A job of the kind `block` makes some seeded runs, and one of the kind `shrink` shortens a failing run.
  */
 import type { Job, JobResults, JobRunner } from './jobs.ts';
 

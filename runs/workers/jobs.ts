@@ -2,6 +2,8 @@
  * Defines the jobs of campaigns and comparisons as plain data, so that they can be sent to a worker thread, and the class that does them. The kinds are
  * `block` (some seeded runs), `shrink` (shorten a failing run), `scene` (one search of the model checker), `control`, and `shown` (selected runs, for
  * omissions).
+ *
+ * A `SentDraft` is the name of a built-in draft, or a user's draft as data. An *omission* is a mutant that lacks one handler, branch or output.
  */
 
 import { type Draft, parseDraft } from '../../model/composite/draft.ts';

@@ -1,6 +1,9 @@
 /**
  * Runs jobs in worker threads, with piscina. In a clone the workers load TypeScript through tsx, and in the built package plain JavaScript. If a worker dies,
  * its job fails, so a campaign is never reported as done with a part missing.
+ *
+ * `system.sent` is the data from which a thread builds a system again. A system that has functions cannot be sent, and `systemInThread` finds it in this
+ * thread.
  */
 import { fileURLToPath } from 'node:url';
 import { MachineRefused } from '../../model/machine/table.ts';
@@ -17,8 +20,8 @@ export const workerPool = (workers: number): JobRunner => (workers <= 1 ? inThis
 export function threadPool(workers: number): JobRunner {
   const here = inThisThread();
   const threads = new Dispatcher(Array.from({ length: workers }, inAnotherThread));
-  const isKept = (job: Job): boolean => 'draft' in job && systemInThread(job.draft) !== undefined;
-  return { do: (job) => (isKept(job) ? here : threads).do(job), close: () => threads.close() };
+  const mustRunHere = (job: Job): boolean => 'draft' in job && systemInThread(job.draft) !== undefined;
+  return { do: (job) => (mustRunHere(job) ? here : threads).do(job), close: () => threads.close() };
 }
 
 function inAnotherThread(): JobRunner {
@@ -33,7 +36,7 @@ function inAnotherThread(): JobRunner {
   return {
     async do<J extends Job>(job: J): Promise<JobResults[J['kind']]> {
       const done: JobOutcome = await (await started).run(job);
-      if ('error' in done) throw revived(done.error);
+      if ('error' in done) throw errorFromWorker(done.error);
       return done.result as JobResults[J['kind']];
     },
     close: async () => (await started).destroy(),
@@ -78,6 +81,6 @@ export function onDemandPool(workers: number, system: System, runs: number, min 
 }
 
 /** A draft that cannot be used is the same error from a worker as from this thread. */
-function revived({ name, message }: { readonly name: string; readonly message: string }): Error {
+function errorFromWorker({ name, message }: { readonly name: string; readonly message: string }): Error {
   return name === 'MachineRefused' ? new MachineRefused(message) : new Error(message);
 }

@@ -1,6 +1,9 @@
 /**
  * Reads the child of a draft as one transition table, so that the search for vectors can run it and compare it with the other draft's child. The draft may be
  * built in, a file that edits the charts, or a file that adds roles.
+ *
+ * A machine's *alphabet* is the list of events that it receives. The child's responses are the events of a leg. The output `arm` starts a timer, and `observe`
+ * reports to the monitors.
  */
 
 import { CHILD_ALPHABET } from '../../../model/composite/child-events.ts';
@@ -129,10 +132,10 @@ export class ChildMachine {
     const [value, context] = this.valueAndContextOf(state);
     const byContext = other.states.get(value);
     if (byContext === undefined) return undefined;
-    const twin = byContext.get(context);
-    const own = this.reactionText(state, event, twin !== undefined);
-    const alike = twin === undefined ? [...byContext.values()] : [twin];
-    return !alike.some((each) => other.reactionText(each, event, twin !== undefined) === own);
+    const sameState = byContext.get(context);
+    const own = this.reactionText(state, event, sameState !== undefined);
+    const alike = sameState === undefined ? [...byContext.values()] : [sameState];
+    return !alike.some((each) => other.reactionText(each, event, sameState !== undefined) === own);
   }
 
   /** All reactions that an author has written as one transition have one name. Only the two decisions are kept apart. */

@@ -1,4 +1,8 @@
-/** Applies one step of a script to a situation, exactly as the child's table says. `permitted-child.ts` adds what the contract permits besides. */
+/**
+ * Applies one step of a script to a situation, exactly as the child's table says. `permitted-child.ts` adds what the contract permits besides.
+ *
+ * A child's outputs are `arm` and `disarm` for a timer, `call` for an access to the log, `send` for a message, and `observe` for a report to the monitors.
+ */
 
 import type { ChildEvent } from '../../../model/composite/child-events.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
@@ -182,8 +186,8 @@ function withObservation(before: ChildSituation, observation: ObservationBody): 
   switch (observation.type) {
     case 'reserved': {
       const reserved = { ...before, hasEverReserved: true, isReserved: true };
-      const isOvertaken = before.fault === 'ABORT before the reservation';
-      return isOvertaken ? withDecision({ ...reserved, fault: null }, 'ABORT') : reserved;
+      const isAbortWrittenFirst = before.fault === 'ABORT before the reservation';
+      return isAbortWrittenFirst ? withDecision({ ...reserved, fault: null }, 'ABORT') : reserved;
     }
     case 'prepared':
       return { ...before, hasPromised: true };

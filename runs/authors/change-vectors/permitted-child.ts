@@ -69,7 +69,7 @@ export function permittedAtAnyTime(child: ExactChild, now: ChildSituation): read
   return [
     ...dueTimers.map(({ name }) => child.afterTimer(now, name)),
     ...afterPoll(child, now),
-    /** The event IMPATIENT has an effect only in a draft that allows an early ABORT. */
+    /** The event IMPATIENT lets a child write ABORT before its timer fires. It has an effect only in a draft that allows that. */
     ...(now.mayAbortEarly && hasOpenPromise(now) ? [child.afterEvent(now, { type: 'IMPATIENT' })] : []),
   ];
 }

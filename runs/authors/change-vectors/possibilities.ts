@@ -136,9 +136,9 @@ export class Possibilities {
       if (tick !== undefined) number = this.numberOf(tick.after);
     }
     let rest = this.rests.get(number) ?? { situation: this.situationOf(number), afterMs: 0, waitsForHoldLimit: false };
-    const lookOf = (situation: ChildSituation): string => outcomesOf(situation).map(outcomeKey).join();
+    const outcomesKeyOf = (situation: ChildSituation): string => outcomesOf(situation).map(outcomeKey).join();
     for (const [each, tick] of [...run].reverse()) {
-      const isAtRest = rest.afterMs === 0 && lookOf(this.situationOf(each)) === lookOf(rest.situation);
+      const isAtRest = rest.afterMs === 0 && outcomesKeyOf(this.situationOf(each)) === outcomesKeyOf(rest.situation);
       const waitsForHoldLimit = rest.waitsForHoldLimit || tick?.endsHold === true;
       rest = isAtRest ? rest : { ...rest, afterMs: rest.afterMs + (tick?.ms ?? 0), waitsForHoldLimit };
       this.rests.set(each, rest);

@@ -38,14 +38,14 @@ function endingAlike(
 }
 
 /** Whether the script ends in the same way without one of its steps. */
-const hasIdleStep = (script: EndedScript, possibilities: Pair<Possibilities>): boolean =>
+const hasRedundantStep = (script: EndedScript, possibilities: Pair<Possibilities>): boolean =>
   script.steps.some((_, index) => endingAlike(script, script.steps.toSpliced(index, 1), possibilities) !== undefined);
 
 /**
  * If B takes a permission away, a sink that still uses it may do so a little later, such as on its next tick. The last step of the script
- * would forestall that. So the script gets a twin with a wait before its last step, if the drafts allow the same outcomes then.
+ * would forestall that. So the script gets a variant with a wait before its last step, if the drafts allow the same outcomes then.
  */
-function twinWithWait(script: EndedScript, possibilities: Pair<Possibilities>): EndedScript | undefined {
+function variantWithWait(script: EndedScript, possibilities: Pair<Possibilities>): EndedScript | undefined {
   const { steps, endings } = script;
   const takesPermissionAway =
     !isDecisive(script) && endings[0].outcomes.some((each) => !isAmong(each, endings[1].outcomes));
@@ -56,10 +56,10 @@ function twinWithWait(script: EndedScript, possibilities: Pair<Possibilities>): 
 
 /**
  * A child that still has its reservation has not shown what it will do with it. So such a script goes on: the log comes back, and
- * each decision is written and told. Only silence shows whether the child asks the log by itself. So further sequels first let the
- * child's timers run out, and tell it nothing. The sequels are vectors even where the drafts agree on their outcomes.
+ * each decision is written and told. Only silence shows whether the child asks the log by itself. So further continuations first let the
+ * child's timers run out, and tell it nothing. The continuations are vectors even where the drafts agree on their outcomes.
  */
-function sequelsOf(
+function continuationsOf(
   { steps, endings: [, ofChanged] }: EndedScript,
   [a, b]: Pair<Possibilities>,
   longWait: VectorStep,
@@ -76,10 +76,10 @@ function sequelsOf(
   const untold = decisions.map((value): readonly VectorStep[] => [longWait, ...logBack, { do: 'decide', value }]);
   const undecided = isLogAway && unended.length > 0 ? [[longWait, ...logBack]] : [];
   return [...told, ...undecided, ...untold].flatMap((ending) => {
-    const sequel = [...steps, ...ending];
+    const continued = [...steps, ...ending];
     try {
       return [
-        { steps: sequel, endings: [a.endingOf(a.afterScript(sequel)), b.endingOf(b.afterScript(sequel))] as const },
+        { steps: continued, endings: [a.endingOf(a.afterScript(continued)), b.endingOf(b.afterScript(continued))] as const },
       ];
     } catch (error) {
       if (error instanceof TooManySituations) return [];
@@ -125,9 +125,9 @@ export function selectVectors(
   const vectors: EndedScript[] = [];
   const taken = new Set<string>();
   for (const script of candidates) {
-    const isFarFetched = !isDecisive(script) && !hasOnlyPlainSteps(script);
-    if (isFarFetched && vectors.some((vector) => extendsScript(script, vector))) continue;
-    if (hasIdleStep(script, possibilities)) continue;
+    const isNeitherDecisiveNorPlain = !isDecisive(script) && !hasOnlyPlainSteps(script);
+    if (isNeitherDecisiveNorPlain && vectors.some((vector) => extendsScript(script, vector))) continue;
+    if (hasRedundantStep(script, possibilities)) continue;
     const transitions = changedTransitionsIn(script.steps, machines);
     const takesNewTransition = transitions.some((name) => !taken.has(name));
     const repeats = (vector: EndedScript) => endingsKey(vector) === endingsKey(script) || extendsScript(script, vector);
@@ -136,8 +136,8 @@ export function selectVectors(
     vectors.push(script);
     for (const name of transitions) taken.add(name);
   }
-  const twins = vectors.flatMap((script) => twinWithWait(script, possibilities) ?? []);
-  const sequels = vectors.flatMap((script) => sequelsOf(script, possibilities, longWait));
-  const all = new Map([...vectors, ...twins, ...sequels].map((script) => [JSON.stringify(script.steps), script]));
+  const variantsWithWait = vectors.flatMap((script) => variantWithWait(script, possibilities) ?? []);
+  const continuedScripts = vectors.flatMap((script) => continuationsOf(script, possibilities, longWait));
+  const all = new Map([...vectors, ...variantsWithWait, ...continuedScripts].map((script) => [JSON.stringify(script.steps), script]));
   return [...all.values()].toSorted((one, other) => one.steps.length - other.steps.length);
 }

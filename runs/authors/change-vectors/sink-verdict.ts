@@ -25,7 +25,10 @@ function verdictOn(vector: ChangeVector, seen: SinkAfterVector): VectorVerdict {
   const { outcome, seesWithdrawals } = seen;
   const follows = followed(vector, outcome);
   if (outcome.child === 'never reserved' && !seesWithdrawals) {
-    /** The sink may have reserved unseen. That matters only if one of the drafts would do so, and B would judge it differently. */
+    /**
+     * The sink may have reserved and released without the harness seeing it (`withdrawn`). That matters only if one of the drafts would do so, and B would
+     * judge it differently.
+     */
     const ifUnseen = followed(vector, { ...outcome, child: 'withdrawn' });
     const isB = (each: VectorVerdict['follows']): boolean => each === 'B' || each === 'both';
     if (ifUnseen !== 'neither' && isB(ifUnseen) !== isB(follows))

@@ -1,6 +1,6 @@
 /**
  * A situation is the state of a child together with its log, its provider and its timers, at one moment of a script. Situations are immutable, and the search
- * recognises equal ones by `keyOf`.
+ * recognises equal ones by `situationKey`.
  */
 
 import type { LogAccess } from '../../../model/outputs.ts';

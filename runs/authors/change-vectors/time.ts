@@ -1,4 +1,7 @@
-/** Lets time pass for a child, and fires the timers that must fire. `possibilities.ts` uses this for the waits of a script, and after its last step. */
+/**
+ * Lets time pass for a child, and fires the timers that must fire. A *tick* is one such firing. `possibilities.ts` uses this for the waits of a script, and
+ * after its last step.
+ */
 
 import { TTL_MS } from './child-machine.ts';
 import type { ExactChild } from './exact-child.ts';

@@ -1,6 +1,9 @@
 /**
  * Answers the claims of `finality compare`. The judge checks each claim on the changed draft. If that draft breaks a claim, the same search is made on the
  * baseline. A claim that is neither proved nor broken has lost its proof.
+ *
+ * A check `takes` the claims that it is to examine, by their status so far: `open`, `proved`, `unproved` (the proof has failed), `cut off` (a search has met
+ * its limit) or `broken`.
  */
 
 import type { PropertyId } from '../../../properties/property.ts';
@@ -162,7 +165,7 @@ function lostProofOf(answer: ClaimJudged, plan: ClaimPlan): string | undefined {
   return why ?? (isProofInVain ? 'it never comes up under the faults of the proof' : undefined);
 }
 
-/** `caveat` names the written transitions that never ran. */
+/** `caveat` names the transitions of the draft's file that never ran. */
 function findingOf(
   answer: ClaimJudged,
   plan: ClaimPlan,
@@ -235,7 +238,8 @@ async function brokenInBaseline(
 
 /**
  * Marks the first claim, in the order of the specification, that the changed draft breaks and the baseline does not.
- * A claim that decides the exit code is preferred, and then one whose run shows harm, such as a leak.
+ * A claim that decides the exit code is preferred, and then one whose run shows damage, such as a leak, over a claim that is only a precaution
+ * (`isPrecaution`).
  */
 export function withShownRun(claims: readonly ClaimAnswer[], theorems: readonly Theorem[]): readonly ClaimAnswer[] {
   const harmFirst = theorems.toSorted((a, b) => Number(a.isPrecaution === true) - Number(b.isPrecaution === true));

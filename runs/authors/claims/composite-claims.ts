@@ -115,7 +115,7 @@ const isSafetySearchWithin = (inner: CompositeSetting, outer: CompositeSetting |
 const hasOtherChildren = ({ judgedBy, act: { children } }: CompositeSetting): boolean =>
   judgedBy === 'steps' && (children.length > 2 || children.some(({ required }) => !required));
 
-/** The searches that a property gets in place of a proof. Together they have the sizes and the faults of `provableIn`. */
+/** The searches that a property gets in place of a proof. Together they have the sizes and the faults of `proverInputOf`. */
 export function searchesWithoutProof(
   drafts: Pair<Draft>,
   options: CompositeOptions,

@@ -2,6 +2,9 @@
  * A proof covers any number of children and faults. If the prover fails on a claim of a composite, the searches that
  * this file lists take its place. They have more children, and combine more faults, than the first searches. Each group
  * also says in words what it covers, since the report must state the scope of a claim that has only passed.
+ *
+ * In the bounds, `stops` counts the legal stops, `rogueActs` the lies of a dishonest coordinator, and `losses` the lost messages. A *special* child is a first
+ * or last child with a machine of its own.
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';

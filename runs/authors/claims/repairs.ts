@@ -3,6 +3,9 @@
  * which has all repairs, but will edit a text that has none. So the change is applied again to a *reading* (a draft)
  * in which most repairs are taken back, and the two claims of atomicity are checked there. If one then fails, a
  * bisection finds a repair that the change needs. Repairs interact, so an answer holds only for the checked reading.
+ *
+ * `withBothAccesses` gives the faults with atomic accesses to the log, and for some drafts also with accesses in three steps. An ambiguity's `tension` says
+ * what the passage of the specification leaves open.
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';

@@ -22,7 +22,7 @@ export interface ClaimViolation {
 export interface SearchFindings {
   readonly violations: readonly ClaimViolation[];
   readonly exercised: readonly string[];
-  /** Why the search cannot pass the properties that it has not found violated. */
+  /** Why the search is incomplete, and so cannot pass the properties that it has not found violated. */
   readonly unfinished?: string | undefined;
   /** The transition tables of the machines, which record the transitions that the search has taken. */
   readonly tables?: readonly TablesAfterRun[];
@@ -62,6 +62,7 @@ export const specialisedSearch = (
       })),
       exercised,
       tables,
+      // `upTo` is null after a complete search, and otherwise the depth that the search has reached.
       unfinished: upTo === null ? undefined : TOO_MANY_STATES,
     };
   },

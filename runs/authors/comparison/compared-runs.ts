@@ -30,7 +30,7 @@ const RUNS_PER_DRAFT = 4_000;
  */
 const withoutOwnProperties = ({ open: _, ...draft }: Draft): Draft => draft;
 
-/** For each property: the runs that have violated it, and how often it was exercised. */
+/** For each property, in the order of `PROPERTIES`: the runs that have violated it, and how often it was exercised. */
 type RunTotals = BlockResult;
 
 export class ComparedRuns implements ClaimSearch {

@@ -28,7 +28,9 @@ import type { PropertyPlan } from './judgment.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 import { type Survey, specialisedSurvey } from './surveys.ts';
 
-/** Without `rereading`, the question of the repairs is left out. */
+/**
+ * `rereading` loads the changed draft with other switches. Without it, the plan does not ask whether the change depends on our repairs of the specification.
+ */
 export function compositePlan(
   runner: JobRunner,
   drafts: Pair<Draft>,
@@ -97,7 +99,7 @@ function surveyOfTables(runner: JobRunner, drafts: Pair<Draft>, options: Compari
 }
 
 /**
- * Computes every transition of the draft's machines in advance, so that the searches need not each do so. The tables go
+ * Computes every transition of the draft's machines in advance (`closed`), so that the searches need not each do so. The tables go
  * into `written`, where a draft keeps the machines of its file.
  */
 function withCompleteTables(draft: Draft): Draft {

@@ -18,7 +18,7 @@ export const needsGenericEngine = (drafts: Pair<Draft>): boolean => drafts.some(
 /** The generic engine runs only one composite. */
 export const hasOneComposite = ({ bounds }: CompositeSetting): boolean => bounds.composites === 1;
 
-/** A `stop` is a legal order that forbids a child to post. Theorem 2 assumes that there is none (assumption A4). */
+/** A `stop` is a legal order that forbids a child to post. Theorem 2 (closure) assumes that there is none (assumption A4). */
 export const withoutStops = (bounds: CompositeBounds): CompositeBounds => ({ ...bounds, stops: 0 });
 
 export function compositeSettings(drafts: Pair<Draft>, options: ComparisonOptions): readonly CompositeSetting[] {

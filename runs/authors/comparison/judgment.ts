@@ -1,6 +1,8 @@
 /**
  * Plans the checks for all properties of one draft of a comparison, gives them to the judge, and returns a verdict for each property. `comparison.ts` calls
  * `judgeDraft` for both drafts. A check's `takes` selects properties by their status so far: open, proved, unproved, cut off or broken.
+ *
+ * A check with the role `search` must end, or its properties are undecided. An `extra search` need not end. A `side` is the index of a draft in the pair.
  */
 
 import type { ComparedSide, ComparedVerdict } from '../../../properties/results/result.ts';

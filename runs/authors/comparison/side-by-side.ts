@@ -36,8 +36,8 @@ export interface Replayed {
 }
 
 /**
- * Returns a text that is equal for observations with the same content, wherever they are in a trace. A step of the generic engine is compared by its text,
- * since its other fields may differ where both drafts do the same.
+ * Returns a text that is equal for observations with the same content, wherever they are in a trace. A step of the generic engine (`stepped`) is compared by
+ * its text, since its other fields may differ where both drafts do the same.
  */
 function contentOf(observation: Observation | undefined): string {
   if (observation?.type === 'stepped') return JSON.stringify([observation.party, observation.text]);
@@ -110,6 +110,7 @@ export function sideBySide(
   const firstDifference = violatingTrace.findIndex((each, index) => contentOf(each) !== contentOf(otherTrace[index]));
   const sharedEvents = firstDifference < 0 ? violatingTrace.length : firstDifference;
   const firstOwnSeq = violatingTrace[sharedEvents]?.seq ?? Number.POSITIVE_INFINITY;
+  // The observation `held` says that a child has entered HOLD.
   const holds = violatingTrace.filter(({ type }) => type === 'held').map(({ seq }) => seq);
   const shown = withEventsShown([firstOwnSeq, ...holds], withFoldedTraffic(timeline, trace));
   const steps = timelineSteps(shown);

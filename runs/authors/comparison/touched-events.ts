@@ -6,7 +6,10 @@
 import type { Observation } from '../../../model/observation.ts';
 import { clause } from '../../../model/registry/index.ts';
 
-/** The registry's names for the observations of a composite. */
+/**
+ * The registry's names for the observations of a composite. `Req` and `Rsp` are request and response, `tm` is a timer, `cp` a compensation, and `casLin` the
+ * moment at which a write takes effect.
+ */
 const REGISTRY_EVENTS: Readonly<Partial<Record<Observation['type'], readonly string[]>>> = {
   'prepare.sent': ['prepReq'],
   'prepare.received': ['prepReq'],

@@ -1,6 +1,9 @@
 /**
  * Collects what the checks have shown about one question, and derives the answer by the table in the README. `judge.ts` calls `add` after each check. `Shown`
  * is the type of the command's counterexamples. A *gap* is the reason why a check has not settled a property.
+ *
+ * A check with the role `search` must end, and an `extra search` need not. A check that `repeats` an earlier search finishes it, and one that `widens` an
+ * earlier search covers it.
  */
 
 import type {

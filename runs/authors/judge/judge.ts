@@ -1,6 +1,9 @@
 /**
  * Runs the checks of a plan in order, and combines what the prover, the model checker and seeded runs find into an answer for each property. `Shown` is the
  * type of the command's counterexamples. `plan.written` tracks which transitions of the draft's file the checks have taken.
+ *
+ * A check that `isIndispensable` runs even after an interruption. One that `isForUntaken` runs only while such a transition is untaken, and one that `widens`
+ * an earlier check only if that has ended. A finding's `gaps` say why properties are not settled, and `standing` is a question's status so far.
  */
 
 import { type Evidence, KnownEvidence } from './evidence.ts';

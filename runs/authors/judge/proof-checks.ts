@@ -1,6 +1,9 @@
 /**
  * Makes three checks for the judge from a `Provable`, which is the prover's description of a draft: the proof, the searches for a counterexample after a
  * failed proof, and seeded runs that cross-check the proof. A plan adds `takes` to each.
+ *
+ * `attempting` and `refuting` are generators that run the prover and the searches. A finding's `gaps` say why properties are not settled. An `extra search`
+ * need not end.
  */
 
 import type { ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';

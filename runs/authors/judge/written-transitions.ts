@@ -3,6 +3,8 @@
  *
  * The engines run each machine as a table, with one *row* for each pair of a state and an event. A table remembers the
  * rows that were used, and a written transition lists the rows that it stands for.
+ *
+ * An *outline* lists the transitions of a chart as text, and an `OutlineChange` is one transition in which two outlines differ.
  */
 
 import type { TablesAfterRun } from '../../../model/composite/changed-transitions.ts';
@@ -21,7 +23,7 @@ const COPIES_OF_CHILD = ['firstChild', 'lastChild'];
  * The built-in child has this handler only for completeness, and an author copies it with the others. The log refuses only a coordinator's write in this way,
  * so the handler need not be taken.
  */
-const isSpare = ({ machine, trigger }: OutlineChange): boolean =>
+const needNotBeTaken = ({ machine, trigger }: OutlineChange): boolean =>
   trigger === 'CAS.refused_handle' && ['child', ...COPIES_OF_CHILD].includes(machine);
 
 /** As in `child in PREPARED.casing on CAS.won`. A guard tells a branch from the others of its handler. */
@@ -50,7 +52,7 @@ export class WrittenTransitions {
     // Only a transition that a file has written has rows.
     const written = transitions.filter(({ rows }) => rows !== undefined);
     this.isEmpty = written.length === 0;
-    this.remaining = written.filter((each) => !isDeclared(each) && !isSpare(each));
+    this.remaining = written.filter((each) => !isDeclared(each) && !needNotBeTaken(each));
   }
 
   /** All that a file has written, given the outlines of the machines that it edits. */

@@ -1,6 +1,9 @@
 /**
  * The controls N-01 to N-14 are schedules that look suspicious and are correct, so no property may flag them. A control
  * is not scripted. It is a pattern of observations, which `judge-control.ts` looks for in ordinary seeded runs.
+ *
+ * Among the observations, `held` and `hold.left` enter and leave HOLD, `dropped` ends a reservation without a post, and `log.effective` is the moment at which
+ * a write takes effect.
  */
 
 import type { Example } from '../../../model/delegation/mutations.ts';
@@ -45,7 +48,7 @@ const is =
     Object.entries(where).every(([name, value]) => (observation as Readonly<Record<string, unknown>>)[name] === value);
 
 export const CONTROL_CASES: readonly ControlCase[] = [
-  // A prepared child writes ABORT before its timer has fired. The scenario `hands` has such impatient children.
+  // A prepared child writes ABORT before its timer has fired. The scenario with the name `hands` lets children do that.
   {
     id: 'N-01',
     scenario: 'hands',

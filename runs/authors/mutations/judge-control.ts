@@ -25,7 +25,7 @@ const MOST_RUNS = 40_000;
 export const ENOUGH = 5;
 
 export interface JudgedControl {
-  /** Number of runs with the control; fewer than `ENOUGH` if the search ended first. */
+  /** Number of runs with the control; fewer than `RUNS_TO_PASS_CONTROL` if the search ended first. */
   readonly seen: number;
   /** Required properties that failed although the schedule is correct: false alarms. */
   readonly flagged: readonly PropertyId[];
@@ -54,6 +54,7 @@ export function judgeControl<Act, Scenario extends AnyScenario>(
   for (let run = 0; run < MOST_RUNS && seen < ENOUGH; run++) {
     choices.reseed(`${id}/${run}`);
     const simulation = simulations[run % simulations.length] as Simulation;
+    // `violated` is a set of indexes into `system.properties`, and the recorder holds the observations of this run.
     const { violated } = simulation.run(choices);
     const trace = system.trace(recorder, act);
     if (!hasPattern(trace, control.shows) || control.never?.(trace) === true) continue;

@@ -1,6 +1,8 @@
 /**
  * Makes the matrix row of one mutation with the model checker. The mutant and the original draft are searched within
  * the same bounds. A property catches the mutation if it fails in the mutant, and holds or fails later in the original.
+ *
+ * A search by `steps` checks safety, and one by `closure` checks liveness. Its `upTo` is null if it is complete, and otherwise the depth that it has reached.
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -53,7 +55,7 @@ export async function byModelChecker(
   row: ExploredMutant,
   draftWith: DraftWith,
 ): Promise<MatrixRow> {
-  // Some mutations do harm only with certain switches, which `under` sets as a suffix of the draft's name.
+  // Some mutations cause a violation only with certain switches, which `under` sets as a suffix of the draft's name.
   const { id, under = '' } = row;
   const { mutation, mutant, original } = mutantOf(id, (more) => draftWith(`${under}${more}`));
   const rules = Object.keys(mutation.change) as (keyof Draft['rules'])[];

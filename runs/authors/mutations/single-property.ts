@@ -20,7 +20,7 @@ import { bySimulator } from './seeded-runs.ts';
  * length. Only if they do not, more runs are shrunk. `enough` counts the failing runs that are shrunk, and `blockRuns`
  * the runs in one job of a worker.
  */
-const QUICK_HUNT = { enough: 2, blockRuns: 200 };
+const QUICK_LIMITS = { enough: 2, blockRuns: 200 };
 
 /** `limit` is the number of runs after which the mutant has survived. */
 export async function huntMutant(
@@ -34,12 +34,12 @@ export async function huntMutant(
 ): Promise<{ readonly result: MutantResult; readonly found: readonly FoundFailure[] }> {
   const { id = mutant.name, title = '', atMost = Number.MAX_SAFE_INTEGER } = mutant.mutation ?? {};
   const systems = { mutant: new CompositeSystem(mutant), original: new CompositeSystem(original) };
-  const hunt = { mutation: { id, title, clauses: [] }, ...systems, plan, caughtBy: [{ by: property, steps: null }] };
-  const quick = await bySimulator(runner, hunt, { ...options, ...QUICK_HUNT, limit });
+  const mutantTest = { mutation: { id, title, clauses: [] }, ...systems, plan, caughtBy: [{ by: property, steps: null }] };
+  const quick = await bySimulator(runner, mutantTest, { ...options, ...QUICK_LIMITS, limit });
   const needsMoreRuns = quick.row.kills.some(
     ({ steps, cleanWithoutMutation }) => steps !== null && (steps > atMost || !cleanWithoutMutation),
   );
-  const { row, found } = needsMoreRuns ? await bySimulator(runner, hunt, { ...options, limit }) : quick;
+  const { row, found } = needsMoreRuns ? await bySimulator(runner, mutantTest, { ...options, limit }) : quick;
   const [{ outcome, run, failure: summary, cleanWithoutMutation }] = row.kills as [KillResult];
   const timeline = found[0] && timelineOfKill(systems.mutant, found[0] as FoundFailure<Act, CompositeScenario>);
   const failure = summary && { ...summary, ...(timeline && { timeline }) };

@@ -1,6 +1,9 @@
 /**
  * Says for each model which statecharts `finality mutate --omit` takes apart, and with how many runs. The models are
  * the commit protocol and the delegation gate.
+ *
+ * A *piece* is a handler, a branch or an output. A *row* of a transition table is one pair of a state and an event. A `SentDraft` is a draft in the form that a
+ * worker thread takes.
  */
 
 import { MACHINE_BUILDERS, MACHINES, type MachineKind } from '../../../model/composite/machines.ts';

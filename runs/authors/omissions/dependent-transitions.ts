@@ -1,5 +1,5 @@
 /**
- * Finds out which transitions of a machine depend on each piece of its chart. `marked` adds a marker to every piece,
+ * Finds out which transitions of a machine depend on each handler, branch or output (a *piece*) of its chart. `marked` adds a marker to every piece,
  * which is emitted whenever the piece runs. So a transition depends on the pieces whose markers are among its outputs.
  */
 

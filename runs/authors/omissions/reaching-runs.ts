@@ -1,5 +1,5 @@
 /**
- * Finds, for each piece of a chart, some seeded runs of the complete draft that use the piece. Up to that moment, a run
+ * Finds, for each handler, branch or output of a chart (a *piece*), some seeded runs of the complete draft that use the piece. Up to that moment, a run
  * without the piece is identical. So only those runs can show that the piece is missing, and only they are repeated.
  */
 

@@ -1,6 +1,9 @@
 /**
  * Runs the model checker on one draft in one setting, and returns the violated properties with a path for each. The
  * result is plain data, so that a worker thread can do the search and send the result back.
+ *
+ * A7 is the assumption that some party eventually decides. A `Searchable` is the model checker's input, and its `assembly` joins the machines with the monitors
+ * of the given properties.
  */
 
 import {

@@ -19,7 +19,7 @@ import type { DelegationBounds } from '../../../sims/systems/delegation/model-ch
 import * as gate from '../../../sims/systems/delegation/model-checked/verification.ts';
 import { ENGINES, type KindSearch } from '../../kinds/engines.ts';
 
-/** `steps` checks safety, step by step. `closure` checks liveness: every fair path must end. */
+/** `steps` checks safety, step by step. `closure` checks liveness: every fair path must end. A7 is the assumption that some party eventually decides. */
 type CheckedBy = 'steps' | 'closure' | 'closure without A7';
 
 export type Setting = { readonly judgedBy: CheckedBy } & (

@@ -1,6 +1,9 @@
 /**
  * Stores and reads the campaigns of `finality campaign` in PostgreSQL. A campaign is split into *blocks* of seeded runs. Each block is one job in the queue,
  * and its result is one row of `finality.blocks`.
+ *
+ * `release` is the version of this package. `system.sent` is the name of a built-in draft, or a user's draft as data. A *unit* is one line of finished work in
+ * a record.
  */
 import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';

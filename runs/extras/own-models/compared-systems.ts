@@ -1,6 +1,8 @@
 /**
  * Compares two user-defined systems for `finality compare`. Each is verified by the generic engine. For each property whose verdict differs, the
  * counterexample is replayed on both systems. `falls` is the index of the system that violates the property.
+ *
+ * A result's `bounded` says why its search is incomplete, and a property's `excuse` says why it is not required. `seq` is an observation's index in its trace.
  */
 
 import { walkAgain } from '../../../extras/own-models/engine/replayed-walk.ts';

@@ -1,6 +1,9 @@
 /**
  * Makes the searches and seeded runs by which `finality compare` checks the claims of a composite whose draft adds roles, and so needs the generic engine.
  * `side` is the index of a draft in the pair. A search in the mode `ends` checks liveness.
+ *
+ * A result's `bounded` says why its search is incomplete, and `falls` is the side that violates a property. *Hidden state* is a variable outside of a machine's
+ * context on which the user's functions depend.
  */
 
 import { systemOfSearch, withoutOwnProperties } from '../../../extras/own-models/drafts-with-roles/searches.ts';

@@ -1,6 +1,7 @@
 /**
- * Makes the *survey* of `finality compare` for a draft that adds roles or properties: the generic engine searches it for all its properties at once. A `Setup`
- * is one such search, for safety (mode `search`) or liveness (`ends`). `open` holds the roles and properties of a draft's file.
+ * Makes the *survey* of `finality compare` for a draft that adds roles or properties: the generic engine searches it for all its properties at once. A
+ * `GenericSearchSetting` is one such search, for safety (mode `search`) or liveness (`ends`). `open` holds the roles and properties of a draft's file. A
+ * result's `bounded` says why its search is incomplete, and `gaps` says why a property is not settled.
  */
 
 import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
@@ -31,7 +32,7 @@ import { interruptibly } from '../../authors/judge/plan.ts';
 import { counterexampleOnBoth } from './compared-systems.ts';
 
 /** A search that has found a violation ends at this many states, since a wrong draft may have endlessly many. */
-const AMPLE_STATES = 50_000;
+const MAX_STATES_AFTER_VIOLATION = 50_000;
 
 /** Lists the searches. Those for safety have the same faults and numbers of children as for a draft without roles, so adding a role weakens no check. */
 export function setupsOf(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): readonly Setup[] {
@@ -137,7 +138,7 @@ function searchOf(
   options: ComparisonOptions,
 ): Promise<Verified> {
   const monitors = monitorsOf(draft, search).filter(({ id }) => ids.includes(id));
-  const limits = { mostStates: options.mostStates, mostBytes: Number.POSITIVE_INFINITY, ample: AMPLE_STATES };
+  const limits = { mostStates: options.mostStates, mostBytes: Number.POSITIVE_INFINITY, ample: MAX_STATES_AFTER_VIOLATION };
   const settings = { ...limits, symmetry: true, liveness: search.mode === 'ends' };
   return interruptibly(verifyingGeneric(systemOfSearch(draft, search, monitors), settings), options);
 }

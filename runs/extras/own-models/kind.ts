@@ -37,6 +37,7 @@ function blindSpotsOfRuns(system: System, runs: number, hasFailures: boolean): r
   const ofModel = (model.warnings?.() ?? []).map(remarkOfModel);
   if (hasFailures) return ofModel;
   const blindSpot = model.blindSpot?.();
+  // The argument `true` says that only some schedules were seen, so the model reports only a mistake that no other schedule can disprove.
   const certain = blindSpot && model.blindSpot?.(true);
   if (certain !== undefined) throw new SystemRefused(certain);
   /** A few runs reach too few states, and a campaign whose blocks all come from records has reached none here. */

@@ -58,7 +58,7 @@ export function ownSystemFrom(name: string, value?: object, foundIn?: string): P
   return own instanceof ProtocolSystem ? own : orThrow(name, genericSystemOf(own, own.more));
 }
 
-/** Returns a user's protocol (`whole`), and one mutant for each piece that can be left out (`incomplete`). */
+/** Returns a user's protocol (`whole`), and one mutant for each handler, branch or output that can be left out (`incomplete`). */
 export function piecesFrom(file: string): {
   readonly whole: ProtocolSystem;
   readonly incomplete: readonly Incomplete[];

@@ -116,6 +116,7 @@ async function readInto(check: LogCheck, { log, name }: NamedLog, values: Logged
   };
   orThrow(name, await streamInto(sourceOf(log), write));
   for (const line of lines.end()) read(line);
+  // `gap` is the first reason why some lines were not compared with the model.
   if (check.records === 0 && check.gap !== undefined)
     throw badInput(
       `${name} is no log of a party: ${check.gap}`,

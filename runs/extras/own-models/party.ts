@@ -113,6 +113,7 @@ const savedFailureIn = (path: string) =>
   fileFrom(path, { name: 'saved failure of a party', read: bySchema(PARTY.failureSchema) });
 
 function replayable(tested: TestedRole, test: PartyTest, path = ''): PartyTest {
+  // `seats` are the parties that have the tested role in the model.
   if (tested.seats.some(({ id }) => id === test.party)) return test;
   throw badInput(`${path} is about the party "${test.party}", which the role ${tested.name} does not have`);
 }
@@ -148,9 +149,9 @@ function headerFor(
     ...(powerLoss && { powerLoss }),
     effort,
   };
-  const played = filesOfOptions(schedule === undefined ? {} : { schedule });
+  const ofSchedule = filesOfOptions(schedule === undefined ? {} : { schedule });
   return {
-    ...headerOfTest({ files: [...files, ...played], program }, plan, null, isInProcess ? 'in process' : 'unknown'),
+    ...headerOfTest({ files: [...files, ...ofSchedule], program }, plan, null, isInProcess ? 'in process' : 'unknown'),
     test: formOfDefinition(system.definition, system.name),
   };
 }

@@ -1,6 +1,8 @@
 /**
  * Mutation testing for a user's protocol or system (`finality mutate FILE`). Each mutant lacks one *piece*: a handler, a branch or an output. The mutant is
  * model-checked, and is killed if a property fails or can no longer come up. `whole` is the complete model. `Slices` is a generator that yields its progress.
+ * In a row, `falls` lists the properties that the mutant violates, and `bounded` says why a search is incomplete. A search that has found a violation ends at
+ * `ample` states.
  */
 
 import type { GenericSystem } from '../../../extras/own-models/engine/system.ts';
@@ -24,11 +26,11 @@ import type { Verified } from '../../../sims/model-checker/verification-result.t
 import { matrixOf, type RowOutcome, rowOf } from '../../authors/mutations/matrix-rows.ts';
 
 /**
- * The result of searching the complete model or a mutant. `doings` describes all reactions of the parties, since equal counts alone do not show equal
+ * The result of searching the complete model or a mutant. `reactionsText` describes all reactions of the parties, since equal counts alone do not show equal
  * behaviour.
  */
 interface Searched extends Verified {
-  readonly doings?: string;
+  readonly reactionsText?: string;
 }
 
 /** `search` gets the result of the complete model. It returns the row's outcome directly if there is nothing to search. */
@@ -69,7 +71,7 @@ export function* judgingPieces({ whole, mutants }: Mutants): Slices<JudgedPieces
   };
 }
 
-function outcomeOf({ result, doings }: Searched, { result: before, doings: earlier }: Searched): RowOutcome {
+function outcomeOf({ result, reactionsText }: Searched, { result: before, reactionsText: earlier }: Searched): RowOutcome {
   const { states, failures } = result;
   const become = (wanted: string) =>
     result.properties.filter(
@@ -82,12 +84,12 @@ function outcomeOf({ result, doings }: Searched, { result: before, doings: earli
   if (falls.length > 0) return { outcome: 'killed', states, falls };
   const bounded = result.bounded ?? before.bounded ?? become('not judged')[0]?.excuse ?? null;
   if (bounded !== null) return { outcome: 'not judged', states, bounded };
-  const silenced = become('not exercised').find(
+  const noLongerExercised = become('not exercised').find(
     (each) => before.properties[result.properties.indexOf(each)]?.verdict === 'held',
   );
-  if (silenced !== undefined) return { outcome: 'killed', states, why: `${silenced.property} cannot come up any more` };
-  const isIdle = doings === earlier && SAME.every((count) => result[count] === before[count]);
-  return { outcome: isIdle ? 'did nothing' : 'survived', states };
+  if (noLongerExercised !== undefined) return { outcome: 'killed', states, why: `${noLongerExercised.property} cannot come up any more` };
+  const hasNoEffect = reactionsText === earlier && COUNTS_OF_SEARCH.every((count) => result[count] === before[count]);
+  return { outcome: hasNoEffect ? 'did nothing' : 'survived', states };
 }
 
 export function protocolMutants(
@@ -127,9 +129,9 @@ export function systemMutants(
       liveness: false,
       ...(ample && { ample }),
     });
-    const doings = reactionsOf(system);
+    const reactionsText = reactionsOf(system);
     const checksLiveness = safe.result.bounded === null && system.properties.some(({ kind }) => kind === 'liveness');
-    return { ...(checksLiveness ? yield* verifyingGeneric(system, options) : safe), doings };
+    return { ...(checksLiveness ? yield* verifyingGeneric(system, options) : safe), reactionsText };
   }
   const mutants = pieces.map((piece) => ({
     piece,
@@ -167,16 +169,16 @@ function reactionsOf({ compiled: { tables } }: GenericSystem): string {
 }
 
 /** These counts stay the same if no schedule reaches the omitted piece. */
-const SAME = ['states', 'edges', 'changingEdges', 'depth'] as const;
+const COUNTS_OF_SEARCH = ['states', 'edges', 'changingEdges', 'depth'] as const;
 
 /** Describes all transitions of a chart as text, except those that change no state and have no output. */
 function behaviourTextOf({ alphabet, states, rows }: ClosedMachine): string {
   const keyOf = (state: number) => states[state]?.key ?? '';
-  const doings = rows.flatMap(([row, next, outputs]) => {
+  const reactionsText = rows.flatMap(([row, next, outputs]) => {
     const from = Math.floor(row / alphabet.length);
     const event = alphabet[row % alphabet.length];
     if ((next === from && outputs.length === 0) || event === undefined) return [];
     return [JSON.stringify([keyOf(from), eventKey(event), keyOf(next), outputs])];
   });
-  return doings.sort().join('\n');
+  return reactionsText.sort().join('\n');
 }

@@ -1,6 +1,7 @@
 /**
  * Connects `verify`, `prove`, `compare` and `replay` to the engines for user-defined models (see `runs/kinds/README.md`). `OWN_SEARCHES` is for a system or a
- * protocol, and `GENERIC_SEARCHES` for a draft that adds roles or properties. A `Walkable` is what a saved path is replayed on.
+ * protocol, and `GENERIC_SEARCHES` for a draft that adds roles or properties. A `PathReplayModel` is what a saved path is replayed on. `judgeSpareHandlers`
+ * runs a check again, with faults that trigger the handlers whose events never come, if all else holds.
  */
 
 import { draftForProof, provableWithRoles } from '../../../extras/own-models/drafts-with-roles/provable.ts';

@@ -52,7 +52,7 @@ const step = (name: string, own: Partial<PlannedStep> = {}): PlannedStep => ({
   ...own,
 });
 
-/** A step for each kind of provider, and one that builds on another. */
+/** A step for each kind of provider, and one that builds on another. `notFound` says whether the provider's response "not found" is final. */
 export const EVERY_KIND_OF_STEP: SagaPlan = {
   workflow: 'saga',
   afterFailedInverse: 'stop',

@@ -12,7 +12,7 @@ import { hasCallerGone } from './caller-gone.ts';
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-/** One line of the sidecar's log. `written` is called once it has left the process, or with the error. */
+/** Writes one line of the sidecar's log. `written` is called once it has left the process, or with the error. */
 export type Report = (
   level: 'info' | 'warn' | 'error',
   message: string,
@@ -48,15 +48,16 @@ const problem = (
 });
 
 const METHODS_OF_BOTH_CALLERS = ['initialize', 'sink.status'];
+/** The service is the user's program beside the sidecar. `world.event` passes on a webhook of the provider. */
 const METHODS_OF_THE_SERVICE = ['sink.stage', 'sink.revoke', 'sink.list', 'sink.settle', 'world.event'];
 
 /** The coordinator cannot stage, so it has no say in what the act is (CEF-PRE-02). */
 const mayCall = (caller: Caller, method: string): boolean =>
   METHODS_OF_BOTH_CALLERS.includes(method) || METHODS_OF_THE_SERVICE.includes(method) === (caller === 'service');
 
-const ROUNDED = 'act: a number has more digits than its digest can keep (RFC 8785); write it as a text';
+const LOSES_DIGITS_MESSAGE = 'act: a number has more digits than its digest can keep (RFC 8785); write it as a text';
 /** A coordinator retries these. So one that it has given up on is dropped, and a backlog costs no work. */
-const RETRIED: readonly string[] = ['sink.prepare', 'sink.commit', 'sink.abort', 'sink.compensate'];
+const METHODS_THAT_ARE_RETRIED: readonly string[] = ['sink.prepare', 'sink.commit', 'sink.abort', 'sink.compensate'];
 const TOO_DEEP = `the request is nested more than ${MAX_NESTING} levels deep`;
 const RETRY_SOON = { 'retry-after': '1' };
 const HOLD = { type: 'urn:composite-finality:EF-048', title: 'DECISION_LOG_UNREACHABLE', kind: 'indefinite' };
@@ -156,8 +157,8 @@ export function listenerFor({ handle, isServing, canAlert, recognise, report }: 
     if (caller !== undefined && !mayCall(caller, method))
       return refuse(request, problem(403, `the ${caller} may not call ${method}`));
     if (method === 'sink.stage' && losesDigits(UTF_8.decode(bytes), path === '/' ? ['params', 'act'] : ['act']))
-      return inForm({ error: { code: ERROR_CODES.invalidParams, message: ROUNDED } });
-    if (RETRIED.includes(method) && (await hasCallerGone(request))) return problem(503, 'the caller has gone');
+      return inForm({ error: { code: ERROR_CODES.invalidParams, message: LOSES_DIGITS_MESSAGE } });
+    if (METHODS_THAT_ARE_RETRIED.includes(method) && (await hasCallerGone(request))) return problem(503, 'the caller has gone');
     return inForm(await call(method, params));
   }
 

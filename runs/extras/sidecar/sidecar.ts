@@ -160,11 +160,11 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
 
   async function openSink(journal: kit.JournalStore, providerUrl?: string): Promise<kit.Sink> {
     const printed = (text: string) => write('info', 'the hooks printed', { text: conceal(text.trimEnd()) });
-    const wedged = (why: string) => write('warn', 'the hooks are restarted', { error: why });
+    const reportRestart = (why: string) => write('warn', 'the hooks are restarted', { error: why });
     const hooks = await openHooks(target, {
       timeoutMs,
       printed,
-      onUnresponsive: wedged,
+      onUnresponsive: reportRestart,
       readFile: async (path) => {
         const file = await readFile(path);
         conceal = concealingRun({ ...given, described: file.written });
@@ -192,7 +192,7 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
     });
     opened.push(async () => closeJournal?.());
     const isNew = underTest === undefined && (await journal.load('live')).length === 0;
-    /** The harness's provider is known only once `initialize` has named it. */
+    /** Under the test of a sink, the provider is the harness's, whose URL comes with `initialize` as `world.url`. */
     let sink = underTest === 'sink' ? undefined : Promise.resolve(await openSink(journal));
     const handle = async (method: string, params: unknown): Promise<object> => {
       if (method === 'initialize') sink ??= openSink(journal, Object(params).world?.url);

@@ -2,6 +2,10 @@
  * Compiles the definition of a composite's draft. Edited machines become tables for the specialised engines. Added roles, properties and `within` stay
  * functions for the generic engine, in the field `open`. Functions cannot leave the process that reads the file, so the caller must then run the file again
  * itself.
+ *
+ * A *fold* is a condition on all children that the coordinator waits for. `unreachable` lists the handlers that the author declares never to run, `starts` has
+ * the initial states of a first or last child with its own machine, and `unchecked` has the mistakes that keep a handler from being checked. `within` bounds
+ * the states that are searched.
  */
 
 import type { Duration } from '../../../model/composite/draft.ts';
@@ -90,11 +94,11 @@ export function closedDraft(
   );
   const hasRoles = namesReceivers || Object.keys(roles).length > 0;
   const ids = Object.keys(properties);
-  const idle = Object.entries({ network, faults, ordered }).find(([, said]) => said !== undefined && !hasRoles)?.[0];
-  if (idle !== undefined)
+  const unused = Object.entries({ network, faults, ordered }).find(([, said]) => said !== undefined && !hasRoles)?.[0];
+  if (unused !== undefined)
     throw new NameRefused(
-      idle,
-      `/${idle} is for the roles of a file, and it has none`,
+      unused,
+      `/${unused} is for the roles of a file, and it has none`,
       "--allow and --faults choose the composite's own faults",
     );
   const taken = ids.find((id) => (PROPERTY_IDS as readonly string[]).includes(id));
@@ -138,13 +142,13 @@ export function closedDraft(
 const USUAL_DURATION: Duration = { ttls: 0.5 };
 
 function durationsOf(started: readonly string[], timers: Readonly<Record<string, Duration>>): Record<string, Duration> {
-  const idle = Object.keys(timers).find((name) => !started.includes(name));
-  if (idle === undefined) return Object.fromEntries(started.map((name) => [name, timers[name] ?? USUAL_DURATION]));
-  if ((TIMERS as readonly string[]).includes(idle))
+  const unused = Object.keys(timers).find((name) => !started.includes(name));
+  if (unused === undefined) return Object.fromEntries(started.map((name) => [name, timers[name] ?? USUAL_DURATION]));
+  if ((TIMERS as readonly string[]).includes(unused))
     throw new NameRefused(
-      idle,
-      `/timers: the length of "${idle}" follows from the document`,
+      unused,
+      `/timers: the length of "${unused}" follows from the document`,
       'start a timer of your own in its place',
     );
-  throw new NameRefused(idle, `/timers: no machine starts the timer "${idle}"`, nearestText(idle, started));
+  throw new NameRefused(unused, `/timers: no machine starts the timer "${unused}"`, nearestText(unused, started));
 }

@@ -82,7 +82,10 @@ export function compositeChange(drafts: Pair<Draft>): DraftChange {
   };
 }
 
-/** Does the same for drafts of delegated tasks or sagas. `acts` are the tasks or workflows for which both drafts were read. */
+/**
+ * Does the same for drafts of delegated tasks or sagas. `acts` are the tasks or workflows for which both drafts were read, and `family.given` builds the
+ * unedited machine for one of them.
+ */
 export function familyChange(family: Family, drafts: Pair<FamilyDraft>, acts: readonly unknown[]): DraftChange {
   const rules = changedRules(family.rules, drafts);
   const mayDiffer = (machine: string): boolean =>
@@ -103,7 +106,7 @@ export function familyChange(family: Family, drafts: Pair<FamilyDraft>, acts: re
   };
 }
 
-/** The unusual faults whose events a changed transition handles. */
+/** Returns the faults whose events a changed transition handles, and which a search does not have by default. */
 export const focusOfChange = (
   drafts: Pair<Draft>,
   { transitions }: DraftChange = compositeChange(drafts),

@@ -30,7 +30,7 @@ const WALL_TIME_FACTOR = 10;
 
 export const isDraftFile = (name: string): boolean => NAME.test(name);
 
-/** An *own model* is a system or a protocol that the user has written in code. All other models are documents. */
+/** Whether the file is a system or a protocol that the user has written in code. All other models are documents. */
 export const isOwnModel = (file: string): boolean => isDraftFile(file) && !isDocumentName(file);
 
 /** Returns the path in such a name. The list is empty for a built-in draft, and for a revision in git, which never changes. */

@@ -1,6 +1,8 @@
 /**
  * Reads a draft of a *family*, which is a built-in model other than the composite: the delegation gate, or sagas. The draft is given by its name, its file or
  * its definition. A family's machines depend on the task or workflow (`acts`), so a file is compiled to tables for those.
+ *
+ * The result of compiling has the definition's plain fields in `data`, and its tables in `closed`. `family.given` builds a machine without the file's edits.
  */
 
 import type { Acts, CompiledForActs } from '../../../model/family/compile-draft.ts';

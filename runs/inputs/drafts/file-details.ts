@@ -1,6 +1,8 @@
 /**
  * What a draft's file says beyond the draft itself. No search depends on these details, so they are kept beside the draft, where
  * they reach neither a thread nor the digest of a policy.
+ *
+ * A `ModelNote` is a warning that the compiler of a model has found, and a `Remark` is its form in a report.
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';

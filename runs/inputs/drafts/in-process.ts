@@ -24,6 +24,7 @@ const PARAMETERS = 'exports, require, module, __filename, __dirname, jitiImport,
 
 /**
  * Under Jest, jiti runs code outside the sandbox, where `Set`, `Date` and `Math` are other objects than ours. The returned code evaluates itself in our realm.
+ * `realProcess` differs from `process` only in that sandbox.
  */
 function inOurRealm(code: string, filename: string): string {
   if (realProcess === process) return code;
@@ -45,6 +46,7 @@ export function definitionIn(file: string, text: string): Parsed<Loaded> {
   };
   const { cache } = createRequire(path);
   const known = new Set(Object.keys(cache));
+  // The user's code runs with substitutes for the clocks and `Math.random`.
   const restore = installStandIns();
   try {
     const exported = create(path, { ...options, transform }).evalModule(text, { filename: path, async: false });

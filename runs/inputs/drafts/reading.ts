@@ -12,12 +12,12 @@ import { closedDefinition, type DraftAnswer, type DraftText, thrownBy } from './
 
 const RESULT_DESCRIPTOR = 3;
 
-const ASYNCHRONOUS: DraftAnswer = {
+const EXPORTS_A_PROMISE: DraftAnswer = {
   problems: [
     { pointer: '', reason: 'it exports a promise', remedy: 'export what it resolves to: await works at top level' },
   ],
 };
-const NOTHING: DraftAnswer = {
+const NO_DEFAULT_EXPORT: DraftAnswer = {
   problems: [
     {
       pointer: '',
@@ -27,7 +27,7 @@ const NOTHING: DraftAnswer = {
     },
   ],
 };
-const CHANGING: DraftAnswer = {
+const NOT_DETERMINISTIC: DraftAnswer = {
   problems: [
     {
       pointer: '',
@@ -72,14 +72,15 @@ async function answer(): Promise<DraftAnswer> {
     const exported = (await jiti.evalModule(text, { filename: path, async: true })) as { readonly default?: unknown };
     say('@reading what it exports');
     /** A file without a default export has one here that is made of its other exports. */
-    if (!Object.keys(exported).includes('default')) return NOTHING;
-    if (exported.default instanceof Promise) return ASYNCHRONOUS;
+    if (!Object.keys(exported).includes('default')) return NO_DEFAULT_EXPORT;
+    if (exported.default instanceof Promise) return EXPORTS_A_PROMISE;
     return closedDefinition(exported.default, { path, more, acts, say });
   } catch (error) {
     return { problems: [thrownBy(error, path, text)] };
   }
 }
 
+// The user's code runs with substitutes for the clocks and `Math.random`.
 installStandIns();
 /** The file must give the same draft every time, or results could not be reproduced. */
 const first = JSON.stringify(await answer());
@@ -87,5 +88,5 @@ const first = JSON.stringify(await answer());
 process.stdout.write = () => true;
 process.stderr.write = () => true;
 const again = JSON.stringify(await answer());
-say(`=${first === again ? first : JSON.stringify(CHANGING)}`);
+say(`=${first === again ? first : JSON.stringify(NOT_DETERMINISTIC)}`);
 process.exit(0);
