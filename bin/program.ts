@@ -1,6 +1,6 @@
 /**
  * Puts the commands together, and runs the one that the command line names. Commands set `process.exitCode`. Any error ends here, as an exit code and a
- * message without a stack trace. A command that judges something first writes a placeholder record, so that the CI gate notices if it is killed.
+ * message without a stack trace. A command that gives a verdict first writes a placeholder record, so that the CI gate notices if it is killed.
  */
 import { Command, CommanderError, Help, Option } from 'commander';
 import { exemptLoopbackFromProxies } from '../conformance/io/proxies.ts';
@@ -22,7 +22,7 @@ import { watchSignals } from './output/watchdog.ts';
 import { endIfFolderIsGone, watchWorkingFolder } from './output/working-folder.ts';
 
 /** An error may quote an argument, and so a password or the value of a header. */
-const complain = (text: string): void => note(concealingArguments(process.argv.slice(2), process.env).quoted(text));
+const printWithoutSecrets = (text: string): void => note(concealingArguments(process.argv.slice(2), process.env).quoted(text));
 
 const linesOf = ([has, ...commands]: Use): readonly string[] =>
   commands.map((command, index) => `  ${(index === 0 ? has : '').padEnd(26)}${index === 0 ? '' : 'then '}${command}`);
@@ -34,8 +34,8 @@ Which command do I run? If you have:
 ${USES.flatMap(linesOf).join('\n')}
 For anything else, see the manual: docs/README.md in this package.`;
 
-/** The command whose action runs. */
-let acting: Command | undefined;
+/** The hook `preAction` sets this to the command whose action runs. */
+let runningCommand: Command | undefined;
 
 async function program(asked: string | undefined): Promise<Command> {
   const root = new Command('finality')
@@ -44,7 +44,7 @@ async function program(asked: string | undefined): Promise<Command> {
     .addOption(new Option('--ci <name>', 'CI to annotate (or FINALITY_CI)').choices(CI_NAMES))
     .hook('preAction', (self, action) => {
       endIfFolderIsGone();
-      acting = action;
+      runningCommand = action;
       const { ci } = self.opts<{ readonly ci?: string }>();
       if (ci !== undefined) process.env.FINALITY_CI = ci;
     })
@@ -61,18 +61,18 @@ async function program(asked: string | undefined): Promise<Command> {
     const command = name === asked ? await load() : new Command(name);
     root.addCommand(command.description(description).helpGroup(task));
   }
-  const quiet = (command: Command) => {
-    command.exitOverride().configureOutput({ outputError: (text) => complain(text.trimEnd()) });
-    for (const child of command.commands) quiet(child);
+  const redirectErrors = (command: Command) => {
+    command.exitOverride().configureOutput({ outputError: (text) => printWithoutSecrets(text.trimEnd()) });
+    for (const child of command.commands) redirectErrors(child);
   };
-  quiet(root);
+  redirectErrors(root);
   return root;
 }
 
 function exitCodeOf(error: unknown): number {
   if (!(error instanceof CommanderError)) endIfFolderIsGone();
   if (error instanceof InputError) {
-    complain(error.message);
+    printWithoutSecrets(error.message);
     return error.exitCode;
   }
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.held : EXIT.usage;
@@ -82,26 +82,26 @@ function exitCodeOf(error: unknown): number {
     return EXIT.badInput;
   }
   const message = error instanceof Error ? error.message : String(error);
-  complain(`finality failed, and it is our fault: ${message}`);
-  if (process.env.FINALITY_DEBUG !== undefined && error instanceof Error) complain(error.stack ?? '');
+  printWithoutSecrets(`finality failed, and it is our fault: ${message}`);
+  if (process.env.FINALITY_DEBUG !== undefined && error instanceof Error) printWithoutSecrets(error.stack ?? '');
   else note('set FINALITY_DEBUG=1 for the stack, and please report it');
   return EXIT.harnessFault;
 }
 
-/** A document that the lint refuses is a result, and is reported as the options of the command ask. */
-async function concluded(error: unknown): Promise<number> {
-  if (!(error instanceof InputError && error.name === 'LintError' && acting !== undefined)) throw error;
+/** A document that the lint refuses is a result, and is reported as the options of the command ask. Any other error is thrown again. */
+async function exitCodeOfLintError(error: unknown): Promise<number> {
+  if (!(error instanceof InputError && error.name === 'LintError' && runningCommand !== undefined)) throw error;
   const { concludeLintError } = await import('./output/conclude-lint.ts');
-  const options = acting.opts();
-  return concludeLintError(error as LintError, options, acting.name() === 'promela' || options.trace !== undefined);
+  const options = runningCommand.opts();
+  return concludeLintError(error as LintError, options, runningCommand.name() === 'promela' || options.trace !== undefined);
 }
 
 guardRunnerLog();
+/** The library never prints. It publishes its hints to the user on this diagnostics channel. */
 NOTICES.subscribe((text) => note(String(text)));
 
 /**
- * A closed pipe (`finality …
- * head`) changes no exit code. Any other failure to write the result turns a pass into an error.
+ * A closed pipe, as in `finality … | head`, changes no exit code. Any other failure to write the result turns a pass into an error.
  */
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE') return;
@@ -120,16 +120,17 @@ watchSignals();
 exemptLoopbackFromProxies();
 
 const { before, command } = commandLine(process.argv.slice(2));
-/** Loaded only for the commands that need it. */
+/** This module writes the placeholder record, so it is loaded only for a command that gives a verdict. */
 const record = judges(command) ? await import('../runs/store/started-command.ts') : undefined;
 if (record !== undefined) watchWorkingFolder();
 try {
   record?.startCommand(command);
+  /** Old report files that the command line names are removed first, so that a refused command leaves no stale report. */
   removeOutputsNamedIn(command);
   const root = await program(command[0]);
   await root.parseAsync([...before, ...command], { from: 'user' });
 } catch (error) {
-  process.exitCode = await concluded(error).catch(exitCodeOf);
+  process.exitCode = await exitCodeOfLintError(error).catch(exitCodeOf);
 }
 if (record !== undefined) {
   endIfFolderIsGone();

@@ -85,7 +85,7 @@ Examples:
     )
     .action(async (a: string, b: string) => {
       const options = typed<CompareOptions & Reporting>(command);
-      // With `--json`, standard output has only the result.
+      // The library passes on the report in parts, as each becomes known. With `--json`, standard output has only the result.
       const onText: CompareOptions['onText'] = (text, part) => {
         if (options.json !== true) print(text);
         else if (part === 'answer') note(text);

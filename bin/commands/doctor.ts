@@ -1,6 +1,7 @@
 /**
  * Defines `finality doctor [ROLE] TARGET`, which tries the handshake and one simple run, and says what to change if they fail. `runs/library/doctor.ts` does
- * the work. `attended` supplies the progress line and the handling of Ctrl-C.
+ * the work, and gets `control`: an abort signal for Ctrl-C, and the callbacks of the progress line. The role `party` is a program that implements one role
+ * of a user's own model.
  */
 import { Command } from 'commander';
 import { usageError } from '../../runs/input-error.ts';

@@ -1,6 +1,7 @@
 /**
  * Defines `finality draft init`, which writes a draft file to start from, and `finality draft show`, which prints what a draft changes and its machines as
- * statecharts. A `Source` is a machine to draw: either a table, or an XState machine as the user wrote it. A draft's `written` has the edits of its file.
+ * statecharts. A machine to draw is either compiled to a transition table, or an XState machine as the user wrote it. A *closed* machine is a table in
+ * which every reachable transition has been computed.
  */
 
 import { readFileSync } from 'node:fs';
@@ -61,7 +62,7 @@ Examples:
     );
 }
 
-const PUBLISHED_HIDES = `The published draft already violates atomicity (T1, by AMB-25), so a comparison with it cannot show whether your change
+const WARNING_ABOUT_PUBLISHED = `The published draft already violates atomicity (T1, by AMB-25), so a comparison with it cannot show whether your change
 breaks that. To see it, use --extends reference.`;
 
 function initCommand(): Command {
@@ -91,7 +92,7 @@ Examples:
       writeNewFiles([[file, starter(file, base.value.name)]]);
       const name = /^[./]/.test(file) ? file : `./${file}`;
       print(`${file} is written. Next:\n  finality draft show ${name}\n  finality compare ${base.value.name} ${name}`);
-      if (base.value.name === 'published') print(PUBLISHED_HIDES);
+      if (base.value.name === 'published') print(WARNING_ABOUT_PUBLISHED);
     });
 }
 
@@ -145,20 +146,20 @@ Examples:
     .action(async (name: string, { chart, editable, svg, json }: ShowOptions) => {
       const own = await firstAnswer('show', (show) => show(name));
       const family = own === undefined ? familyFrom(name) : undefined;
-      const refuseChart = (kinds: readonly string[]): void => {
+      const refuseUnknownChart = (kinds: readonly string[]): void => {
         if (chart !== undefined && !kinds.includes(chart))
           throw usageError(`--chart ${chart}: there is ${kinds.join(', ')}`);
       };
       if (own !== undefined) {
         if (editable !== undefined) throw usageError('--editable is for drafts: edit a system of your own in its file');
-        refuseChart(own.machines);
+        refuseUnknownChart(own.machines);
         const { graphs, data, text } = own.shown();
         if (svg !== undefined) await writeCharts(graphs, svg);
         return print(data.charts[chart ?? ''] ?? (json === true ? JSON.stringify(data, null, 2) : text));
       }
-      const shown: ShownDraft = family === undefined ? shownComposite(draftFrom(name)) : shownFamily(family, name);
+      const shown: ShownDraft = family === undefined ? describeCompositeDraft(draftFrom(name)) : shownFamily(family, name);
       if (editable !== undefined) return print(editableText(shown, editable));
-      refuseChart([...shown.sources.keys()]);
+      refuseUnknownChart([...shown.sources.keys()]);
       if (svg !== undefined)
         await writeCharts(
           [...shown.sources].map(([kind, source]) => [
@@ -177,14 +178,14 @@ interface ShownDraft {
   readonly base: string;
   readonly written: { readonly from: string; readonly claims?: readonly string[] } | undefined;
   readonly changes: ReturnType<typeof shownFamily>['changes'] | ReturnType<typeof changesOf>;
-  /** By the names of the machines. */
+  /** This maps the name of each machine to the machine. */
   readonly sources: ReadonlyMap<string, Source>;
   readonly additions?: Additions;
   /** Returns the changed transitions, compared with the draft that the file extends, or else with the reference. */
   transitions(): readonly OutlineChange[];
 }
 
-const shownComposite = (draft: Draft): ShownDraft => ({
+const describeCompositeDraft = (draft: Draft): ShownDraft => ({
   name: draft.name,
   base: draft.base,
   written: draft.written,
@@ -236,6 +237,7 @@ function changesOf(draft: Draft) {
       clauses: [...new Set(known.flatMap(({ clauses }) => clauses))],
     };
   });
+  /** These are the machines that the draft file edits. `omission` is the one transition or output that `+omit=…` removes. */
   const machines = ownChartsOf(draft);
   return { switches, rules, machines, omission: draft.omission?.name ?? null };
 }

@@ -1,6 +1,6 @@
 /**
- * Defines `finality explain ID`, which prints what a clause, an assumption, an ambiguity, a mutation, a control or a property says. The texts come from the
- * tables in `model/registry/`. `explained-ids.ts` explains warnings, cases and faults.
+ * Defines `finality explain ID`, which prints what a clause, an assumption, an ambiguity, a mutation, a control or a property says. A *control* (N-nn) is a
+ * correct schedule that no property may flag. The texts come from the tables in `model/registry/`. `explained-ids.ts` explains warnings, cases and faults.
  */
 
 import { Command } from 'commander';
@@ -112,7 +112,7 @@ function explainIdOfSource(text: string): Explanation | undefined {
   }
   if (isPropertyId(text)) {
     const { rule, clauses, assumptions, exercisedWhen, observes } = property(text);
-    const kills = [
+    const caughtMutations = [
       ...EXPECTED_VERDICTS.filter(({ caughtBy }) => caughtBy.some(({ by }) => by === text)).map(
         ({ id: row }) => `${row} ${mutationRow(row)?.mutation ?? ''}`,
       ),
@@ -130,7 +130,7 @@ function explainIdOfSource(text: string): Explanation | undefined {
         'assumes',
         assumptions.map((each) => `${each}: ${ASSUMPTIONS[each].statement}`),
       ),
-      ...labelled('catches', kills),
+      ...labelled('catches', caughtMutations),
     ];
     return { id: text, lines, data: { rule, clauses, assumptions, exercisedWhen, observes } };
   }
@@ -140,6 +140,7 @@ function explainIdOfSource(text: string): Explanation | undefined {
   if (builtIn !== undefined) return { id, lines: [`${id}: ${builtIn.rule}`], data: { rule: builtIn.rule } };
   const row = clause(id) ?? definitionOfCode(id);
   if (row !== undefined) return clauseExplanation(row);
+  /** An ambiguity's field `tension` says what the source leaves open or contradicts. */
   const tension = ambiguity(id);
   if (tension !== undefined) {
     const switches = SWITCH_NAMES.filter((name) => SWITCHES[name].ambiguity === id).map((name) => {
@@ -162,18 +163,18 @@ function explainIdOfSource(text: string): Explanation | undefined {
       `breaks: ${mutated.breaksText}`,
       `caught by: ${mutated.caughtBy}`,
       `sketch of a run: ${mutated.schedule}`,
-      runWith(id),
+      howToRunMutation(id),
     ];
     return { id, lines, data: mutated };
   }
   const own = FAMILIES.flatMap(({ mutations }) => mutations).find((each) => each.id === id);
-  if (own !== undefined) return { id, lines: [`${id}: ${own.title}`, runWith(id)], data: own };
-  const benign = control(id);
-  if (benign === undefined) return undefined;
+  if (own !== undefined) return { id, lines: [`${id}: ${own.title}`, howToRunMutation(id)], data: own };
+  const controlRow = control(id);
+  if (controlRow === undefined) return undefined;
   return {
     id,
-    lines: [`${id}: ${benign.schedule}`, `correct because: ${benign.why}`],
-    data: benign,
+    lines: [`${id}: ${controlRow.schedule}`, `correct because: ${controlRow.why}`],
+    data: controlRow,
   };
 }
 
@@ -184,7 +185,7 @@ const definitionOfCode = (code: string): Clause | undefined =>
 const casesOf = ({ cases }: Role, id: string): readonly string[] =>
   cases.filter(({ clauses }) => clauses.includes(id)).map((each) => `${each.id}: ${each.title}`);
 
-function runWith(id: string): string {
+function howToRunMutation(id: string): string {
   const drafts = FAMILY_DRAFTS.find(({ family }) => family.mutations.some((each) => each.id === id));
   if (drafts !== undefined)
     return `run it: finality sim FILE${drafts.extension} --draft ${drafts.family.reference.name}+${id}`;
@@ -201,12 +202,13 @@ function clauseExplanation(row: Clause): Explanation {
   const names = (clauses: readonly string[]) => clauses.includes(id);
   const { vectors, withoutCheck } = coverageOf(id);
   const cases = ROLES.map((role) => ({ role: role.name, titles: casesOf(role, id) }));
-  const obliges = needsWitness(id);
-  const witnesses = obliges ? witnessesOf(id) : [];
-  const why = obliges ? whyUnnoticed(id) : undefined;
+  const isMustClause = needsWitness(id);
+  /** A witness is a known way to violate the clause (`breach`), with the checks that catch it (`by`). */
+  const witnesses = isMustClause ? witnessesOf(id) : [];
+  const why = isMustClause ? whyUnnoticed(id) : undefined;
   /** For a MUST, only the properties that are known to catch its violation are listed. For other clauses, all properties that cite it are. */
   const properties = ALL_PROPERTIES.filter((each) =>
-    obliges ? witnesses.some(({ by }) => by.includes(each.id)) : names(each.clauses),
+    isMustClause ? witnesses.some(({ by }) => by.includes(each.id)) : names(each.clauses),
   );
   const lines = [
     `${id} (${row.level}, ${row.role}): ${row.statement.replaceAll('**', '')}`,
@@ -229,7 +231,7 @@ function clauseExplanation(row: Clause): Explanation {
     ...cases.flatMap(({ role, titles }) => labelled(`cases at a real ${role}`, titles)),
     ...labelled(
       'not checked',
-      cases.some(({ titles }) => titles.length > 0) || withoutCheck === undefined || obliges
+      cases.some(({ titles }) => titles.length > 0) || withoutCheck === undefined || isMustClause
         ? []
         : [`${withoutCheck.kind}: ${withoutCheck.why}`],
     ),
@@ -249,5 +251,5 @@ function clauseExplanation(row: Clause): Explanation {
     by,
     run: commandShowing(breach),
   }));
-  return { id, lines, data: obliges ? { ...row, noticed, ...(why === undefined ? {} : { unnoticed: why }) } : row };
+  return { id, lines, data: isMustClause ? { ...row, noticed, ...(why === undefined ? {} : { unnoticed: why }) } : row };
 }

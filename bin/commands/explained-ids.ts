@@ -43,6 +43,7 @@ function remarkNamed(id: string): Section | undefined {
   if (found === undefined) return undefined;
   const [name, { kind, meaning }] = found;
   const advice = REMARK_ADVICE[name];
+  /** An edit of a machine that has no effect makes the draft unusable, so its warning cannot be accepted. */
   const canBeAccepted = kind === 'warning' && !IDLE_EDITS.includes(name);
   const acceptance = `Write acceptWarnings: ["${id}"] into the test's options or its file, or give --accept-warnings ${id}`;
   const paragraph = (label: string, text: string | undefined) =>

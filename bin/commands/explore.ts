@@ -41,7 +41,7 @@ interface ExploreOptions {
 }
 
 /** The only options that apply if the file is a saved failure. */
-const FOR_FAILURES = ['draft', 'port', 'json'];
+const OPTIONS_FOR_FAILURES = ['draft', 'port', 'json'];
 
 export function exploreCommand(): Command {
   return new Command('explore')
@@ -89,6 +89,7 @@ async function explore(file: string, options: ExploreOptions, command: Command):
   const failure = isFailure(file) ? await failureFrom(file, named, command) : undefined;
   const exploration = failure?.exploration ?? (await explorationFrom(file, options, command));
   const server = new ExplorationServer({ port, assets: pageAssets(), named });
+  /** `taken` has the steps of the failure, and `origin` is the sentence that introduces it on the page. */
   const page = server.add(exploration, failure?.taken, failure?.origin);
   const address = await server.start().catch((error: NodeJS.ErrnoException) => {
     const isTaken = error.code === 'EADDRINUSE';
@@ -104,7 +105,10 @@ async function explore(file: string, options: ExploreOptions, command: Command):
   return EXIT.held;
 }
 
-/** A failure file may come from anywhere. So a draft file that it names is run only if the user names it too. */
+/**
+ * Loads the model of a saved failure. `recorded` is its name in the failure file, and `asked` is `--draft`. A failure file may come from anywhere, so a
+ * draft file that it names is run only if the user names it too.
+ */
 function systemOf(recorded: string, kind: SystemKind['name'], asked: string | undefined): Parsed<System> {
   if (asked !== undefined) return parsed(systemFrom(asked, kind, undefined, [], recorded));
   if (!isDraftFile(recorded)) return systemNamed(recorded);
@@ -112,7 +116,7 @@ function systemOf(recorded: string, kind: SystemKind['name'], asked: string | un
 }
 
 async function failureFrom(file: string, named: Parameters<typeof openedFailure>[1], command: Command) {
-  refuseIdle(typed(command), 'a failure', (option) => !FOR_FAILURES.includes(option));
+  refuseIdle(typed(command), 'a failure', (option) => !OPTIONS_FOR_FAILURES.includes(option));
   const { path, json } = failureJson(file);
   const opened = json.ok ? await openedFailure(json.value, named) : json;
   return orThrow(path, opened);

@@ -1,6 +1,6 @@
 /**
- * Defines `finality findings`, which prints our review of the Internet-Draft. Every counterexample and every repair is searched again. The option `lanes` is
- * the number of searches that run at once.
+ * Defines `finality findings`, which prints our review of the Internet-Draft. Every counterexample and every repair is searched again. An issue's `search`
+ * finds its counterexample, and `timed` checks a time bound that the issue proposes. The option `lanes` is the number of searches that run at once.
  */
 import { Command } from 'commander';
 import type { ReviewIssue } from '../../properties/results/findings.ts';

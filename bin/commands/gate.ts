@@ -100,8 +100,10 @@ Accept a failure for some time:
 function gate(given: GivenRuns, options: GateOptions): number {
   const { named: runs, job } = given;
   const { writePolicy, dryRun = false } = options;
+  /** This refuses an output path at which a file exists that this tool has not written. */
   refuseForeign(options);
   if (writePolicy !== undefined) {
+    /** A record of the kind `command` is the placeholder of a command that ended before it began a run. */
     const judging = runs.filter(({ record: { header } }) => header.kind !== 'command');
     if (judging.length === 0)
       throw badInput(
@@ -110,6 +112,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
       );
     refuseUnfinished(judging);
     for (const run of judging) {
+      /** A run's standing says whether the gate counts it, or else why not. */
       const status = standingOf(run, run.record.header.job);
       if (status.kind !== 'counts') note(`the CI gate will not count this run: ${status.why}`);
     }
@@ -120,7 +123,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
       records,
       elsewhere.filter(({ header }) => header.folder !== undefined),
     );
-    writeOrSay(writePolicy, derived, dryRun);
+    writeUnlessDryRun(writePolicy, derived, dryRun);
     return 0;
   }
   const policy = policyFrom(options.policy);
@@ -133,8 +136,10 @@ function gate(given: GivenRuns, options: GateOptions): number {
   const decision = decideGate(policy, baseline, all, today, job);
   print(options.json === true ? decisionJson(decision) : decisionText(decision, paint()));
   if (dryRun) return 0;
+  /** The CI summary shows each run that a reason names, except a shard whose merged run is there too. */
   const judged = all.filter((run) => !isMerged(run, all) && decision.reasons.some((reason) => reason.run === run.path));
   reportDecisionToCi(decision, judged, options.summary);
+  /** After a yes, this keeps the GitHub Action from failing the job because of these runs. */
   given.settle(decision);
   return exitCodeOfDecision(decision);
 }
@@ -171,20 +176,22 @@ function baselineFrom(options: GateOptions, runs: readonly NamedRecord[]) {
   if (updateBaseline !== true) return jsonFrom(path, baselineSchema);
   const { reason, owner, expires } = options;
   const records = runs.map(({ record }) => record);
+  /** A check's *place* is the folder and the suite in which it ran. An entry of the baseline that names no place is split into one for each. */
   const checks = placedChecksOf(records);
   const before = splitByPlace(jsonFrom(path, baselineSchema, EMPTY_BASELINE), checks);
   const words = { reason: reason ?? '', owner: owner ?? '', expires: dayFrom('--expires', expires ?? '9999-12-31') };
+  /** Each entry also lists the bugs that it excuses. */
   const after = withBugs(updatedBaseline(before, checks, words), before, records);
   const isNew = after.accepted.some((each) => !before.accepted.includes(each));
   if (isNew && (!reason || !owner || !expires))
     throw usageError(
       '--update-baseline needs --reason, --owner and --expires: a known failure without them is a forgotten one',
     );
-  writeOrSay(path, after, dryRun);
+  writeUnlessDryRun(path, after, dryRun);
   return after;
 }
 
-function writeOrSay(path: string, content: object, dryRun: boolean): void {
+function writeUnlessDryRun(path: string, content: object, dryRun: boolean): void {
   const text = `${JSON.stringify(content, null, 2)}\n`;
   if (dryRun) note(`${path} would be:\n${text}`);
   else {

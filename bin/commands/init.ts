@@ -1,4 +1,7 @@
-/** `finality init [ROLE] LANG`: writes a commented implementation that keeps every clause, to connect your own system to. */
+/**
+ * `finality init [ROLE] LANG`: copies a starter, which is a commented implementation that keeps every clause. The role `party` instead gets a skeleton that
+ * is generated from the user's model.
+ */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -74,6 +77,7 @@ Examples:
         }
         const file =
           given ?? (starter.beside === undefined ? nameForNode(basename(starter.file)) : basename(starter.file));
+        /** `beside` lists further files that go into the same folder. In `run` and `build`, FILE stands for the new file. */
         const others = (starter.beside ?? []).map((each) => [each, join(dirname(file), basename(each))] as const);
         const missing = others.filter(([from, to]) => !isCopy(from, to));
         const copies = [[starter.file, file] as const, ...missing];

@@ -1,6 +1,6 @@
 /**
  * Defines `finality lint FILE`, which checks the document of a composite or a workflow against static rules. The document's kind of model supplies the rules,
- * and `concludeLint` prints the report and returns the exit code.
+ * and `storeAndPrintLint` prints the report and returns the exit code.
  */
 
 import { Command } from 'commander';

@@ -160,7 +160,10 @@ const LISTINGS: Readonly<Record<string, Listing>> = {
   },
 };
 
-/** Where a draft file sets a rule. The readings of an ambiguity belong to its switch, which has another name. */
+/**
+ * Returns the field of a draft file that sets a rule. The readings of an ambiguity belong to the rule's switch, which has another name. The values in
+ * `wrong` are bugs, and are set under `rules`.
+ */
 function fieldFor(rule: Rule): string {
   if (!('switch' in rule)) return 'rules';
   return `switches, as ${rule.switch.name}${rule.wrong === undefined ? '' : `; rules for ${rule.wrong.join(', ')}`}`;
@@ -205,6 +208,7 @@ const CONTENTS: Listing = {
   data: () => Object.entries(LISTINGS).map(([name, { about }]) => ({ name, about })),
 };
 
+/** A fault has a `weight` if the simulator draws it, and a `bound` if the model checker explores it. Otherwise its row says why not. */
 function faults() {
   return FAULTS.map((row) => ({
     name: row.name,
@@ -243,6 +247,7 @@ function mutations() {
   ];
 }
 
+/** `EXPECTED_VERDICTS` says for each mutation which engine tests it (`judgedBy`), and which checks must catch it. */
 function ofComposites() {
   const known = [...MUTATIONS, ...BINDING_MUTATIONS, ...DOCUMENT_MUTATIONS];
   return EXPECTED_VERDICTS.map(({ id, judgedBy, caughtBy }) => {

@@ -1,6 +1,7 @@
 /**
  * Defines `finality main` (`npm start`), the demonstration. It makes seeded runs of all properties, catches planted bugs, checks the four claims under
- * fast-check and by proof, and shows one defect of the Internet-Draft. `journaled` stores each finished block of runs, for `--resume`.
+ * fast-check and by proof, and shows one defect of the Internet-Draft. The four claims are atomicity, closure, no release on a timeout, and the delegation
+ * gate. Each finished block of runs is stored in the record, for `--resume`.
  */
 
 import { basename } from 'node:path';
@@ -96,7 +97,7 @@ async function main(options: MainOptions): Promise<number> {
           progress: (done) => show(`Simulating crashes, timers and partitions: ${done.runs} of ${done.of} runs`),
         }),
       );
-      const hunted = stop() ? [] : await hunt(runner, plan, show, stop);
+      const hunted = stop() ? [] : await catchPlantedBugs(runner, plan, show, stop);
       show('Checking the claims under the fault plans of fast-check');
       const fastCheck = stop() ? undefined : await checkClaims(seed);
       show('Proving the claims for any number of children');
@@ -107,6 +108,7 @@ async function main(options: MainOptions): Promise<number> {
             await proofOf(['GATE-RELEASE', 'GATE-TIMEOUT'], { document: taskExample('purchase') }),
           ];
       show('Checking the rule for a lost write as the draft prints it');
+      /** This search shows the first issue of our review of the Internet-Draft. */
       const defect = stop() ? undefined : await runOf(LOST_ABORT);
       return { fastCheck, searched, hunted, proofs, defect, interrupted: stop() };
     },
@@ -134,7 +136,7 @@ async function main(options: MainOptions): Promise<number> {
 }
 
 /** Runs each planted bug until it is caught. The mutations with a limit on their counterexample's length (`atMost`) are the planted bugs. */
-async function hunt(
+async function catchPlantedBugs(
   runner: RunJobs,
   plan: CompositePlan,
   show: (text: string) => void,

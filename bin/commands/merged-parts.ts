@@ -43,6 +43,7 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
   switch (header.kind) {
     case 'campaign':
       return addUpCampaign(names[0] ?? '', header, units, { ...options, workers });
+    /** This is a run of `finality test`. Each role has a *tester*, whose `merged` makes one result of the shards' records. */
     case 'conformance': {
       /** For an unknown role, the default tester's schema refuses the plan, and names the place of the role in it. */
       const tester = testerNamed(Object(header.plan).role) ?? DEFAULT_TESTER;
@@ -61,7 +62,10 @@ export async function merge(names: readonly string[], options: MergeOptions): Pr
   }
 }
 
-/** Returns the CI job and the build of the merged run. If the files of any shard do not identify its build, the same goes for the whole. */
+/**
+ * Returns the CI job and the build of the merged run. `build` is `files` if a run's files identify the code that was tested, which holds for the whole only
+ * if it holds for every shard.
+ */
 function identityOf(parts: readonly RunHeader[]): Pick<RunHeader, 'job' | 'build'> {
   const job = jobOfParts(
     parts.map((part) => part.job),

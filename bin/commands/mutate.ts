@@ -1,6 +1,7 @@
 /**
  * Defines `finality mutate`, which breaks one rule of a draft at a time and checks that some property notices. It has four modes: the model checker (the
- * default), `--omit`, `--simulate`, and a user's own FILE. The option `lanes` is the number of jobs that run at once.
+ * default), `--omit`, `--simulate`, and a user's own FILE. The result is a *matrix* of mutations and the properties that catch them. A *control* (N-nn) is
+ * a correct schedule that no property may flag. The option `lanes` is the number of jobs that run at once.
  */
 
 import { Command, Option } from 'commander';
@@ -97,7 +98,7 @@ Examples:
     )
     .action(async (file: string | undefined, options: MutateOptions, command: Command) => {
       if (file !== undefined) {
-        refuseIdle(typed(command), "a system or protocol of one's own", (option) => !FOR_PROTOCOLS.includes(option));
+        refuseIdle(typed(command), "a system or protocol of one's own", (option) => !OPTIONS_FOR_OWN_MODELS.includes(option));
         const exitCode = await firstAnswer('mutate', (mutateOwn) =>
           mutateOwn(file, options, 'maxStates' in typed(command)),
         );
@@ -117,7 +118,7 @@ Examples:
     });
 }
 
-const FOR_PROTOCOLS = ['only', 'maxStates', 'json', 'junit', 'html', 'events'];
+const OPTIONS_FOR_OWN_MODELS = ['only', 'maxStates', 'json', 'junit', 'html', 'events'];
 
 /** Together these tasks reach every transition of the delegation gate: approvals, delegates, the atomic call, and a shared coordinator. */
 const GATE_EXAMPLES = ['purchase', 'transfers', 'hotel', 'report-upload'] as const;
@@ -130,6 +131,7 @@ async function omit(options: MutateOptions): Promise<number> {
   const workers = workersFrom(options);
   const beginnings = options.only?.split(',').map((each) => each.trim().replace(/^omit=/, ''));
   const only = (omission: string) => beginnings?.some((each) => omission.startsWith(each)) ?? true;
+  /** The composite has two required children and one optional child. */
   const plan = { act: plainAct(2, 1), scenarios: MAIN_SCENARIOS, seed: '1' };
   const tasks = GATE_EXAMPLES.map((example) => delegationFrom(taskExample(example)));
   const run = new OpenRun(headerOf('matrix', [], { draft: draft.name, omissions: beginnings ?? 'all', plan }), options);
@@ -156,7 +158,7 @@ async function mutate(options: MutateOptions): Promise<number> {
   refuseOverwriting(undefined, options);
   const draft = specialisedDraftFrom(options.draft);
   const examples = examplesFor('1');
-  /** The machines of a file are made anew for every mutation. */
+  /** `draftWith` appends a suffix such as `+M-17` to this name. For a draft file the name is its path, since its machines are made anew for every mutation. */
   const named = draft.written === undefined ? draft.name : options.draft;
   const known = new Map([['', draft]]);
   const draftWith = (more: string) => {

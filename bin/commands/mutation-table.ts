@@ -24,6 +24,7 @@ import { conclude } from '../output/conclude.ts';
 import { withRunner } from '../output/runner.ts';
 import { note, paint } from '../output/terminal.ts';
 
+/** Returns the documents and the plan on which mutations are run. */
 export function examplesFor(seed: string): Examples {
   const { document, act } = strictExample();
   return { document, plan: { act, scenarios: MAIN_SCENARIOS, seed }, families: FAMILY_DRAFTS };
@@ -40,6 +41,7 @@ export interface SimulationOptions extends Reporting, WorkerOptions {
 export async function simulateMutations(options: SimulationOptions): Promise<number> {
   const ids = idsFrom(options.only, TABLE_IDS);
   const limit = integerFrom('--runs', options.runs, 1, MOST_RUNS);
+  /** So many failing runs of each property are shrunk, and the shortest is kept. */
   const enough = integerFrom('--enough', options.enough, 1, 32);
   const workers = workersFrom(options);
   refuseOverwriting(undefined, options);

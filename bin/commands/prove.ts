@@ -1,6 +1,6 @@
 /**
  * Defines the options and the help of `finality prove`, which proves a draft's properties for any number of children and faults. `runs/library/prove.ts` does
- * the work. `typed` gives only the options that the user has typed. Tests pin the help text.
+ * the work. `explicitOptions` gives only the options that the user has typed. Tests pin the help text.
  */
 import { Command, Option } from 'commander';
 import { CROSS_CHECK_RUNS, MAX_VIEWS, prove } from '../../runs/library/prove.ts';

@@ -25,7 +25,7 @@ interface ReportOptions {
 }
 
 /** GitHub reads these formats, and needs their paths to be relative to the repository. */
-const NAMES_FILES = /^(annotations|sarif)$/;
+const FORMATS_WITH_PATHS = /^(annotations|sarif)$/;
 
 export function reportCommand(): Command {
   return new Command('report')
@@ -74,8 +74,9 @@ function report(names: readonly string[], { format, output, verbose: isVerbose =
   /** A shard alone is not judged, so it would be an error beside the whole that it was merged into. */
   const runs = given
     .filter((run) => !isMerged(run, given))
-    .map(({ record, envelope }) => ({ record: NAMES_FILES.test(format) ? inRepository(record) : record, envelope }));
-  const means = {
+    .map(({ record, envelope }) => ({ record: FORMATS_WITH_PATHS.test(format) ? inRepository(record) : record, envelope }));
+  /** The formats are pure functions, so they are given the colours, the look-ups in the registry of clauses, and the assets of a page. */
+  const formatHelpers = {
     paint: output === undefined ? paint() : PLAIN,
     isVerbose,
     clauseText,
@@ -85,7 +86,7 @@ function report(names: readonly string[], { format, output, verbose: isVerbose =
   };
   const [only] = names.length > 1 || names.some(isFolder) ? [] : runs;
   const text =
-    only === undefined ? formattedTogether(format, runs, means) : formatted(format, only.record, only.envelope, means);
+    only === undefined ? formattedTogether(format, runs, formatHelpers) : formatted(format, only.record, only.envelope, formatHelpers);
   if (output === undefined && format === 'annotations') asWorkflowCommands(() => print(text));
   else if (output === undefined) print(text);
   else orThrow(output, writeWhole(output, text.endsWith('\n') ? text : `${text}\n`));

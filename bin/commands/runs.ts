@@ -8,7 +8,7 @@ import { withReporting, withWorkers } from '../options/shared-options.ts';
 import { paint, print } from '../output/terminal.ts';
 import type { MergeOptions } from './merged-parts.ts';
 
-interface Shown {
+interface JsonOption {
   readonly json?: boolean;
 }
 
@@ -17,7 +17,7 @@ export function runsCommand(): Command {
     .description('list the runs under .finality/runs, the latest last (default)')
     .option('--json', 'print the list as JSON')
     .addHelpText('after', '\nExit codes: 0 printed.\n\nExamples:\n  finality runs list')
-    .action(({ json }: Shown) => listRuns(json === true));
+    .action(({ json }: JsonOption) => listRuns(json === true));
   const diff = new Command('diff')
     .description('compare two runs: what fails now, what no longer fails, and what did not run')
     .argument('<before>', 'the older run: a file, or a name under .finality/runs')
@@ -33,7 +33,7 @@ Examples:
   finality runs diff main.ndjson branch.ndjson
   finality runs diff campaign-0a1b2c3d4e latest --json`,
     )
-    .action((before: string, after: string, { json }: Shown) => {
+    .action((before: string, after: string, { json }: JsonOption) => {
       const differences = difference(runFrom(before).record, runFrom(after).record);
       print(json === true ? differenceJson(differences) : differenceText(differences, paint()));
       process.exitCode = exitCodeOfDifference(differences);
@@ -72,6 +72,7 @@ Examples:
     });
 }
 
+/** In a row, `came` is the run's conclusion, and `about` has the first two facts that its record lists. A run that was killed has no `end`. */
 function listRuns(json: boolean): void {
   const runs = runsKept().map((path) => {
     const read = readRun(path);

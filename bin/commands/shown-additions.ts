@@ -1,7 +1,7 @@
 /**
  * Collects the machines of a composite's draft for `finality draft show`, and lists the timers, folds, roles and properties that the draft adds. A *fold* is a
- * condition on all children that the coordinator waits for. A draft's `written` has the tables of its file, and `open` the parts that only the generic engine
- * runs.
+ * condition on all children that the coordinator waits for. A draft's `written` has the tables of its file, and `open` the parts that only the generic
+ * engine runs. `written.isOpen` says that the machines themselves need that engine.
  */
 
 import type { Draft } from '../../model/composite/draft.ts';

@@ -162,16 +162,16 @@ const USUAL_FOR_SINKS =
 
 export const isSink = (role: string | undefined): boolean => role === 'sink' || role === 'hooks';
 
-const OF_SEARCH = /^(runs|depth|seed|searchOnly|schedule|corpus|maxFailures|timeBudget)$/;
+const SEARCH_OPTIONS = /^(runs|depth|seed|searchOnly|schedule|corpus|maxFailures|timeBudget)$/;
 
-/** A role with a contract refuses some options whatever its target is. */
+/** A role with a contract refuses some options whatever its target is. A role without a `generator` of schedules has no search. */
 function isRefusedBy(role: Role, option: Option): boolean {
   if (option.long === '--workflow') return role.name !== 'saga';
-  if (OF_SEARCH.test(option.attributeName())) return role.generator === undefined;
+  if (SEARCH_OPTIONS.test(option.attributeName())) return role.generator === undefined;
   return refusesFlag(role, option.long);
 }
 
-/** Without a role, the help has all options of a sink. */
+/** Without a role, the help has all options of a sink. A *tester* runs the tests of one role, and `obeys` the options that it has a use for. */
 export function isShown(role: string | undefined, option: Option): boolean {
   if (isSink(role)) return USUAL_FOR_SINKS.test(option.attributeName());
   const tester = testerNamed(role) ?? DEFAULT_TESTER;

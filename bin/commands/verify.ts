@@ -1,6 +1,6 @@
 /**
  * Defines the options and the help of `finality verify [FILE]`, which model-checks every schedule up to a bound. `runs/library/verify.ts` does the work.
- * `typed` gives only the options that the user has typed. Tests pin the help text.
+ * `explicitOptions` gives only the options that the user has typed. Tests pin the help text.
  */
 
 import { Command, Option } from 'commander';

@@ -23,6 +23,7 @@ const [TEST, DRAFT, GATE, FAILURE, EXTRA] = TASKS;
 export const PURPOSE =
   'Find the crash or race that makes a checkout charge without booking. Test your service in a two-phase commit, and check changes to the protocol itself.';
 
+/** A row of the help says what the user has, such as "a service to test", and then which commands to run. */
 export type Use = readonly [has: string, ...commands: string[]];
 
 /** The table at the top of the help. test/readme.test.ts checks that README.md has these commands and no others. */

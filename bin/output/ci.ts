@@ -31,7 +31,10 @@ function ciSystem(): string {
   return process.env.FINALITY_CI ?? (process.env.GITHUB_ACTIONS === 'true' ? 'github' : 'none');
 }
 
-/** Makes the paths in a record relative to the root of the repository, as GitHub expects. The command may have run in a subfolder. */
+/**
+ * Makes the paths in a record relative to the root of the repository, as GitHub expects. The command may have run in a subfolder. `artifact` is the file
+ * that a report points to, and a check's `shows` are the evidence of its failure.
+ */
 export function inRepository(run: RunRecord): RunRecord {
   const root = repositoryRoot() ?? process.env.GITHUB_WORKSPACE ?? '';
   /** A record that was made outside of a repository does not have its folder. */
@@ -56,12 +59,15 @@ export function inRepository(run: RunRecord): RunRecord {
 export function reportRunToCi(run: RunRecord): void {
   if (ciSystem() !== 'github') return;
   /** The formats are pure functions, so they are given the colours, the look-ups in the registry of clauses, and the assets of a page. */
-  const means = { paint: PLAIN, clauseText, clausesOf, meaningOf, pageAssets };
-  annotate(formatted('annotations', inRepository(run), null, means));
-  summarize(formatted('markdown', run, null, means));
+  const formatHelpers = { paint: PLAIN, clauseText, clausesOf, meaningOf, pageAssets };
+  annotate(formatted('annotations', inRepository(run), null, formatHelpers));
+  summarize(formatted('markdown', run, null, formatHelpers));
 }
 
-/** Reports the decision of `finality gate`. The summary is also written to `file`, in any CI system. */
+/**
+ * Reports the decision of `finality gate`. The summary is also written to `file`, in any CI system. A record's *envelope* has the times and the host of its
+ * run.
+ */
 export function reportDecisionToCi(decision: Decision, given: readonly NamedRecord[], file: string | undefined): void {
   const runs = given.map(({ path, record }) => ({ path, record: inRepository(record), envelope: envelopeOf(path) }));
   if (file !== undefined) writeOrNotice(file, decisionMarkdown(decision, runs));

@@ -1,5 +1,5 @@
 /**
- * Writes the output of the commands: `print` writes results to stdout, and `note` writes everything else to stderr. Both first erase the
+ * Writes the output of the commands: `print` writes results to stdout, and `printToStderr` writes everything else to stderr. Both first erase the
  * progress line.
  */
 import { styleText } from 'node:util';

@@ -16,6 +16,7 @@ const WATCH = { everyMs: 250, dyingMs: 2_000 } as const;
 /** How long the main thread may be busy after a signal. A queue's worker or a server first ends the work that it has begun. */
 let patienceMs = 9_000;
 let isWorkOver = false;
+/** The watchdog's thread makes the busy main thread emit this event, whose listener ends the process. */
 const STUCK = 'finality:stuck';
 
 /**

@@ -1,6 +1,7 @@
 /**
  * Finds the shortest path from the user's position in `finality explore` to a violation, by a breadth-first search with a budget. A state is an array of
- * integers, and `violated` and `required` are bit sets of properties.
+ * integers, and a `Successor` is one possible step with its `next` state. `violated` and `required` are bit sets: the properties that the step violates,
+ * and those that the draft must keep.
  */
 import { hasProperty, NO_PROPERTIES } from '../../../properties/property-set.ts';
 import type { explorerPage } from '../../../reports/index.ts';
@@ -19,22 +20,25 @@ interface Visit {
 }
 
 export class NearestViolation {
-  private readonly places: Explorer;
+  private readonly explorer: Explorer;
   /** For each state on a path that was found: the rest of that path, so that the user can follow it without another search. */
-  private readonly ways = new Map<string, readonly Successor[]>();
+  private readonly knownPaths = new Map<string, readonly Successor[]>();
 
-  constructor(places: Explorer) {
-    this.places = places;
+  constructor(explorer: Explorer) {
+    this.explorer = explorer;
   }
 
-  /** `taken` is the position: the index of each step so far among those that were possible. */
+  /**
+   * `taken` is the position: the index of each step so far among those that were possible. `choices` converts between such indexes and steps. The result is
+   * `unknown` if the budget ends before the search does.
+   */
   from(taken: readonly number[], budget: number): ViolationAhead {
-    const { choices, explorable } = this.places;
+    const { choices, explorable } = this.explorer;
     const steps = choices.stepsOf(taken) ?? [];
     const state = choices.stateAfter(steps);
-    const found = this.ways.get(state.join()) ?? this.search(state, budget);
+    const found = this.knownPaths.get(state.join()) ?? this.search(state, budget);
     if ('kind' in found) return found;
-    for (const index of found.keys()) this.ways.set((found[index - 1]?.next ?? state).join(), found.slice(index));
+    for (const index of found.keys()) this.knownPaths.set((found[index - 1]?.next ?? state).join(), found.slice(index));
     const violated = (found.at(-1)?.violated ?? NO_PROPERTIES) & explorable.context.required;
     const properties = explorable.context.space.assembly.observer?.properties ?? [];
     return {
@@ -45,7 +49,7 @@ export class NearestViolation {
   }
 
   private search(start: Int32Array, budget: number): readonly Successor[] | ViolationAhead {
-    const { choices, explorable } = this.places;
+    const { choices, explorable } = this.explorer;
     const seen = new Set([start.join()]);
     let left = budget;
     let level: readonly Visit[] = [{ state: start }];

@@ -22,8 +22,9 @@ import { specialisedExploration } from './exploration.ts';
 import { type OpenedFailure, originOf, originOfWalk, replaySavedRun } from './failure-origin.ts';
 
 /** The search for a path that matches a trace looks at this many steps at most. */
-const MOST_FOLLOWED = 200_000;
+const MAX_MATCHING_STEPS = 200_000;
 
+/** `named` loads the model whose name the failure file has. */
 export async function openedFailure(value: unknown, named: Named): Promise<Parsed<OpenedFailure>> {
   const cannotOpen = (): Parsed<never> =>
     refused('/format', `a failure of the format ${Object(value).format} cannot be walked through`, 'replay it instead');
@@ -31,6 +32,7 @@ export async function openedFailure(value: unknown, named: Named): Promise<Parse
     const read = await readWalk(value, named);
     if (!read.ok) return read;
     const walk = read.value;
+    /** `open` is a model that needs the generic engine, which the extras supply. */
     if ('open' in walk) {
       const opened = await firstAnswer('explore', (explorer) => explorer.openedWalk(walk.open, walk.saved));
       return opened === undefined ? cannotOpen() : parsed(opened);
@@ -57,18 +59,19 @@ function openSimulatedRun(
   system: CompositeSystem,
 ): Parsed<OpenedFailure> {
   const { act, scenario, id } = failure;
+  /** `cut` is the trace up to the violation, and `isFixed` says that the run no longer has one. */
   const { cut, isFixed } = replaySavedRun(failure, system);
   const shown = cut.filter(({ composite }) => composite === cut.at(-1)?.composite);
   const { act: issued, bounds, trace } = asExploration(system.draft, act, scenario, shown);
-  const followedWith = (replica: boolean) => {
+  const matchWithReplica = (replica: boolean) => {
     const explorable = compositeExplorable(system.draft, issued, { ...bounds, replica });
     const { successors } = new StepChoices(explorable.context);
-    return { explorable, followed: matchTrace(explorable.context, successors, trace, MOST_FOLLOWED) };
+    return { explorable, followed: matchTrace(explorable.context, successors, trace, MAX_MATCHING_STEPS) };
   };
-  const alone = followedWith(false);
+  const withoutReplica = matchWithReplica(false);
   /** No observation says which node of the log has answered. */
-  const mayNeedReplica = alone.followed?.matched !== trace.length && scenario.faults.replica > 0;
-  const { explorable, followed } = mayNeedReplica ? followedWith(true) : alone;
+  const mayNeedReplica = withoutReplica.followed?.matched !== trace.length && scenario.faults.replica > 0;
+  const { explorable, followed } = mayNeedReplica ? matchWithReplica(true) : withoutReplica;
   if (followed === undefined)
     return refused('/recorded', 'it would take too many states to find this schedule', 'replay it instead');
   const steps = followed.steps.map(({ step }) => step);

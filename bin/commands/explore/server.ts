@@ -25,7 +25,7 @@ const MOST_OPENED = 20;
 
 interface Opened {
   readonly exploration: Exploration;
-  /** Which failure was opened, and the numbers of its steps. */
+  /** `origin` is the sentence that introduces an opened failure. It is shown while the user's steps begin with `stepsOfOrigin`, those of the failure. */
   readonly origin: string | undefined;
   readonly stepsOfOrigin: readonly number[];
 }
@@ -79,8 +79,8 @@ export class ExplorationServer {
       answer = await this.answerTo(request);
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
-      const isAuthors = error instanceof MachineRefused;
-      answer = isAuthors ? plain(422, message) : plain(500, `finality failed, and it is our fault: ${message}`);
+      const isErrorInUsersModel = error instanceof MachineRefused;
+      answer = isErrorInUsersModel ? plain(422, message) : plain(500, `finality failed, and it is our fault: ${message}`);
     }
     const isForPerson = request.headers.accept?.includes('text/html') === true;
     if (isForPerson && answer.status >= 400) answer = this.asPage(answer, request);
@@ -129,6 +129,7 @@ export class ExplorationServer {
       return plain(400, `"steps" is not a list of at most ${MOST_STEPS} numbers, joined by full stops`);
     const { exploration, stepsOfOrigin } = opened;
     const origin = stepsOfOrigin.every((step, index) => taken[index] === step) ? opened.origin : undefined;
+    /** A *place* is the state after these steps, with the steps that may follow. */
     const place = exploration.at(taken);
     if (place === undefined) return plain(404, 'one of these steps is not possible there');
     if (what === '/failure.json') return failureFile(exploration, taken);

@@ -1,6 +1,6 @@
 /**
  * Defines `finality check TRACE`, which checks every property on a recorded trace. With `--system`, the files are logs of the parties of a user's model.
- * `refuseIdle` refuses the options that would do nothing. Tests pin the help text.
+ * Each of the two modes refuses the options of the other. Tests pin the help text.
  */
 
 import { Command, Option } from 'commander';

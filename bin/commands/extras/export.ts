@@ -32,7 +32,8 @@ interface PromelaOptions extends ExplorationOptions {
   readonly property: string;
 }
 
-const JUDGED = PROPERTIES.filter(isStepProperty);
+/** Spin gets only the properties that a single step can violate, so none that needs a clock or the end of a run. */
+const EXPORTABLE_PROPERTIES = PROPERTIES.filter(isStepProperty);
 
 export function exportCommand(): Command {
   return new Command('export')
@@ -72,13 +73,14 @@ Examples:
   finality export promela --draft ./my-draft.ts --property RCPT --allow second-coordinator,reply-loss=writes > rcpt.pml`,
     )
     .action((file: string | undefined, options: PromelaOptions) => {
-      const property = isPropertyId(options.property) ? JUDGED.find(({ id }) => id === options.property) : undefined;
+      const property = isPropertyId(options.property) ? EXPORTABLE_PROPERTIES.find(({ id }) => id === options.property) : undefined;
       if (property === undefined)
-        throw usageError(`--property ${options.property}: use one of ${JUDGED.map(({ id }) => id).join(', ')}`);
+        throw usageError(`--property ${options.property}: use one of ${EXPORTABLE_PROPERTIES.map(({ id }) => id).join(', ')}`);
       refuseUnknownFaults(options.allow);
       const asked = specialisedDraftFrom(options.draft);
       const sized = { ...(file === undefined && { children: '2' }), ...options };
       const { act, draft } = exploredAct(file ?? STRICT_EXAMPLE, asked, sized);
+      /** An *assembly* is the model as the model checker searches it: the machines, the allowed faults, and the monitors. */
       print(promela(compositeAssembly(draft, act, boundsFrom(options, draft), [property]), draft.name));
     });
 }

@@ -1,4 +1,7 @@
-/** `finality learn`: watches a program or reads a recording or a Compose file, and prints a draft of its effects file. */
+/**
+ * `finality learn`: watches a program or reads a recording or a Compose file, and prints a first version of its effects file. That version is called a
+ * *draft* here, and is unrelated to `--draft`. Its field `guessed` lists what the user must check. A *contained* program runs in a network namespace.
+ */
 
 import { realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -78,7 +81,7 @@ function pairsOf(option: string, texts: readonly string[] = [], value = /./): Re
   return Object.fromEntries(pairs.map(([name, given = '']) => [name, given]));
 }
 
-const fileIn = ([word = '', ...rest]: readonly string[]): string | undefined =>
+const inputFileIn = ([word = '', ...rest]: readonly string[]): string | undefined =>
   rest.length === 0 && (isDocumentName(word) || /\.har$/i.test(word)) ? word : undefined;
 
 function serverOf({ serve: run, port }: LearnOptions): WrittenOwnService | undefined {
@@ -89,18 +92,19 @@ function serverOf({ serve: run, port }: LearnOptions): WrittenOwnService | undef
   return { run, port: variable === undefined ? integerFrom('--port', port ?? '', 1, 65_535) : `env:${variable}` };
 }
 
-async function drafted(
+async function draftEffectsFile(
   command: readonly string[],
   options: LearnOptions,
   signal: AbortSignal | undefined,
 ): Promise<Parsed<EffectsFile>> {
-  const [file, serve] = [fileIn(command), serverOf(options)];
+  const [file, serve] = [inputFileIn(command), serverOf(options)];
   const unused = (names: readonly (keyof LearnOptions)[], why: string) => {
     const name = names.find((each) => options[each] !== undefined)?.replace('passEnv', 'pass-env');
     if (name !== undefined) throw usageError(`--${name} would do nothing ${why}`);
   };
   if (file !== undefined && kindOf(file) === 'effects') {
     unused(['serve', 'host', 'webhook', 'url', 'env', 'passEnv', 'allow', 'upstream'], 'beside an effects file');
+    /** `written` is the file's content, with the requests that the harness has derived from its `client`. */
     const { client, written } = await specFrom(file, { ...options, ...(signal && { signal }) });
     if (client !== undefined) return parsed(written);
     throw badInput(`${file} is an effects file already`, 'Give it to finality test effects.');
@@ -143,6 +147,7 @@ function folderOfDraft(): string {
 function learnFromCompose(file: string, bytes: Uint8Array, options: LearnOptions): void {
   const [option] = Object.keys(options).map((name) => name.replace(/[A-Z]/g, '-$&').toLowerCase());
   if (option !== undefined) throw usageError(`--${option} would do nothing beside a Compose file`);
+  /** `concealing` returns a function that masks secrets, so a value is a secret if that function changes it. */
   const looksSecret = (name: string, value: string) => concealing([], {}, [], [[name, value]])(value) !== value;
   const here = folderOfDraft();
   const draft = EFFECTS.learnCompose({ bytes, path: resolve(file), here, environment: process.env, looksSecret });
@@ -152,14 +157,14 @@ function learnFromCompose(file: string, bytes: Uint8Array, options: LearnOptions
 }
 
 async function learn(command: readonly string[], options: LearnOptions): Promise<void> {
-  const file = fileIn(command);
+  const file = inputFileIn(command);
   if (file !== undefined && kindOf(file) !== 'effects') {
     const bytes = orThrow(shownName(file), readBytes(file, LIMITS.failureBytes));
     if (EFFECTS.isComposeFile(file, bytes)) return learnFromCompose(file, bytes, options);
   }
   const draft = await attended(async ({ signal, onStart }) => {
     onStart?.();
-    const learnedDraft = await drafted(command, options, signal);
+    const learnedDraft = await draftEffectsFile(command, options, signal);
     const conceal = concealing(process.argv.slice(2), process.env, [], Object.entries(pairsOf('--env', options.env)));
     return signal?.aborted === true
       ? undefined

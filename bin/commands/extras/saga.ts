@@ -76,6 +76,7 @@ Examples:
 function writePage(file: string, recovery: Recovery, files: readonly string[]): void {
   if (file === '' || files.some((each) => resolve(each) === resolve(file)))
     throw usageError('--html needs a file, and it may not be a journal');
+  /** This refuses to overwrite a file that this tool has not written. */
   refuseForeign({ html: file });
   const written = writeWhole(file, recoveryPage(recovery, pageAssets()));
   if (written.ok) return;

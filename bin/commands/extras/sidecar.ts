@@ -77,6 +77,7 @@ export function sidecarCommand(): Command {
           'FINALITY_SIDECAR_JOURNAL may name the journal of production, so a sidecar under test does not use it',
           'Unset the variable, or give --journal.',
         );
+      /** The sidecar logs through this function, one JSON line each time. `written` is called once the line has been written. */
       const report: Report = (level, message, facts, written) => {
         if (options.quiet && message === 'answered') return;
         process.stderr.write(

@@ -30,6 +30,7 @@ const POLL_MS = 1_000;
 export async function collect(name: string, options: CollectOptions): Promise<number> {
   refuseOverwriting(undefined, options);
   const workers = workersFrom(options);
+  /** A *unit* is the stored result of one block. */
   const { header, units, system } = await withDatabase(options, 1, async (database) => {
     await throughRestarts((reached) => allDone(database, name, options.wait === true, reached), pause);
     const planned = await plannedCampaign(database, name, options.draft);
@@ -45,7 +46,10 @@ export async function collect(name: string, options: CollectOptions): Promise<nu
   );
 }
 
-/** Returns once all blocks are done. With `wait`, it waits while blocks are open, but throws as soon as one has been given up or lost. */
+/**
+ * Returns once all blocks are done. With `wait`, it waits while blocks are open, but throws as soon as one has been given up or lost. It calls `reached`
+ * whenever the database has answered, after which a lost connection is retried.
+ */
 async function allDone(database: Database, name: string, wait: boolean, reached: () => void): Promise<void> {
   const line = progressLine();
   try {

@@ -64,6 +64,7 @@ class Worker {
   private readonly database: Database;
   private readonly runner: JobRunner;
   private readonly show: (text: string) => void;
+  /** This is the file of `--draft`. A job's task is named after the release and that file, so the worker takes only the `tasks` that it can run. */
   private readonly file: string | undefined;
   private readonly tasks: readonly string[];
   /** True if open blocks need a draft file, which this worker may not have been given. */
@@ -108,7 +109,10 @@ class Worker {
     return this.givenUp > 0 ? EXIT.inconclusive : EXIT.held;
   }
 
-  /** Works for as long as the connection lasts. The lock that shows this worker to be alive ends with that connection. */
+  /**
+   * Works for as long as the connection lasts. The lock that shows this worker to be alive ends with that connection. Once `reached` has been called, the
+   * caller connects again after a lost connection.
+   */
   private async workConnected(threads: number, stay: boolean, reached: () => void): Promise<void> {
     const presence = await Presence.enter(this.database, threads);
     try {
@@ -189,6 +193,7 @@ class Worker {
     if (job.attempts > 1 && (await isBlockDone(this.database, campaign, { from }))) return;
     const { act, scenarios, seed } = planned.plan;
     const plan = { act, scenarios, seed };
+    /** `sent` is the model in a form that can be sent to a thread. The hashes of the runs serve to count the distinct ones. */
     const block = this.runner.do({ kind: 'block', draft: planned.system.sent, plan, from, runs, wantHashes: true });
     const giveBack = (): never => {
       throw new Error('its worker was told to end');

@@ -1,11 +1,12 @@
 /**
  * The adapter by which `finality explore` steps through a user's system or protocol, and opens their saved failures (see `kind-adapter.ts`). A system runs on
- * the generic engine, and a protocol on the specialised one. A *walk* is a path of steps through the model.
+ * the generic engine, and a protocol on the specialised one. A *walk* is a path of steps through the model, and `taken` has the index of each step among
+ * those that were possible. `origin` is the sentence that introduces a failure on the page.
  */
 
 import { GenericExplorer } from '../../../../extras/own-models/engine/explorer.ts';
 import { followedRun } from '../../../../extras/own-models/engine/followed-run.ts';
-import { walkAgain as openWalkAgain } from '../../../../extras/own-models/engine/replayed-walk.ts';
+import { walkAgain as retakeSavedSteps } from '../../../../extras/own-models/engine/replayed-walk.ts';
 import type { GenericScenario } from '../../../../extras/own-models/engine/scenario.ts';
 import { GenericSystem } from '../../../../extras/own-models/engine/system.ts';
 import { protocolExplorable } from '../../../../extras/own-models/protocol/explorable.ts';
@@ -38,12 +39,12 @@ export const OWN_EXPLORER: Explorer = {
   },
   openedWalk(system, saved) {
     if (!(system instanceof GenericSystem)) return undefined;
-    const places = new GenericExplorer(system, saved.setting);
-    const { walk, divergedAt: parted } = openWalkAgain(places.space, saved.schedule);
+    const explorer = new GenericExplorer(system, saved.setting);
+    const { walk, divergedAt } = retakeSavedSteps(explorer.space, saved.schedule);
     return {
-      exploration: genericExploration(places),
-      taken: places.numbersOf(walk),
-      origin: originOfWalk(saved, parted),
+      exploration: genericExploration(explorer),
+      taken: explorer.numbersOf(walk),
+      origin: originOfWalk(saved, divergedAt),
     };
   },
   openedRun: (system, failure) =>
@@ -52,27 +53,28 @@ export const OWN_EXPLORER: Explorer = {
       : undefined,
 };
 
-export function genericExploration(places: GenericExplorer): Exploration {
-  const { properties, compiled } = places.system;
+export function genericExploration(explorer: GenericExplorer): Exploration {
+  const { properties, compiled } = explorer.system;
   const parties = compiled.tables.actors.flatMap(({ id, host }) => (host === undefined ? id : []));
   return {
-    at: (taken) => places.at(taken),
+    at: (taken) => explorer.at(taken),
     ahead: (taken, budget) => {
-      const ahead = places.ahead(taken, budget);
+      const ahead = explorer.ahead(taken, budget);
       return ahead.kind === 'unknown' ? { ...ahead, canGoFurther: budget < BUDGETS.further } : ahead;
     },
-    saved: (taken) => places.saved(taken),
+    saved: (taken) => explorer.saved(taken),
     words: { meaningOf: (id) => properties.find((each) => each.id === id)?.rule, protocol: { parties } },
   };
 }
 
 function openSimulatedRun(failure: SavedRunFailure<object, GenericScenario>, system: GenericSystem): OpenedFailure {
   const { cut, isFixed } = replaySavedRun(failure, system);
-  const places = new GenericExplorer(system);
-  const { walk, stray } = followedRun(places, cut);
+  const explorer = new GenericExplorer(system);
+  /** `cut` is the trace up to the violation. The walk reproduces that trace up to the first line that no step produces, if there is one. */
+  const { walk, stray } = followedRun(explorer, cut);
   return {
-    exploration: genericExploration(places),
-    taken: places.numbersOf(walk),
+    exploration: genericExploration(explorer),
+    taken: explorer.numbersOf(walk),
     origin: originOf(failure.id, isFixed, stray),
   };
 }

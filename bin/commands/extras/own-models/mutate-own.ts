@@ -1,6 +1,7 @@
 /**
  * Runs `finality mutate FILE` for a user's system or protocol. Each mutant lacks one *piece*, such as a transition or an action, and some property should
- * notice. `whole` is the complete model.
+ * notice. `whole` is the complete model. `more` has the suffixes of its name, such as `+omit=PIECE`, and `test` is its fingerprint, by which the CI gate
+ * notices a weakened test.
  */
 
 import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
@@ -30,7 +31,10 @@ import { attended } from '../../../output/attended.ts';
 import { type CommandOutputOptions, conclude } from '../../../output/conclude.ts';
 import { note, paint } from '../../../output/terminal.ts';
 
-/** Returns the exit code, or undefined if the file is no such model. `isPatient` is true if the user has given `--max-states`. */
+/**
+ * Returns the exit code, or undefined if the file is no such model. `isPatient` is true if the user has given `--max-states`, and each mutant may then use
+ * all those states.
+ */
 export async function mutateOwn(
   file: string,
   options: CommandOutputOptions & RunPlace & { readonly maxStates: string; readonly only?: string },

@@ -1,6 +1,7 @@
 /**
  * Runs `finality draft show FILE` for a user's system. It describes the roles, the network, the faults and the properties, and draws a chart of each role: as
- * Markdown (`text`), as JSON (`data`), and for Graphviz (`graphs`). `happenings` are the events that no party sends.
+ * Markdown (`text`), as JSON (`data`), and for Graphviz (`graphs`). The model's `happenings` are the events that no party sends: faults, and *spontaneous*
+ * events. Its `claims` are its properties, `within` bounds its states, and `own.more` has the suffixes of its name, such as `+omit=PIECE`.
  */
 
 import type { RoleDefinition } from '../../../../model/system/definition.ts';
