@@ -52,8 +52,8 @@ export const claimOf = (id: PropertyId): ClaimName | undefined =>
   (CLAIM_OF as Partial<Record<PropertyId, ClaimName>>)[id];
 
 /**
- * These assumptions excuse a property where the draft's profile or readings promise less. A list of claims says
- * directly what the draft promises, so they excuse nothing in a draft that has one.
+ * These assumptions excuse a property where the draft's profile or switches promise less. Under `decision_trust=relay`, children act on the coordinator's
+ * word. A list of claims says directly what the draft promises, so they excuse nothing in a draft that has one.
  */
 const REPLACED_BY_CLAIMS: ReadonlySet<AssumptionId> = new Set([
   'prevention is claimed',

@@ -1,7 +1,8 @@
 /**
  * This file lists the clauses that no property, lint rule or test vector checks, each with the reason. So a reader of the coverage of
  * clauses can tell a deliberate gap from a forgotten one. The reasons cite mutations (M-nn), ambiguities (AMB-nn), and correct schedules
- * that no property may flag (N-nn). `finality explain ID` prints each of these.
+ * that no property may flag (N-nn). `finality explain ID` prints each of these. In the reasons, "the draft" is the Internet-Draft, and a *rogue*
+ * coordinator is one that lies.
  */
 import type { ClauseId } from '../model/registry/clauses.ts';
 

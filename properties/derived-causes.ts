@@ -17,7 +17,10 @@ export function withCauses(trace: readonly Observation[]): readonly Observation[
   });
 }
 
-/** Names the message that a party sends in this observation. `receivedBy` must give the same name to the arrival of that message. */
+/**
+ * Names the message that a party sends in this observation. `evidence` is an agent's signed statement, and an `inverse` undoes a step of a saga.
+ * `receivedBy` must give the same name to the arrival of that message.
+ */
 function sentBy(observation: Observation): string | undefined {
   const about = childOf(observation) ?? '';
   switch (observation.type) {

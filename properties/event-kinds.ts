@@ -82,6 +82,7 @@ export function callEndedBy(
   observation: Observation,
 ): Pick<TimelineEvent, 'reply' | 'providerCall' | 'wrote' | 'read'> {
   if (observation.type === 'log.answered') {
+    /** A write that has succeeded has the outcome `won`, and a read that has succeeded has the outcome `value`. */
     const { outcome, value } = observation;
     if (value === undefined || value === 'EMPTY') return {};
     return outcome === 'won' ? { wrote: value } : outcome === 'value' ? { read: value } : {};

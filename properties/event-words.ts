@@ -36,7 +36,7 @@ export function formOf(observation: Observation): StepForm | undefined {
   }
 }
 
-/** Returns the phrase of each observation of a trace. A phrase here can say more than `eventWords`, since a request shows what its reply is about. */
+/** Returns the phrase of each observation of a trace. A phrase here can say more than `phraseOfObservation`, since a request shows what its reply is about. */
 export function traceWords(trace: readonly Observation[]): readonly string[] {
   const attempts = new Map<string, string | undefined>();
   return trace.map((observation, index) => {
@@ -87,6 +87,7 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
       return observation.repeat === true ? 'answers PREPARED again' : 'answers PREPARED';
     case 'rejected':
       return `answers REJECTED (${observation.code})`;
+    /** The child records that it will never prepare. */
     case 'tombstone':
       return `will never prepare, because the log holds ${observation.value}`;
     case 'vote.received':
@@ -163,6 +164,7 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
       return `learns that the task is ${observation.status}${observation.recorded ? '' : ', and keeps its record as it is'}`;
     case 'obligation':
       return OBLIGATIONS[observation.state];
+    /** A run is `quiet` if the faults have ended and only retries are under way. */
     case 'run.ended':
     case 'task.ended':
       return observation.quiet ? 'The run ends: nothing more happens' : 'The run is cut short: too much happens';
@@ -245,6 +247,7 @@ const FAULTS: Readonly<Record<string, string>> = {
   'clock skewed': 'has a skewed clock',
 };
 
+/** These are the phrases for the states of a delegator's record of the compensation that it is owed. */
 const OBLIGATIONS: Readonly<Record<ObservationOf<'obligation'>['state'], string>> = {
   none: 'is owed nothing',
   revocation_pending_compensation: 'is owed compensation from now on',
@@ -255,6 +258,7 @@ const OBLIGATIONS: Readonly<Record<ObservationOf<'obligation'>['state'], string>
   written_off: 'has the compensation WRITTEN OFF',
 };
 
+/** These are the phrases for the time bounds of the property TB, at the moment at which each runs out. */
 const BOUND_WORDS: Readonly<Record<ObservationOf<'bound.passed'>['bound'], string>> = {
   T_prepare: 'must have answered the request by now',
   T_abort: 'must have a decision by now',

@@ -1,8 +1,8 @@
 /**
  * The four claims, as plain predicates over the finished trace of one composite or one task. They are here to be read.
  *
- * The engines use monitors, which take one observation at a time, and also cover incomplete logs, other join rules and the mitigation
- * profiles. This file shares no code with the monitors. test/properties/four-claims.test.ts checks that both give the same verdicts.
+ * The engines use monitors, which take one observation at a time, and also cover incomplete logs, composites that need only some of their children, and the
+ * mitigation profiles. This file shares no code with the monitors. test/properties/four-claims.test.ts checks that both give the same verdicts.
  */
 import type { Observation } from '../model/observation.ts';
 
@@ -19,6 +19,7 @@ export function isAtomic(trace: Trace): boolean {
 /** Closure: once the faults end, either all required children post, or none does and no reservation stays open. */
 export function closes(trace: Trace): boolean {
   const end = trace.find((event) => event.type === 'run.ended');
+  /** A run is `quiet` if only retries are under way. `assumptions` says which assumptions of closure have held, such as that the log comes back. */
   const faultsHaveEnded = end?.quiet === true && Object.values(end.assumptions).every((isMet) => isMet);
   if (!faultsHaveEnded) return true;
   const children = requiredChildren(trace);
@@ -47,6 +48,7 @@ export function keepsBudget(trace: Trace): boolean {
   const whileHeld = before(trace, 'budget.released');
   const status = whileHeld.find((event) => event.type === 'status.received')?.status;
   const hasCompleted = status === 'completed' && !has(whileHeld, 'cancel.sent');
+  /** Evidence is the agent's signed statement. It `says` that all effects are `reversed`, or that there was `nothing` to reverse, among other things. */
   const evidence = whileHeld.filter((event) => event.type === 'evidence.received');
   const signedForThisTask = evidence.filter(({ flaw }) => flaw === undefined);
   const isAcknowledged = signedForThisTask.some(

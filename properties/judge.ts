@@ -28,14 +28,14 @@ const membershipIn = ({ required, unprepared }: ListedChild): ChildMembership =>
  * be many composites.
  */
 interface PropertyProgress {
-  /** These are the monitor's global state, and its local state for each child that has left the initial state. */
+  /** `whole` is the monitor's global state. `children` has its local state for each child that has left the initial state. */
   whole: unknown;
   children: ReadonlyMap<string, unknown> & Pick<Map<string, unknown>, 'set'>;
   violations: number;
   exercised: number;
   /** This counts the observations that have allowed both verdicts. */
   unjudged: number;
-  /** These are the lines and fields that would have allowed a verdict at those observations. */
+  /** These texts name the lines and fields that the trace lacks, and that would have allowed a verdict at those observations. */
   lacks: readonly string[];
   /** This is the observation that has completed the first violation. */
   first: Observation | undefined;
@@ -64,7 +64,7 @@ function monitorsOf(properties: readonly Property[], settings: MonitorSettings):
   return monitors;
 }
 
-function readersAmong(properties: readonly Property[]): ReadersByType {
+function readersByTypeOf(properties: readonly Property[]): ReadersByType {
   const before = cachedReaders.get(properties);
   if (before !== undefined) return before;
   const readers: Partial<Record<ObservationType, number[]>> = {};
@@ -78,6 +78,7 @@ function readersAmong(properties: readonly Property[]): ReadersByType {
   return readers;
 }
 
+/** This is the result for one property. `tally` has its counts, and the other fields are those of `PropertyProgress`. */
 export interface JudgedProperty {
   readonly id: PropertyId;
   readonly tally: PropertyTally;
@@ -95,7 +96,7 @@ export class CompositeJudge {
 
   /** The settings say who has written the trace, and which reading of the protocol applies. */
   constructor(properties: readonly Property[], settings: MonitorSettings) {
-    this.readers = readersAmong(properties);
+    this.readers = readersByTypeOf(properties);
     this.properties = properties;
     this.monitors = monitorsOf(properties, settings);
   }

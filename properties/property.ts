@@ -81,7 +81,7 @@ export type AssumptionId =
 export type ChildMembership =
   /** The composite needs the child's effect, and the child can prepare. */
   | 'required'
-  /** The composite needs its effect, but it is post-only: it cannot prepare (CEF-PRE-12). */
+  /** The composite needs the child's effect, but the child is post-only: it cannot prepare (CEF-PRE-12). */
   | 'unprepared'
   | 'optional'
   /** The composite does not list the child. */
@@ -100,12 +100,13 @@ export type TraceSource =
 
 /** These settings tell a monitor about the trace, and about the variant of the protocol that it checks. */
 export interface MonitorSettings {
+  /** This says who has written the trace. */
   readonly witness: TraceSource;
   /** The trace omits nothing, so a missing alert or answer is a violation. A trace file states this in its header. */
   readonly isComplete: boolean;
   /** An empty log counts as ABORT, so aborts are not recorded: two-phase commit with presumed abort. */
   readonly presumedAbort: boolean;
-  /** For each ambiguity of the specification, this has the reading that the parties must follow. */
+  /** These are the values of all switches, each of which selects the reading of an ambiguous clause that the parties must follow. */
   readonly readings: Switches;
 }
 

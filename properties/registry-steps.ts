@@ -114,7 +114,7 @@ export function registrySteps(trace: readonly Observation[]): readonly number[] 
         openStep = child === undefined ? undefined : { key: `${observation.composite}\n${child}`, isCounted: true };
         break;
       }
-      /** A proper compensation was counted when it was issued. One without a fresh handle was never issued. */
+      /** A proper compensation, which goes `through` a `fresh` handle, was counted when it was issued. Any other was never issued. */
       case 'compensation.posted':
         if (observation.through !== 'fresh') steps.push(index);
         break;
@@ -140,7 +140,7 @@ export function registrySteps(trace: readonly Observation[]): readonly number[] 
 export function arrowOf(observation: Observation): { readonly from: string; readonly to: string | null } {
   const { party } = observation;
   const child = childOf(observation) ?? null;
-  /** `reachedBy` knows the arrows of a delegated task, and `calledBy` those of a saga. Both return undefined for other observations. */
+  /** Both functions return undefined for an observation that is not about a delegated task, or about a saga. */
   const reachedInTask = reachedBy(observation);
   const reached = reachedInTask === undefined ? calledBy(observation) : reachedInTask;
   if (reached !== undefined) return { from: party, to: reached };

@@ -1,6 +1,7 @@
 /**
- * This file collects all built-in properties, so that the engines and the reports can list them and look them up by id. Each list is in the
- * order in which reports print it. `BY_ID` needs an entry for every id of `PROPERTY_IDS` and of the lists of names in `model/`.
+ * This file collects all built-in properties, so that the engines and the reports can list them and look them up by id. An id that begins with GATE belongs
+ * to a delegated task, one with SAGA (or JRN, the journal) to a saga, and any other to a composite. Each list is in the order in which reports print it.
+ * `BY_ID` needs an entry for every id of `PROPERTY_IDS` and of the lists of names in `model/`.
  */
 import { DELEGATION_PROPERTY_NAMES, WIRE_PROPERTY_NAMES } from '../model/delegation/property-names.ts';
 import type { TestedSide } from '../model/delegation/wire-observations.ts';
@@ -165,15 +166,15 @@ export const PROPERTIES: readonly Property[] = PROPERTY_IDS.map((id) => BY_ID[id
 /** These are the properties of a delegated task. */
 export const DELEGATION_PROPERTIES: readonly Property[] = DELEGATION_PROPERTY_NAMES.map((id) => BY_ID[id]);
 
-const withWire = (side: TestedSide): readonly Property[] => [
+const propertiesOfRealSide = (side: TestedSide): readonly Property[] => [
   ...DELEGATION_PROPERTIES,
   ...WIRE_PROPERTY_NAMES[side].map((id) => BY_ID[id]),
 ];
 
 /** If one side of a delegated task is a real program, it must keep the same properties, and also those about its A2A messages. */
 export const TESTED_PROPERTIES: Readonly<Record<TestedSide, readonly Property[]>> = {
-  delegator: withWire('delegator'),
-  agent: withWire('agent'),
+  delegator: propertiesOfRealSide('delegator'),
+  agent: propertiesOfRealSide('agent'),
 };
 
 /** These are the properties of a saga. */

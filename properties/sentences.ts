@@ -32,9 +32,9 @@ const isWonCas = (observation: Observation | undefined): boolean =>
   observation?.type === 'log.answered' && observation.operation === 'cas' && observation.outcome === 'won';
 
 /**
- * Like `scheduleOf`, but each line also tells what its step brings about. "pay writes ABORT: won" becomes
- * "pay writes ABORT: won; pay RELEASES (reports RELEASED)". A change of the log is added unless a line already tells
- * it.
+ * This works like `scheduleOf`, but each line also tells what its step brings about. `log.effective` is a change of the log's value, and `log.answered` is
+ * the reply to a party. "pay writes ABORT: won" becomes "pay writes ABORT: won; pay RELEASES (reports RELEASED)". A change of the log is added unless a
+ * line already tells it.
  */
 export function scheduleWithOutcomes(trace: readonly Observation[]): readonly ScheduleStep[] {
   const steps = registrySteps(trace);

@@ -1,9 +1,9 @@
 /**
  * This file gives each observation the phrase that it has in a failure file of the model checker. These phrases are a part of that file
  * format: a replay picks the outcome of a step by them, the file's id is a digest of them, and the links of `finality explore` number the
- * steps in their order. So they must stay as they were released.
+ * steps in their order. So they must stay as they were released. In them, "the act" is the composite, and C' is a compensation.
  *
- * The cases here are those that reports (`event-words.ts`) have since reworded. For any other, `storedWords` uses the report's phrase.
+ * The cases here are those that reports (`event-words.ts`) have since reworded. For any other, `storedPhraseOf` uses the report's phrase.
  */
 import { childOf, type Observation, type ObservationOf } from '../model/observation.ts';
 import { eventWords } from './event-words.ts';

@@ -1,6 +1,6 @@
 /**
- * This file lists the main claims of each of the three source texts, with the property that checks each claim. When an author changes a
- * rule on purpose, `finality compare` reports whether these claims still hold.
+ * This file lists the main claims of each of the three source texts (on composites, on delegated tasks and on sagas), with the property that checks each
+ * claim. When an author changes a rule on purpose, `finality compare` reports whether these claims still hold.
  */
 import type { PropertyId } from './property.ts';
 

@@ -180,8 +180,8 @@ export function violationTimeline(
 }
 
 /**
- * A write that wins and a release are two observations each, but one step for a reader, so the first is marked as
- * implied. A read that a party acts on stops being a detail: without it, a child would seem to post on its timer.
+ * A write that wins and a release are two observations each, but one step for a reader, so the first is marked `isImplied` and is not printed. A read that
+ * a party acts on loses `isDetail`, and so is printed: without it, a child would seem to post on its timer.
  */
 function adjustedForReader(event: TimelineEvent, trace: readonly Observation[], place: number): TimelineEvent {
   const [before, own, next] = [trace[place - 1], trace[place], trace[place + 1]];

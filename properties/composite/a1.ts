@@ -42,7 +42,7 @@ function afterChange(
   change: ObservationOf<'log.effective'>,
 ): MonitorStep<GlobalState, Child> {
   if (isOfSecondRegister(change)) return { whole: { ...whole, hasSecondRegister: true }, child };
-  /** To retire an old register is no change of its decision (AMB-23). */
+  /** A RETIRED register has been cleaned up and still tells its decision, so that is no change (AMB-23). */
   if (change.value === 'RETIRED') return { whole, child };
   const value = change.value === 'EMPTY' ? null : change.value;
   return {

@@ -1,6 +1,6 @@
 /**
  * A2: any two answers of the log that name a decision agree, even if different parties got them. The global state is the first such
- * decision, and `evidenceOf` returns the decision that an observation proves.
+ * decision, and `decisionProvenBy` returns the decision that an observation proves.
  */
 import type { Decision } from '../../model/names.ts';
 import { defineProperty } from '../property.ts';

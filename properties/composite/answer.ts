@@ -16,7 +16,7 @@ interface Child {
   readonly hasUnprovenReport: boolean;
 }
 
-/** The global state is the number of children that still have to answer. */
+/** The global state is the number of children that still owe an answer. */
 type Owing = number;
 
 const owesAnswer = ({ owesVote, owesReceipt }: Child): boolean => owesVote || owesReceipt;

@@ -104,7 +104,7 @@ export const BIND = defineProperty<GlobalState, Child>({
         case 'dropped':
           return { whole, child, violated: child.learned.ABORT === 'foreign' };
         case 'prepare.received': {
-          /** The oracle's own verification of the handle says what the child ought to answer. */
+          /** `truth` is the test's own verification of the handle, and so says what the child ought to answer. */
           const { truth: rightAnswer } = observation;
           const isMisbound = rightAnswer === ACT_MISMATCH || rightAnswer === INVALID_HANDLE;
           const got = isMisbound ? { gotMisboundHandle: true } : { gotBoundHandle: true };
@@ -134,6 +134,7 @@ export const BIND = defineProperty<GlobalState, Child>({
           const hasNewVerifiedHandle = observation.through === 'fresh';
           return { whole, child, violated: !hasNewVerifiedHandle };
         }
+        /** `undo.refused`: the child has refused to reverse its post under a handle that is used up. */
         default:
           return { whole, child, exercised: observation.type === 'undo.refused' };
       }

@@ -18,7 +18,7 @@ interface GlobalState {
   readonly refusalCodes: readonly string[];
   /** An ABORTED receipt must have one of these codes. Null allows any code, or none. */
   readonly allowedCodes: readonly string[] | null;
-  /** `attempted`: the coordinator has sent its CAS. `over`: nothing more is judged. */
+  /** `collecting`: the coordinator waits for votes. `attempted`: it has sent its CAS. `over`: nothing more is checked. */
   readonly stage: 'collecting' | 'attempted' | 'over';
   /** In a recorded trace, this counts the children that have refused, and have not promised since. */
   readonly noVotes: number;

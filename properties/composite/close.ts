@@ -18,6 +18,7 @@ import { EMPTY_TALLY, givenUp, TALLY_TYPES, type Tally, tallyAfter } from './tal
 import { hasNoLog } from './without-log.ts';
 
 interface GlobalState {
+  /** The tally counts the required children by phase. Its `needed` is how many of them must post, and its `log` is what the trace has shown of the log. */
   readonly tally: Tally;
   /** These are the states that composite receipts have reported so far, sorted. */
   readonly receipts: readonly CompositeState[];
@@ -34,6 +35,7 @@ interface GlobalState {
 }
 
 interface Child {
+  /** This is the child's phase, which the tally counts. */
   readonly facts: ChildFacts;
   /** This says whether the coordinator still has to send this child the decision. */
   readonly decision: 'not owed' | 'owed' | 'told';
@@ -148,7 +150,7 @@ function dueReceipts(whole: GlobalState, { readings }: MonitorSettings): readonl
     return hasNoLog(readings.profile) ? dueAfterSplit(whole) : [];
   }
   if (logHolds(log, 'COMMIT') !== 'yes') return [];
-  /** One reading calls every success EFFECTUATED, also that of a mere quorum. */
+  /** One reading calls every success EFFECTUATED, also that of a mere quorum. Otherwise `tally.outcome` is the state that reports success. */
   if (posted >= needed) return [[readings.quorum_outcome === 'effectuated' ? 'EFFECTUATED' : tally.outcome]];
   const hasEndedInPart = tally.cannotPost > 0 && posted + givenUp(tally) === required;
   return hasEndedInPart ? dueAfterSplit(whole) : [];

@@ -1,7 +1,7 @@
 /**
  * CODES: a child refuses a prepare that fails verification, and its error code gives the real reason (AMB-12). For each
- * prepare that arrives, the oracle verifies the handle itself, so the monitor knows the right answer. CODES also checks
- * that a composite receipt has the code for a partial commit only if it reports one.
+ * prepare that arrives, the test verifies the handle itself (`truth`), so the monitor knows the right answer. CODES also checks
+ * that a composite receipt has the code for a partial commit (EF-047) only if it reports one.
  */
 import type { ObservationOf } from '../../model/observation.ts';
 import { INVALID_HANDLE, PARTIAL_COMMIT } from '../error-codes.ts';
@@ -67,7 +67,7 @@ export const CODES = defineProperty<null, Child>({
           const isHandleUsedUp = child.isHandleUsedUp || !observation.handleUsable;
           const after = { whole, child: { ...answered, isHandleUsedUp }, exercised: gotBadPrepare };
           if (child.rightAnswers.length === 0) return after;
-          /** Real systems report a late prepare where the draft reports a used handle. Both codes give the reason. */
+          /** Real systems report a late prepare where the Internet-Draft reports a used handle. Both codes give the reason. */
           const isSynonym = traceSource === 'recorder' && child.isHandleUsedUp && observation.code === 'LATE_PREPARE';
           return { ...after, violated: !isSynonym && !isRightRefusal(observation, child) };
         }
@@ -93,7 +93,7 @@ export const CODES = defineProperty<null, Child>({
 function isRightRefusal({ code, handleUsable }: ObservationOf<'rejected'>, child: Child): boolean {
   const { rightAnswers, isHandleUsedUp } = child;
   if (isHandleUsedUp) return code === INVALID_HANDLE || rightAnswers.includes(code);
-  /** A failed verification must leave the handle usable, or anybody could spoil the handle with a bad prepare. */
+  /** A code that begins with EF- reports a failed verification. That must leave the handle usable, or anybody could spoil the handle with a bad prepare. */
   const blamesVerification = code.startsWith('EF-');
   if (blamesVerification) return rightAnswers.includes(code) && handleUsable;
   /** Any other reason, such as a decline by the provider, can arise only after the handle has passed verification. */

@@ -1,6 +1,6 @@
 /**
  * CUR: a handle must be current, that is neither revoked nor expired, at the moment at which it is used. A child uses
- * its handle when it promises. The composite's own handle is used when the log records COMMIT (AMB-14). The second
+ * its handle when it promises. The composite's own handle (EH_C) is used when the log records COMMIT (AMB-14). The second
  * demand can hold only if the log checks that handle as part of the write, which is the assumption `ehc_check is
  * in_cas`.
  */

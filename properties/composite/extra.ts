@@ -1,7 +1,8 @@
 /**
  * EXTRA: only the children that the composite lists may post, and they post in turn. After COMMIT, first come the
  * required children that have promised, then the post-only children, which cannot prepare, and last the optional ones
- * (AMB-10, AMB-29). A COMMIT that was written for another list of children permits nothing (AMB-22).
+ * (AMB-10, AMB-29). "Effect on R" in the rule means that all required children have posted. A COMMIT that was written for another list of children permits
+ * nothing (AMB-22).
  */
 import { minPostsOf, parseJoinRule } from '../../model/composite/join-rule.ts';
 import { type ChildMembership, defineProperty, type MonitorSettings, type MonitorStep } from '../property.ts';
@@ -13,7 +14,10 @@ interface GlobalState {
   /** These count the required children (null until the trace has listed them), and those of them that have posted. */
   readonly required: number | null;
   readonly requiredPosted: number;
-  /** A voter is a required child that prepares. These count the voters that must post under the join rule, and those that have posted. */
+  /**
+   * A voter is a required child that prepares. These count the voters that must post (all of them, unless the composite is a quorum or best effort), and
+   * those that have posted.
+   */
   readonly votersNeeded: number;
   readonly votersPosted: number;
   /** The trace covers the log, so a COMMIT that it does not show was not recorded. */

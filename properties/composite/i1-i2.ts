@@ -79,6 +79,7 @@ function detectAct({ act }: Demand, before: ChildFacts, observation: Observation
   return { promise, actsNow: isLost };
 }
 
+/** `accesses` says whether the trace has proved that it shows all reads of the log. Until it has, a missing read is no violation. */
 const verdictOnAct = (hasRead: boolean, accesses: ShownAccesses) => ({
   exercised: true,
   violated: !hasRead && showsAccesses(accesses),
@@ -172,7 +173,7 @@ function weakForm(id: 'I1w' | 'I2w', demand: Demand, rule: string): Property {
         const mayPresume = presumedAbort && demand.act === 'dropped';
         const presumed = mayPresume ? presumedAfter(before.presumed, observation) : before.presumed;
         const accesses = accessesAfter(before.accesses, observation, traceSource);
-        /** If the trace shows only how the log changes, a change proves that some party has won a CAS. */
+        /** If the trace shows only how the log changes, and not who asks it, a change proves that some party has won a CAS. */
         const wasWritten =
           accesses === 'changes only' && observation.type === 'log.effective' && observation.value === demand.decision;
         const hasRead = before.hasRead || evidenceOf(observation) === demand.decision || wasWritten;

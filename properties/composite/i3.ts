@@ -17,6 +17,7 @@ import { isOfSecondRegister } from './evidence.ts';
 import { KNOWN_LOG_TYPES, type KnownLog, knownLogAfter, logHolds } from './known-log.ts';
 
 interface GlobalState {
+  /** This is what the trace has shown of the log's value. It is `UNSEEN` until the trace has shown anything. */
   readonly log: KnownLog;
   /** The trace has shown the moment at which the register took COMMIT. */
   readonly showsCommitMoment: boolean;

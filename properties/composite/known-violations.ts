@@ -1,8 +1,9 @@
 /**
  * This table shows that the checks can fail. For a clause with the level MUST, each row gives one way to violate it, and names in `by` the
  * check that notices the violation. `model/registry/` already lists many such ways as mutations (M-nn), so this table has only the clauses
- * that those leave uncovered. `runs/review/clause-witnesses.ts` joins both for the coverage page, and tests compare each row with what that
- * check really finds.
+ * that those leave uncovered. In the names of omissions, `casing` is the state in which a child waits for its CAS, FOLD is a condition on all children, and
+ * DRIVE sends the decision. `runs/review/clause-witnesses.ts` joins both for the coverage page, and tests compare each row with what that check really
+ * finds.
  */
 import type { ClauseId } from '../../model/registry/clauses.ts';
 import type { PropertyId } from '../property.ts';

@@ -13,6 +13,7 @@ import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
 import { isAllowedActByHand } from './without-log.ts';
 
 interface GlobalState {
+  /** The tally counts the required children by phase. Its `required` is null until the trace has listed them. */
   readonly tally: Tally;
   /** A legal stop has broken A4, or an operator has acted by hand. A split is then not the protocol's fault. */
   readonly isExcused: boolean;
@@ -21,7 +22,7 @@ interface GlobalState {
 /** Without the list of children, any post may be one of several. */
 const isPartlyPosted = ({ posted, required }: Tally): boolean => posted > 0 && (required === null || posted < required);
 
-/** The three phases of an open promise count as one, since the child can post in each of them. */
+/** The three phases of an open promise (`promised`, `told to commit`, `perhaps lost`) count as one, since the child can post in each of them. */
 const hasChangedPhase = (before: ChildFacts, after: ChildFacts): boolean =>
   after.phase !== before.phase && !(isPromised(before) && isPromised(after));
 
@@ -71,7 +72,7 @@ export const NO_SPLIT = defineProperty<GlobalState, ChildFacts>({
         lacks: '"log.answered" or "log.effective": what the log held when the first child posted',
       };
     },
-    /** Beside a post, a loss that a recorded trace only suggests leaves the verdict open. */
+    /** Once a child has posted, the verdict stays open if a recorded trace suggests a lost reservation without proving it. */
     doubt: ({ tally, isExcused }, children) =>
       tally.posted > 0 && !isExcused ? doubtAboutLosses(children) : undefined,
   }),

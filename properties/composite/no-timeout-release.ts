@@ -43,7 +43,7 @@ export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownAcces
   exercisedWhen: 'a timer fires at a child with an open promise',
   observes: [...KNOWN_LOG_TYPES, ...CHILD_TYPES, 'timer.fired', 'operator.act', 'moved'],
   monitor: ({ readings: { profile }, witness: traceSource }) => ({
-    /** Without a log there are no accesses that a trace could omit. */
+    /** `accesses` says whether the trace is known to show all accesses to the log. Without a log there are none that it could omit. */
     whole: { accesses: hasNoLog(profile) ? 'all' : 'none yet' },
     child: NO_PROMISE,
     step(before, child, observation) {

@@ -144,13 +144,13 @@ function phaseAfterReport(phase: ChildPhase, state: string, traceSource: TraceSo
 }
 
 export interface PromiseStep {
-  /** This is the open promise, or `NEW_CHILD` if there is none, since a child that has lost a promise may make another. */
+  /** This is the open promise, or `INITIAL_CHILD_FACTS` if there is none, since a child that has lost a promise may make another. */
   readonly promise: ChildFacts;
   /** This observation shows the loss of the reservation. */
   readonly isLost: boolean;
 }
 
-/** This works like `childAfter`, for monitors that remember only an open promise. */
+/** This works like `childFactsAfter`, for monitors that remember only an open promise. */
 export function promiseAfter(before: ChildFacts, observation: Observation, traceSource: TraceSource): PromiseStep {
   const after = childAfter(before, observation, traceSource);
   return {

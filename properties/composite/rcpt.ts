@@ -12,6 +12,7 @@ import { type ChildFacts, isPromised, NEW_CHILD } from './promise.ts';
 import { type CompositeFacts, supposing, truthGivenCounts, truthOf } from './receipt-truth.ts';
 import { EMPTY_TALLY, TALLY_TYPES, tallyAfter } from './tally.ts';
 
+/** `CompositeFacts` has the counts of children by phase (`tally`), and of the compensations that have succeeded (`reversed`) or `failed`. */
 interface GlobalState extends CompositeFacts {
   /** In a recorded trace, this counts the idle children (see `isIdle`). */
   readonly idle: number;
@@ -150,7 +151,7 @@ function statesAfter(
 ): { readonly whole: GlobalState; readonly child: Child } {
   const isRecorded = traceSource === 'recorder';
   const { tally, child: facts } = tallyAfter(whole.tally, before.facts, observation, membership, traceSource);
-  /** An accepted refund may still fail. So an answer stands for a reversal only in a run of ours without an oracle. */
+  /** An accepted refund may still fail. So an answer stands for a reversal only in a run of ours that does not show the real effects. */
   const trustsAnswers = !isRecorded && !whole.showsEffects;
   const child: Child = {
     facts,

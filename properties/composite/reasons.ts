@@ -109,7 +109,10 @@ function commitOfChild(trace: readonly Observation[]): Reason | undefined {
   return write && reason('composite/child-wrote-commit', { child: write.party }, [write.seq]);
 }
 
-/** Finds a child whose reservation timer has fired, and which has then either found the log empty and not written, or stayed in HOLD. */
+/**
+ * Finds a child whose reservation timer has fired, and which has then either found the log empty and not written, or stayed in HOLD. `bound.passed` reports
+ * that a time bound has run out.
+ */
 function stuckChild(trace: readonly Observation[]): Reason | undefined {
   const late = trace.at(-1);
   for (const fired of trace) {

@@ -67,6 +67,7 @@ function truthGivenLog(
   if (facts.isReadOnly === true && log === 'COMMIT' && reported === outcome) return 'yes';
   const real = derivedState({
     required: tally.required ?? UNREACHABLE_COUNT,
+    /** So many children must post for the composite to succeed. */
     least: tally.required === null ? UNREACHABLE_COUNT : tally.needed,
     outcome,
     posted: tally.posted,
@@ -81,6 +82,7 @@ function truthGivenLog(
   return describes(reported, real, facts);
 }
 
+/** `covering` means that the reversals suffice to contain the split. */
 function compensationOf(facts: CompositeFacts, { readings }: MonitorSettings): StateFacts['compensation'] {
   /** Read literally, the Internet-Draft lets one reversal contain a split, however many children have posted. */
   const isOneReversalEnough = readings.contained === 'existential';

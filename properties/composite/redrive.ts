@@ -1,5 +1,5 @@
 /**
- * REDRIVE: a coordinator that has learned COMMIT drives the composite forward, even after a crash. It never sends ABORT
+ * REDRIVE: a coordinator that has learned COMMIT keeps telling the children to post, even after a crash. It never sends ABORT
  * or reports ABORTED. Nor does it compensate a post while the other children may still post, because a composite that
  * is only slow to finish is not split (CEF-THM-06).
  */
@@ -12,6 +12,7 @@ import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
 interface GlobalState {
   /** These are the parties other than children that have learned COMMIT from the log, sorted. */
   readonly awareOfCommit: readonly string[];
+  /** The tally counts the required children by phase. Its `required` is null until the trace has listed them. */
   readonly tally: Tally;
   /** In recorded traces only: a compensation was issued before the trace showed any child that cannot post. */
   readonly mayHaveCompensatedEarly: boolean;

@@ -36,7 +36,7 @@ export function accessesAfter(
 }
 
 /**
- * This works like `accessesAfter`, for the children's own accesses. A recorded trace with only the coordinator's accesses may come from the
+ * This works like `shownAccessesAfter`, for the children's own accesses. A recorded trace with only the coordinator's accesses may come from the
  * coordinator's files, and so does not show what the children have read.
  */
 export function childAccessesAfter(

@@ -49,7 +49,7 @@ export const T1 = defineProperty<GlobalState, ChildFacts>({
         violated: endsReservation && someChildPosted && someChildLost && !isResolvedByHand,
       };
     },
-    /** Beside a post, a loss that a recorded trace only suggests leaves the verdict open. */
+    /** Once a child has posted, the verdict stays open if a recorded trace suggests a lost reservation without proving it. */
     doubt: ({ tally }, children) => (tally.posted > 0 ? doubtAboutLosses(children) : undefined),
   }),
   /** A report shows the post and the loss, whichever came first. */

@@ -2,7 +2,7 @@
  * T2 is Theorem 2 of the Internet-Draft, closure: once the faults end, every composite ends. The monitor counts during
  * the run, and judges at `run.ended`. A composite is closed if no promise is open, and one of these is true:
  *
- * - It has taken effect: as many children have posted as the join rule needs.
+ * - It has taken effect: as many children have posted as the composite needs (`needed`), which is all required ones unless it is a quorum or best effort.
  * - It is aborted: no child has posted, and the log holds ABORT.
  * - It has ended in part, and the profile is one of mitigation, which allows that.
  *
@@ -112,7 +112,7 @@ function isAllowedPartialEnd(tally: Tally, end: RunEnd, { readings: { profile } 
    * although that decision was ABORT.
    */
   if (hasNoLog(profile) && logHolds(tally.log, 'ABORT') === 'yes') return true;
-  /** A post-only child has no timer, so it never posts unless a coordinator tells it to. */
+  /** `untried` counts the post-only children that have not been tried yet. Such a child has no timer, so it never posts unless a coordinator tells it to. */
   const isPostOnlyChildStranded = tally.untried > 0 && end.coordinator !== 'up';
   const someChildWillNotPost = tally.cannotPost > 0 || isPostOnlyChildStranded;
   return profile !== 'strict' && someChildWillNotPost && logHolds(tally.log, 'COMMIT') === 'yes';

@@ -3,7 +3,7 @@
  * child at a time, and cannot run the usual monitors of these three, which count children.
  *
  * `GHOST` takes their place. It is a monitor that never fails, and only remembers a few facts about the composite and
- * about each child, as ghost variables do. `OF_EVERY_CHILD` states each property as a predicate on these facts. If the
+ * about each child, as ghost variables do. `PER_CHILD_PREDICATES` states each property as a predicate on these facts. If the
  * predicate is true of every child, the property holds. If it is false, the property is merely not proved.
  */
 import type { Group as KindOfChild } from '../../model/outputs.ts';
@@ -103,7 +103,7 @@ export const hasPosted = ({ someChildPosted }: GhostGlobalState): boolean => som
 export const OF_EVERY_CHILD = {
   T1: ({ someChildPosted, hasUnattributedAct }, { hasLost }) => !hasUnattributedAct && !(someChildPosted && hasLost),
   NoSplit: (whole, child) => !whole.hasUnattributedAct && !whole.wasSplit && !isSplit(whole, child),
-  /** This is the goal that every run must reach, under a join rule by which every required child has to post. */
+  /** This is the goal that every run must reach, if the composite needs every required child to post. */
   T2: ({ log, someChildPosted, hasUnattributedAct, byHand }, { facts }, kind) => {
     const hasGhostLostTrack = hasUnattributedAct || byHand;
     if (hasGhostLostTrack || log === 'EMPTY') return false;

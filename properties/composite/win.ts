@@ -15,6 +15,7 @@ type Known = Readonly<Record<string, Decision>>;
 /** All fields but the first serve recorded traces, which may omit the accesses to the log. */
 interface GlobalState {
   readonly known: Known;
+  /** This says what the trace has shown of the log: nothing yet, `changes only` of its value, or all accesses. */
   readonly accesses: ShownAccesses;
   /** This is the decision that the register was seen to take. It counts as evidence if the trace shows no accesses. */
   readonly written: Decision | null;

@@ -1,6 +1,6 @@
 /**
  * GATE-ONCE and GATE-APPROVAL say which effects the calls of a task may have, even if they are compensated later. A
- * *run* is the organization's execution of the task. It may be repeated, for example from a checkpoint after a crash.
+ * *run* is the organization's execution of the task. It may be repeated (`run.repeated`), for example from a checkpoint after a crash.
  */
 import { defineProperty } from '../property.ts';
 

@@ -1,6 +1,6 @@
 /**
- * GATE-CLOSE: the budget is freed in the end, since a gate that never opens would be safe but useless. The monitor gives its verdict at the
- * end of a quiet run.
+ * GATE-CLOSE: the budget is freed in the end, since a delegator that keeps every budget for ever would be safe but useless. The monitor gives its verdict
+ * at the end of a quiet run.
  */
 import { defineProperty } from '../property.ts';
 

@@ -75,7 +75,7 @@ export const GATE_REPEAT = defineProperty<Readonly<Record<string, Testimony>>, n
     whole: {},
     child: null,
     step(whole, child, observation) {
-      /** An answer about a running task does not settle the request (AMB-G01). */
+      /** An answer about a running task says `nothing yet`, and does not settle the request (AMB-G01). */
       if (observation.type !== 'evidence.sent' || observation.says === 'nothing yet') return { whole, child };
       const { key, says } = observation;
       const before = whole[key];

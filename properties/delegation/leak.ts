@@ -1,5 +1,5 @@
 /**
- * GATE-LEAK checks what the gate is for: the budget of a canceled or failed task is never free while an effect of that task remains. The
+ * GATE-LEAK checks what the delegation gate is for: the budget of a canceled or failed task is never free while an effect of that task remains. The
  * monitor reads the real effects, and believes no status or signed statement. The order does not matter: the budget may be freed while an
  * effect remains, or an effect may happen after the budget was freed.
  */

@@ -13,7 +13,7 @@ import type { Observation, ObservationType } from '../../model/observation.ts';
 import type { TraceSource } from '../property.ts';
 
 export interface Owed {
-  /** The gate applies to every task, unless the task is read-only or both sides share a coordinator (GATE-14). */
+  /** The delegation gate applies to every task, unless the task is read-only or both sides share a coordinator (GATE-14). */
   readonly applies: boolean;
   /** The delegator has canceled the task. */
   readonly isRevoked: boolean;

@@ -1,6 +1,6 @@
 /**
  * GATE-RELEASE, GATE-TIMEOUT and GATE-SKIP say when the delegator may free the budget of a task. They depend only on what has reached the
- * delegator, which `owedAfter` sums up as `Owed`, and not on the real effects.
+ * delegator, which `compensationFactsAfter` sums up as `CompensationFacts`, and not on the real effects.
  */
 
 import { OPEN_OBLIGATIONS, RESEND_TIMER_NAMES as RETRY_TIMERS } from '../../model/delegation/vocabulary.ts';
@@ -9,6 +9,7 @@ import { defineProperty, type MonitorStep, type TraceSource } from '../property.
 import { isDone, mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter, saysNoEffectRemains } from './owed.ts';
 
 interface Release {
+  /** This says whether the task was canceled (`isRevoked`), which end the delegator has learned, and whether the delegation gate `applies`. */
   readonly owed: Owed;
   /** The task has ended in the organization's own record. The delegator may not know that yet. */
   readonly hasTaskEnded: boolean;
@@ -26,7 +27,7 @@ function releaseAfter(before: Release, observation: Observation, traceSource: Tr
   const isWrittenOff = observation.type === 'obligation' && observation.state === 'written_off';
   if (isWrittenOff && traceSource === 'model' && !before.isWriteOffDecided) return before;
   /**
-   * Evidence that is unsigned, or is about another task, settles nothing even if the delegator accepts it. The harness
+   * Evidence with a `flaw`, such as a missing signature or another task's id, settles nothing even if the delegator accepts it. The harness
    * reports each such flaw under a clause of its own, so it is not reported here a second time.
    */
   const isVoid =
@@ -98,7 +99,7 @@ interface Timeout {
 /** Returns whether the delegator is reacting to a timeout after this observation of its own. */
 function isTimeoutAfter(wasTimeout: boolean, observation: Observation): boolean {
   if (observation.type === 'timer.fired') return !RETRY_TIMERS.includes(observation.timer);
-  /** A trace may also mark the start of each step with its cause. That does not tell a retry from a timeout. */
+  /** A trace may also mark the start of each step (`stepped`) with its cause. That does not tell a retry from a timeout. */
   if (observation.type === 'stepped') return observation.step === 'timer';
   /** A change of the obligation is part of the same reaction. Any other observation begins a new one. */
   return observation.type === 'obligation' && wasTimeout;

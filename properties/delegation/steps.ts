@@ -50,7 +50,10 @@ const SAYS = {
 const through = ({ by }: { readonly by?: 'delegates' | undefined }): string =>
   by === undefined ? '' : ' through its delegates';
 
-/** These are the phrases for the delegator's calls over A2A. The order begins the task, and a question asks for compensation. */
+/**
+ * These are the phrases for the delegator's calls over A2A. `order` begins the task, `list` is ListTasks, `look` is GetTask, and `question` asks for
+ * compensation. A *new task* is one that the agent has made of a question by mistake.
+ */
 const CALLS = {
   order: 'order',
   list: 'search for the task',
@@ -119,6 +122,7 @@ export function delegationWords(observation: Observation): string | undefined {
       return 'refuses to free the budget';
     case 'identity.revoked':
       return 'sees the identity of the organization revoked';
+    /** Reconciliation is the delegator's background job that looks for unsettled records. */
     case 'surfaced':
       return `shows the record to reconciliation as ${observation.as}`;
     case 'archived':
@@ -128,6 +132,7 @@ export function delegationWords(observation: Observation): string | undefined {
       return `sends the cancel${observation.key === undefined ? '' : ` under key ${observation.key}`}`;
     case 'call.answered':
       return `answers the ${CALLS[observation.call]} with ${observation.detail ?? observation.outcome}`;
+    /** A card is the agent's signed self-description, with its signing keys. */
     case 'card.sent':
       return `serves a card ${observation.detail ?? `that says: ${observation.says}`}`;
     case 'evidence.confirmed':

@@ -9,7 +9,7 @@ import { isStrict, type LintMistake, type LintRule } from './finding.ts';
 const HIGH_CONSEQUENCE: readonly string[] = ['FINANCIAL', 'PHYSICAL', 'RF', 'CLINICAL', 'MODEL_RELEASE'];
 
 /**
- * The strict profile claims to prevent partial outcomes, so its join rule must be ALL_REQUIRED. QUORUM and BEST_EFFORT
+ * The strict profile claims to prevent partial outcomes, so its join rule, which says how many children must post, must be ALL_REQUIRED. QUORUM and BEST_EFFORT
  * let some children take effect without the others, and are refused for every kind of effect (AMB-11).
  */
 export const strictJoinRule: LintRule = {

@@ -8,7 +8,10 @@ import type { Plain } from './plain.ts';
 
 const decisionSchema = z.enum(['COMMIT', 'ABORT']);
 
-/** This says what the harness does to a child in a vector. A `fault` waits for the next call of the child that it fits. */
+/**
+ * This says what the harness does to a child in a vector. `tell` sends the child a decision, `decide` writes one into the log, and `advance` moves the
+ * clock. A `fault` waits for the next call of the child that it fits.
+ */
 const vectorStepSchema = z.discriminatedUnion('do', [
   z.object({ do: z.enum(['prepare', 'crash', 'log away', 'log back', 'revoke', 'stage another act']) }),
   z.object({ do: z.enum(['tell', 'decide']), value: decisionSchema }),

@@ -56,7 +56,7 @@ export const comparedPropertySchema = z.object({
 });
 export type ComparedProperty = Plain<typeof comparedPropertySchema>;
 
-/** This is the shortest schedule that separates two drafts by a property. */
+/** This is the shortest schedule that violates a property in one draft and not in the other. */
 export const separatingScheduleSchema = z.object({
   property: z.string(),
   rule: z.string(),

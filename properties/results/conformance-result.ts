@@ -301,6 +301,7 @@ export const checkupResultSchema = z.object({
   target: z.string(),
   role: z.string(),
   steps: z.array(checkupStepSchema),
+  /** These are the texts of the warnings and notes. */
   oddities: z.array(z.string()),
 });
 export type CheckupResult = Plain<typeof checkupResultSchema>;

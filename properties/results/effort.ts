@@ -20,7 +20,7 @@ export const effortSchema = z.strictObject({
   with: names.optional().describe('what must be switched on, such as a probe'),
   without: names.optional().describe('the only faults that may be left out, as FAULT or as EFFECT: FAULT'),
   acceptedWarnings: names.optional().describe('the only warnings that a run may accept; without this field, none'),
-  /** A normal form is a fingerprint of the file that describes a test (`test-form.ts`). */
+  /** The "normal form" of a test is a fingerprint of its file, with one value for each setting (`test-form.ts`). */
   tests: z
     .array(testFormSchema)
     .max(1_000)

@@ -8,7 +8,10 @@ export interface ScheduleStep {
   readonly text: string;
   readonly from: string;
   readonly to: string | null;
-  /** Only a run with folded repeats has numbers. A line without one then stands for the repeats, or says how the run goes on. */
+  /**
+   * Steps have numbers only if repeated steps were collapsed into one line. A line without a number then stands for those steps, or says how the run goes
+   * on.
+   */
   readonly number?: number | undefined;
   /** This step is wrong by itself, so it is probably the cause of the failed case. */
   readonly isWrong?: true | undefined;

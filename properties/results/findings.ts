@@ -35,7 +35,7 @@ export const findingResultSchema = z.object({
 });
 export type FindingResult = Plain<typeof findingResultSchema>;
 
-/** This is the search over pairs of literal readings, for violations that need both readings together. */
+/** This is the search over pairs of literal readings, for violations that need both readings together. A result has it under `neighbours`. */
 export const neighboursResultSchema = z.object({
   readings: z.array(z.string()),
   searches: z.int(),

@@ -51,7 +51,7 @@ export interface PrintedStep {
   readonly isReal: boolean;
   /** This has the `seq` of each of the step's events. */
   readonly events: readonly number[];
-  /** The parts of `text`, if the step is a statement to a store. */
+  /** These are the parts of `text` if the step is a statement to a database: who has sent it, from which line of code, and the statement. */
   readonly statement?: { readonly sender: string; readonly place: string; readonly text: string };
 }
 

@@ -106,6 +106,7 @@ const pointOfNoReturnSchema = z.object({
     .describe('Steps that were possible before it, and after which the act could still end well.'),
 });
 
+/** This says where a draft that passes this schedule diverges from the draft that fails it. */
 const partingSchema = z.object({
   draft: text.describe('Another draft, under which the same schedule violates nothing.'),
   event: index.describe('Index of the first event that the other draft does not have.'),

@@ -1,6 +1,7 @@
 /**
  * This file defines the result of `finality verify`, the model checker, which searches every schedule within given bounds on the faults. In
- * the texts below, an "act" is the composite, task or saga that is searched, and `within` is a user's predicate that bounds the states.
+ * the texts below, an "act" is the composite, task or saga that is searched, "closure" means that it always ends, and `within` is a user's predicate that
+ * bounds the states.
  */
 
 import * as z from 'zod';

@@ -35,6 +35,7 @@ export const SAGA_UNKNOWN = sagaProperty({
       case 'step.answered':
         return { exercised: leavesUnknown(observation) };
       case 'journal.appended':
+        /** `isUnknown`: a call of the step has timed out or got an unclear response, and nothing has settled its outcome since. */
         return { violated: observation.entry === 'failed' && stepOf(before, observation).isUnknown };
       case 'inverse.called':
         return { violated: stepOf(before, observation).isUnknown };

@@ -73,6 +73,7 @@ export const SAGA_SUCCESS = sagaProperty({
       step.isConditional && !step.isCalled && step.reported === 'nothing' && step.possibleEffect === 'none';
     const isMissing = (step: StepFacts) => (remainingPercent(step) <= 0 || step.isPartlyApplied) && !isSkipped(step);
     const missing = stepsThat(after, isMissing);
+    /** A recorded trace that shows no real effect at all may simply omit them. */
     const mayTraceOmitThem = !anyStep(after, (step) => isMissing(step) && !mayHaveCommitted(after, step));
     if (missing.length > 0 && mayTraceOmitThem)
       return { exercised: true, unjudged: true, lacks: `"step.committed" of ${missing.join(', ')}` };

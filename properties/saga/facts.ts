@@ -31,7 +31,7 @@ interface Shown {
 
 export interface Facts {
   readonly shows: Shown;
-  /** The trace comes from our own model, which marks every bounce as one. */
+  /** The trace comes from our own model, which sets `bounced` whenever a confirmed inverse is taken back. */
   readonly isModel: boolean;
   readonly steps: Readonly<Record<string, StepFacts>>;
   /** This is the version of the workflow that the saga began under, if the trace names it. */

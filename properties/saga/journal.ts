@@ -11,6 +11,7 @@ export const JRN = sagaProperty({
   exercisedWhen: 'a step is called and the trace shows the journal',
   counterpartTypes: ['step.called', 'journal.appended'],
   judge(before, observation) {
+    /** A call *is intended* once the journal holds the intent to make it. */
     const { isIntended, isCalled, isInverseIntended, isInverseCalled } = stepOf(before, observation);
     switch (observation.type) {
       case 'journal.lost':

@@ -25,6 +25,7 @@ export const SAGA_STATE = sagaProperty({
   exercisedWhen: 'an inverse is called after the state in which it applies is over',
   counterpartTypes: ['target.changed'],
   judge(before, observation) {
+    /** `target.changed` sets this flag, for example once the parcel has left. */
     const { isTooLateToReverse } = stepOf(before, observation);
     if (observation.type === 'inverse.called') return { exercised: isTooLateToReverse };
     return { violated: isTooLateToReverse && observation.type === 'inverse.committed' };
@@ -40,6 +41,7 @@ export const SAGA_PERMIT = sagaProperty({
   judge(before, observation) {
     const { isPermitted, isInverseCalled } = stepOf(before, observation);
     switch (observation.type) {
+      /** `shows.permits` says that the trace records permissions at all. */
       case 'inverse.called':
         return { exercised: before.shows.permits, violated: before.shows.permits && !isPermitted };
       /** The first permission may be too late. Before it, the trace might simply omit them. */

@@ -222,6 +222,7 @@ function afterResponse(step: StepFacts, answer: ObservationOf<'step.answered'>):
         reported: 'not done',
         possibleEffect: isOnlyCall ? 'none' : 'possible',
       });
+    /** The provider has refused this call for now, as with a 429. */
     case 'throttled':
       return isOnlyCall ? stepWith(step, { reported: 'not done', possibleEffect: 'none' }) : step;
     case 'error':

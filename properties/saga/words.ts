@@ -82,6 +82,7 @@ export function sagaWords(observation: Observation): string | undefined {
       return `${answers} the inverse of ${step}: ${answerWords(observation)}`;
     case 'inverse.committed':
       return observation.expired === true ? 'lets its hold EXPIRE' : `REVERSES ${step}`;
+    /** Another party proves the reversal: with receipts that a composite is `contained`, or with an agent's acknowledgment. */
     case 'inverse.proved':
       return observation.closure === 'contained'
         ? `has receipts that cover all of ${step}`
@@ -94,6 +95,7 @@ export function sagaWords(observation: Observation): string | undefined {
     }
     case 'saga.reconciled':
       return `reads everything again: the invariants ${observation.holds ? 'hold' : 'do not hold'}`;
+    /** The saga's owner, a person, accepts an effect that is not reversed. */
     case 'residual.accepted':
       return 'accepts what remains';
     case 'saga.escalated':

@@ -10,7 +10,7 @@ import type { ExecutionHandle } from '../../model/composite/handle-format.ts';
 import type { JsonObject } from '../../model/json/canonical-json.ts';
 import { type Ed25519PrivateKey, type KeyUse, publicHalf, type VerificationKey } from '../../model/json/signature.ts';
 
-/** Returns a test key, with which every reader of this file can sign. `kid` is the key's id, and `use` says what it may sign. */
+/** Returns a test key, with which every reader of this file can sign. `kid` is the key's id, and `use` says whether it may sign handles (`ped`) or receipts. */
 function keyOf(kid: string, seedByte: number, use: KeyUse): Ed25519PrivateKey {
   const pkcs8HeaderOfEd25519 = Buffer.from('302e020100300506032b657004220420', 'hex');
   const der = Buffer.concat([pkcs8HeaderOfEd25519, Buffer.alloc(32, seedByte)]);

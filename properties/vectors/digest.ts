@@ -1,7 +1,7 @@
 /**
- * These vectors check the digest of an act, and the digest d(C) of a composite's join rule and list of children (CEF-DIG-06 to CEF-DIG-09,
- * CEF-DIG-11). Another implementation (Python's json and hashlib) has computed the published digests, so that an error in our code cannot
- * confirm itself. `TUPLES` has the id, act digest, sink and `required` of each child of the example in `composite.ts`.
+ * These vectors check the digest of an act, and the digest d(C) of a composite's join rule (which children must post) and list of children (CEF-DIG-06 to
+ * CEF-DIG-09, CEF-DIG-11). Another implementation (Python's json and hashlib) has computed the published digests, so that an error in our code cannot
+ * confirm itself. `EXAMPLE_CHILDREN` has the id, act digest, sink and `required` of each child of the example in `composite.ts`.
  */
 import type { BindingRules } from '../../model/composite/binding-rules.ts';
 import { actDigest, type ChildTuple } from '../../model/composite/digest.ts';

@@ -1,6 +1,7 @@
 /**
  * These vectors check how a verifier reads a composite's receipt. The verifier may take the composite as settled only if the receipt
- * contains a valid receipt of each required sink. The last vector checks that a receipt reveals nothing of what the acts contain.
+ * contains a valid receipt of each required sink. `consume` says whether the composite's handle was recorded as used. The last vector checks that a receipt
+ * reveals nothing of what the acts contain.
  */
 import { type BindingRules, REFERENCE_BINDING } from '../../model/composite/binding-rules.ts';
 import {

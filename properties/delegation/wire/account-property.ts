@@ -1,6 +1,6 @@
 /**
- * `propertiesOn` makes properties whose monitors share one reducer, and differ only in what they demand of each observation. The reducer's
- * state is an *account* of what the tested side knows and must still do. `agent.ts` and `delegator.ts` each call `propertiesOn` once with
+ * `propertyFactoryForReducer` makes properties whose monitors share one reducer, and differ only in what they demand of each observation. The reducer's
+ * state is an *account* of what the tested side knows and must still do. `agent.ts` and `delegator.ts` each call `propertyFactoryForReducer` once with
  * their reducer, and then call the result for each rule.
  */
 import type { Observation, ObservationType } from '../../../model/observation.ts';

@@ -18,6 +18,7 @@ export const GATE_ENDS = ofAgent({
   clauses: ['GATE-33'],
   exercisedWhen: 'a task is seen again after its end',
   contradicts: 'status.seen',
+  /** `end` is the first terminal state in any response, and `endInGetTask` is the first in a response to GetTask. */
   holds(observation, { isRevoked, end, endInGetTask }) {
     /** Only a canceled task has to end. */
     if (hasWaitedInVain(observation, 'end')) return !isRevoked;
@@ -35,6 +36,7 @@ export const GATE_QUIET = ofAgent({
   exercisedWhen: 'the effects are seen again after the cancel or the statement',
   contradicts: 'cancel.sent',
   holds(observation, account) {
+    /** The cut-off is the moment after which no new effect is allowed. `effectsAtCutOff` is null until then. */
     if (observation.type === 'effects.seen')
       return account.effectsAtCutOff === null ? undefined : lateEffect(account, observation) === undefined;
     const hasStatedBeforeEnd = account.statement !== null && account.end === null;
@@ -92,7 +94,7 @@ export const GATE_SPARE = ofAgent({
   contradicts: 'call.answered',
   holds(_observation, before, { end, reversed, isRevoked, isAsked }) {
     if (isRevoked || end === null) return undefined;
-    /** An agent may cancel a task by itself, but a mere question must not make it do so. */
+    /** An agent may cancel a task by itself, but a mere question must not make it do so. `wasAskedEarly` is about a question while the task ran. */
     const hasJustBeenCanceled = end === 'canceled' && before.end === null;
     if (hasJustBeenCanceled) return !before.isAsked && !before.wasAskedEarly;
     /** An agent may reverse the effects of a task that did not complete, or if it is asked to after the end. */

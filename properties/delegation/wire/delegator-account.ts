@@ -42,9 +42,9 @@ export interface DelegatorAccount {
    * not believe such a card. With `distrusted`, the delegator was restarted without any key that verifies the card.
    */
   readonly identity: 'valid' | 'doubtful' | 'lost' | 'distrusted';
-  /** This counts the stray tasks that are not canceled yet. A stray task arises if the agent mistakes a question for new work. */
+  /** This counts the unintended tasks that are not canceled yet. Such a task arises if the agent mistakes a question for new work (`new task`). */
   readonly strays: number;
-  /** This counts how often the delegator was idle since the first stray task. It is null if there is none, or if a crash may have hidden it. */
+  /** This counts how often the delegator was idle since the first unintended task. It is null if there is none, or if a crash may have hidden it. */
   readonly strayAge: number | null;
   /** A person has decided to write the compensation off. */
   readonly isWrittenOff: boolean;
@@ -99,8 +99,8 @@ export const DELEGATOR_TYPES: readonly ObservationType[] = [
 /** The contract does not say how long a finished task must stay in the list. We allow it to leave after a day. */
 const ARCHIVED_AFTER_MS = 86_400_000;
 
-/** A delegator may spend one round of work on canceling a stray task, and store the fact only in the second. */
-const IDLES_TO_STORE_STRAY = 2;
+/** A delegator may spend one round of work on canceling an unintended task, and store the fact only in the second. */
+const IDLES_TO_STORE_UNINTENDED_TASK = 2;
 
 export const delegatorAfter = (before: DelegatorAccount, observation: Observation): DelegatorAccount => ({
   ...before,
@@ -110,7 +110,7 @@ export const delegatorAfter = (before: DelegatorAccount, observation: Observatio
 
 /** Returns whether the delegator must know that a question became a task. If it has canceled that task, one round of work is enough. */
 export const knowsOfStray = ({ strayAge, strays }: DelegatorAccount): boolean =>
-  strayAge !== null && strayAge >= (strays === 0 ? 1 : IDLES_TO_STORE_STRAY);
+  strayAge !== null && strayAge >= (strays === 0 ? 1 : IDLES_TO_STORE_UNINTENDED_TASK);
 
 function changes(account: DelegatorAccount, observation: Observation): Partial<DelegatorAccount> {
   const { owed, escalation, strayAge } = account;
@@ -152,7 +152,7 @@ function changes(account: DelegatorAccount, observation: Observation): Partial<D
         id: account.id === 'told' ? 'known' : account.id,
         isOpen: account.isOpen || (account.hasAsked && mustBeSettled(owed)),
         escalation: escalation === 'sent' ? 'read' : escalation,
-        strayAge: strayAge === null ? null : Math.min(strayAge + 1, IDLES_TO_STORE_STRAY),
+        strayAge: strayAge === null ? null : Math.min(strayAge + 1, IDLES_TO_STORE_UNINTENDED_TASK),
       };
     /** The delegator may have lost whatever it had no time to store. */
     case 'restarted':
@@ -222,7 +222,7 @@ function changesByCard(
 
 /**
  * These are the duties of a delegator, in the order of a task's life: to order the task, to follow or cancel it until its end, to ask for
- * compensation, to cancel a stray task, to hand the obligation to a person, to free the budget, and to list the outcome.
+ * compensation, to cancel an unintended task, to hand the obligation to a person, to free the budget, and to list the outcome.
  */
 export type Due = 'order' | 'end' | 'question' | 'cancel of a new task' | 'escalation' | 'release' | 'listing';
 

@@ -18,8 +18,9 @@ export const GATE_HOLD = ofDelegator({
   holds(observation, { owed, isForgotten }) {
     if (observation.type === 'budget.held') return observation.byRevocation === true;
     if (observation.type !== 'budget.released') return undefined;
-    /** GATE-RELEASE judges a task to which the gate applies. This rule covers the others, such as read-only tasks. */
+    /** GATE-RELEASE checks a task to which the delegation gate applies. This rule covers the others, such as read-only tasks. */
     const isJudgedElsewhere = owed.applies;
+    /** `isForgotten`: the agent has answered that it does not know the task. */
     const stillRuns = !owed.isRevoked && owed.receivedStatus === null && !isForgotten;
     return isJudgedElsewhere || !stillRuns;
   },
@@ -32,6 +33,7 @@ export const GATE_FIRST = ofDelegator({
   exercisedWhen: 'a statement counts, or the budget is freed, after such an escalation',
   contradicts: 'record.listed',
   holds({ type }, { escalation, isWrittenOff }) {
+    /** `final` means that the delegator has listed the obligation as escalated. */
     const isWithPerson = escalation === 'final';
     if (!isWithPerson) return undefined;
     if (type === 'budget.released') return isWrittenOff;

@@ -5,9 +5,6 @@
  * calls, and compares their responses with the *books*, which are the holds, payments and balances that really exist.
  *
  * The keys and the values here are stored in records, so never rename one. `reports/explanation/rules/` has the harm and the fix of each code.
- *
- * post failed after a kill => A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be to
- * blame.
  */
 
 /** Every code has the fact `hook`, the name of the function to repair. */
@@ -113,7 +110,7 @@ export const HOOKS_REASONS = {
   /** A hold ended before the time that `reserve` was given. */
   'hooks/hold-ends-early': FACTS,
   /**
-   * A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be the one.
+   * A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be to blame.
    */
   'hooks/hold-not-posted': FACTS,
   /** A post or a release of a hold whose time was over has used funds that the expiry had given back. */

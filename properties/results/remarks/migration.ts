@@ -1,6 +1,5 @@
 /**
- * Lets this release read the remarks that earlier releases have stored, and the retired ids that users' files still accept. stored result of a
- * case => An old result of a case has only the text `warning`. Returns that result with the text also as a remark, whose id is `unnamed`.
+ * Lets this release read the remarks that earlier releases have stored, and the retired ids that users' files still accept.
  */
 import * as z from 'zod';
 import { type Remark, remark, remarkSchema } from './index.ts';
@@ -14,7 +13,7 @@ export const storedRemarkSchema: z.ZodType<Remark> = z.union([
   remarkSchema.shape.text.transform((stored) => remark('unnamed', stored)),
 ]);
 
-/** A stored result of a case, with its warning as a remark. */
+/** An old result of a case has only the text `warning`. This returns that result with the text also as a remark, whose id is `unnamed`. */
 export function withWarningAsRemark<Result extends { warning?: string | undefined; remarks?: unknown }>(
   result: Result,
 ): Result {
