@@ -1,13 +1,15 @@
 /**
- * These functions track the calls of one step, or of its inverse, with one `Call` for each idempotency key. `saga-record.ts` calls them for
- * each entry of the journal, and each returns a new list. For example, two calls under one key and a timeout give one `Call` with `times:
- * 2` and `is: 'timed out'`.
+ * These functions track the calls of one step, or of its inverse, with one `KeyedCall` for each idempotency key. `saga-record.ts` calls them for each
+ * entry of the journal, and each returns a new list. For example, two calls under one key and a timeout give one `KeyedCall` with `times: 2` and `is:
+ * 'timed out'`.
+ *
+ * `outcomeOf` classifies a provider's response. The outcome `in part` means that only a part of the step has taken effect.
  */
 import type { ObservationOf } from '../../../model/observation.ts';
 import { type IndefiniteOutcome, outcomeOf } from '../../../model/saga/observations.ts';
 import type { JournalEntry } from './entry.ts';
 
-/** A `Call` sums up all tries under one key. `saga-view.ts` copies most of its fields into the result, so they keep their names. */
+/** A `KeyedCall` sums up all tries under one key. `saga-view.ts` copies most of its fields into the result, so they keep their names. */
 export interface KeyedCall {
   /** The key is null if no entry has named one, as for an intent without a key. */
   readonly key: string | null;

@@ -2,6 +2,10 @@
  * This file tells an operator what may be done next about a saga, and what may not, each with the reason. For example, after a payment has
  * timed out, it permits a status query, and forbids a refund until the outcome is known. `saga-view.ts` calls it for each saga that needs a
  * person. The rules must agree with those that `properties/saga/` checks.
+ *
+ * The command `ask` is a status query, or a request for another party's proof of a reversal. `call` retries a step, `reverse` undoes it,
+ * and `accept` leaves its effect as it is. A record's `checks` are the results of its status queries, and `after` lists the steps that it
+ * depends on.
  */
 import type { RecoveryCommand } from '../../../properties/results/recovery.ts';
 import { isCompensatingSaga } from './needs.ts';

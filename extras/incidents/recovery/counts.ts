@@ -2,6 +2,9 @@
  * `SagaCounts` adds up the summary of `finality saga` over all sagas of a journal (SAGA-70): their states and ages, the money that they
  * have left behind, and the most frequent reasons for failures. `recovery.ts` adds one saga at a time, so that settled sagas need not be
  * kept.
+ *
+ * A step's `forward` and `inverse` list the calls of the step and of its inverse. In the result, `residual` is the money that is left
+ * behind, and its `standing` is the amount that is still applied.
  */
 import type { Recovery, RecoverySaga } from '../../../properties/results/recovery.ts';
 import { Sums } from './money.ts';

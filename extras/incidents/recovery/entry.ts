@@ -1,7 +1,7 @@
 /**
- * This file parses one JSON line of a journal into an `Entry`, for `journal.ts`. An entry is an observation of a saga, together with the
- * optional details that no property needs, such as an amount or an owner. An invalid detail is left out and reported, but an invalid
- * observation makes the line `unread`.
+ * This file parses one JSON line of a journal into a `JournalEntry`, for `journal.ts`. An entry is an observation of a saga, together with the
+ * optional details that no property needs, such as an amount or an owner. An invalid detail is left out and reported, but an invalid observation
+ * makes the line `unread`.
  */
 
 import { excerpt } from '../../../model/excerpt.ts';

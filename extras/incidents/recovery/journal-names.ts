@@ -2,6 +2,9 @@
  * These checks find names in a journal that nothing defines: fields, steps and workflows. A misspelt name could hide what a saga needs, as
  * when the refund is logged for the step "paymnt". `journal.ts` runs the checks on each line, and they report each such name to `note`,
  * with `mayChangeVerdict` if it is more than a warning.
+ *
+ * `note` collects the reports. A name with `mayChangeVerdict` is serious, and any other is harmless. `JOURNAL_DETAILS` has the schemas of
+ * the optional fields of a line, such as its amount.
  */
 import * as z from 'zod';
 import type { JsonObject } from '../../../model/json/canonical-json.ts';

@@ -1,4 +1,4 @@
-/** `Sums` adds up amounts such as `129.00 EUR` by currency. It uses integers, so that no sum has a rounding error. */
+/** `SumsByCurrency` adds up amounts such as `129.00 EUR` by currency. It uses integers, so that no sum has a rounding error. */
 
 /** Amounts are counted in ten-thousandths, since no currency has a smaller unit. */
 const UNIT = 10_000n;

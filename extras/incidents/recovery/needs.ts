@@ -2,6 +2,9 @@
  * This file lists the reasons why a saga needs a person, the most important first. Each has a `kind` from `NEEDS`, which also gives their
  * order, and a sentence for the operator, such as "Nobody knows whether payment took effect: the call has no answer." `saga-view.ts` calls
  * it for each saga that is not settled. An empty list means that the saga is still running normally.
+ *
+ * A call's `times` counts its tries, and is 0 if the journal has only the intent to call. Its `lastAnswer` is the last response that left
+ * the outcome open.
  */
 import { NEEDS, type RecoveryDeadline, type RecoveryNeed } from '../../../properties/results/recovery.ts';
 import type { KeyedCall } from './calls.ts';
@@ -38,8 +41,8 @@ export const isCompensatingSaga = (saga: SagaRecord, steps: readonly StepOutcome
   );
 
 export function needsOf(situation: SagaSituation): readonly RecoveryNeed[] {
-  const { saga, isOrchestratorActive: isAtWork } = situation;
-  const isOrchestratorInCharge = isAtWork && saga.closed === null && saga.escalated === null;
+  const { saga, isOrchestratorActive } = situation;
+  const isOrchestratorInCharge = isOrchestratorActive && saga.closed === null && saga.escalated === null;
   const needs = [...situation.steps.flatMap(needsOfStep), ...needsOfSaga(situation)].filter(
     ({ kind }) => !isOrchestratorInCharge || !RESOLVED_BY_ORCHESTRATOR.includes(kind),
   );
@@ -94,7 +97,7 @@ function needsOfStep(outcome: StepOutcome): readonly RecoveryNeed[] {
 }
 
 function needsOfSaga(situation: SagaSituation): readonly RecoveryNeed[] {
-  const { saga, steps, proof, deadlines, owner, hasAllEntries: isWhole, isOrchestratorActive: isAtWork } = situation;
+  const { saga, steps, proof, deadlines, owner, hasAllEntries, isOrchestratorActive } = situation;
   const { closed, escalated } = saga;
   const isClosed = closed !== null && closed.as !== 'escalated';
   const stillApplied = steps.filter(
@@ -129,12 +132,12 @@ function needsOfSaga(situation: SagaSituation): readonly RecoveryNeed[] {
       says: `It was handed to ${escalated?.to ?? 'a person'}${escalated?.reason === undefined ? '' : `: ${escalated.reason}`}.`,
       since: escalated?.at ?? saga.lastAt,
     }),
-    ...when(!isAtWork && closed === null && escalated === null, {
+    ...when(!isOrchestratorActive && closed === null && escalated === null, {
       kind: 'silent',
       says: 'Its orchestrator has written nothing since. Is it running?',
       since: saga.lastAt,
     }),
-    ...when(!isWhole && !isClosed, {
+    ...when(!hasAllEntries && !isClosed, {
       kind: 'journal incomplete',
       says: 'Entries are missing that may be about it.',
     }),

@@ -3,6 +3,9 @@
  * line of the journal that an orchestrator keeps for itself, in the terms of the contract for orchestrators:
  *
  *     {"saga":"S-17","at":1766282400000,"entry":"intent","step":"payment","key":"charge-S-17"}
+ *
+ * The entry `begun` starts a saga, and `ended` closes it. Any entry without a case of its own here becomes a `journal.appended`, which
+ * `saga-record.ts` interprets.
  */
 import type { JsonObject, JsonValue } from '../../../model/json/canonical-json.ts';
 

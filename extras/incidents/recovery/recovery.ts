@@ -32,11 +32,11 @@ export function recoveryOf(journal: SagaJournal, question: RecoveryQuestion): Re
   const patienceMs = clock === 'calendar' ? question.patienceMs : -1;
   const counts = new SagaCounts(at);
   const shown: RecoverySaga[] = [];
-  for (const { saga: name, entries, hasAllEntries: isWhole } of journal.all()) {
+  for (const { saga: name, entries, hasAllEntries } of journal.all()) {
     question.beforeEach?.();
     const record = sagaRecord(name, entries, journal.lastAt);
     const workflow = workflowOf(record, workflows);
-    const view = sagaView(record, { now: at, patienceMs, workflow, hasAllEntries: isWhole });
+    const view = sagaView(record, { now: at, patienceMs, workflow, hasAllEntries });
     counts.add(view, record.escalated !== null);
     if (saga === undefined ? view.state !== 'settled' : view.saga === saga) shown.push(view);
   }

@@ -2,6 +2,9 @@
  * An idempotency key makes a retry safe only under conditions: the provider may have forgotten the key, stored an error under it, or asked
  * the caller to wait. `step-effect.ts` asks here whether a past retry may have acted twice, and `commands.ts` whether a further retry is
  * safe.
+ *
+ * A call's `repeat` is its latest retry that was made while an earlier try may have acted, and `notBefore` is the end of its Retry-After. A
+ * step's `checks` are the results of its status queries.
  */
 import { isOpen, type KeyedCall } from './calls.ts';
 import type { StepRecord } from './saga-record.ts';

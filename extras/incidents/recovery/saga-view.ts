@@ -25,16 +25,16 @@ export interface Viewpoint {
 
 export function sagaView(
   saga: SagaRecord,
-  { now, patienceMs, workflow, hasAllEntries: isWhole }: Viewpoint,
+  { now, patienceMs, workflow, hasAllEntries }: Viewpoint,
 ): RecoverySaga {
   const steps = outcomesOf(saga, workflow);
-  const proof = proofOf(saga, steps, isWhole);
+  const proof = proofOf(saga, steps, hasAllEntries);
   const owner = saga.escalated?.to ?? saga.details.owner ?? workflow.owner;
   const deadlines = proof.isSettled ? [] : deadlinesOf(saga, steps, workflow, now);
-  const isAtWork = !saga.isQuiet && now - saga.lastAt <= patienceMs;
+  const isOrchestratorActive = !saga.isQuiet && now - saga.lastAt <= patienceMs;
   const needs = proof.isSettled
     ? []
-    : needsOf({ saga, steps, proof, deadlines, owner, hasAllEntries: isWhole, isOrchestratorActive: isAtWork });
+    : needsOf({ saga, steps, proof, deadlines, owner, hasAllEntries, isOrchestratorActive });
   const { businessKey, initiator, riskTier } = saga.details;
   const named = saga.details.workflow ?? workflow.workflow;
   const version = saga.details.workflowVersion ?? workflow.version;

@@ -2,6 +2,9 @@
  * This file concludes from a saga's record what has become of each step: whether its effect is applied (`stands`), reversed or unknown, and
  * whether it may have happened twice. If the trace shows real effects, those decide. Otherwise the responses do, and a reversal counts only
  * once a status query, the orchestrator's own entry or a reconciliation confirms it. `saga-view.ts` calls `outcomesOf` for each saga.
+ *
+ * A *real effect* is one that a line `step.committed` or `inverse.committed` shows, and not just a response. A record's `checks` are the
+ * results of its status queries. A call's `times` counts its tries, and `refusals` those that are known to have had no effect.
  */
 import type { Closure } from '../../../model/saga/observations.ts';
 import type { RecoveryEffect } from '../../../properties/results/recovery.ts';

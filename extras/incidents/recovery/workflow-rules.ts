@@ -1,6 +1,9 @@
 /**
  * A journal does not say which steps have an inverse, who owns them, or which deadlines apply. This file takes those rules from a workflow
  * document (`--workflow`), in the form that the other files here need. A saga without a document gets `NO_WORKFLOW`.
+ *
+ * A step may name its `class`, and `CLASSES` says which classes of step have an inverse. `toldOf` lists the ends of the
+ * saga of which a party is told.
  */
 import type { Closure, SagaEnd } from '../../../model/saga/observations.ts';
 import { CLASSES } from '../../../model/saga/step-classes.ts';

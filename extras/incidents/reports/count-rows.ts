@@ -2,6 +2,9 @@
  * This file turns the counts over all sagas of a journal into rows of a label and a text, such as "unknown" and "2 steps". The terminal's
  * output and the HTML page both end with these rows. `counted` adds a plural to its noun, and `grouped` separates the thousands of a
  * number.
+ *
+ * `residual` is the money that sagas have left behind, by currency. Its `standing` is the amount that failed sagas have not undone yet. An
+ * *inverse* is the call that undoes a step.
  */
 import type { Recovery } from '../../../properties/results/recovery.ts';
 import { counted, grouped } from '../../../reports/characters.ts';

@@ -4,6 +4,9 @@
  *
  * `paint` colours a text, and a `brush` is one of its functions. `oneLine` makes a text from the journal safe to print on one line. The
  * result also serves as the `ReportClock`, since it has the present time (`at`) and says whether times are dates.
+ *
+ * A saga's `needs` are the reasons why it needs a person, and `says` is the sentence for each. A step's `forward` and `inverse` list its
+ * own calls and those that undo it.
  */
 import type { Recovery, RecoveryCommand, RecoverySaga } from '../../../properties/results/recovery.ts';
 import { counted, grouped, oneLine } from '../../../reports/characters.ts';

@@ -2,6 +2,9 @@
  * This file has the phrases of `finality saga`, which the terminal's output and the HTML page share. Each function words one part of the
  * result (`properties/results/recovery.ts`). An effect *stands* if it is applied and not reversed. The `clock` has the present time, and
  * says whether times are dates.
+ *
+ * A step's *inverse* is the call that undoes it, and `forward` lists the calls of the step itself. `timeText` words a time, and
+ * `distanceText` how far it is from the present.
  */
 import type {
   RecoveryCommand,

@@ -4,6 +4,8 @@
  *
  * Most sagas repeat the lines of an earlier saga that violated nothing. As long as a saga follows such a known history, no monitor runs. At
  * the first line that differs, the monitors catch up on the lines that were kept.
+ *
+ * In a violation, `binds` names the party that the broken rule obliges, and `seen` has the sentences that show the violation.
  */
 
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
@@ -60,7 +62,7 @@ export class CompositeCheck {
   private readonly promised = new Set<string>();
   private readonly unable = new Set<string>();
 
-  /** The caller must add each line to `timelines` before it calls `observe`. For a saga, `knownHistory` is the root of the histories under these demands. */
+  /** The caller must add each line to `timelines` before it calls `observe`. For a saga, `knownHistory` is the root of the histories under these settings. */
   constructor(
     composite: string,
     demands: CheckDemands,

@@ -2,6 +2,9 @@
  * This file writes a trace in the Informal Trace Format of Apalache and Quint, for `finality export itf`. The result has one state for each
  * *registry step*, which is one party's reaction to one event. Its variables hold the real effects and reservations, and not what a party
  * reports. The format writes an integer as `{"#bigint": "…"}`.
+ *
+ * A child is `FRESH` until it votes, and `childAfter` gives its state after a line. `log.effective` says that the log's value has really
+ * changed.
  */
 import { childOf, type Observation } from '../../../model/observation.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';

@@ -61,8 +61,8 @@ function reportUnknownIn(tree: FieldTree, value: unknown, note: NoteUnknownName)
 }
 
 /**
- * Reports an unknown field. It may change the verdict if its name resembles a field that the line lacks, and its value would fit there. If
- * only the value fits, and that value is unusual, the report is provisional (`isInDoubt`).
+ * Reports an unknown field. It may change the verdict if its name resembles a field that the line lacks, and its value would fit there. If only the
+ * value fits, and that value is unusual, the report is provisional (`isProvisional`).
  */
 function noteField(name: string, line: JsonObject, { shape, alike }: ObjectFields, note: NoteUnknownName): void {
   const known = Object.keys(shape);

@@ -1,7 +1,7 @@
 /**
- * `LatestLines` keeps the latest observations of a trace, since a report shows what led to a violation and a stream cannot be read again.
- * It has two generations. When the current one has `LATEST` lines of all composites together, it replaces the previous one. So the last
- * `LATEST` lines are always there, and memory never holds more than twice as many.
+ * `LatestLines` keeps the latest observations of a trace, since a report shows what led to a violation and a stream cannot be read again. It has two
+ * generations. When the current one has `LINES_PER_GENERATION` lines of all composites together, it replaces the previous one. So the last
+ * `LINES_PER_GENERATION` lines are always there, and memory never holds more than twice as many.
  */
 import type { Observation } from '../../../model/observation.ts';
 

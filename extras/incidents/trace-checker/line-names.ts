@@ -80,10 +80,10 @@ const MOST_PARTIES = 32;
 export class LineNames {
   private readonly unknown: UnknownNames;
   private readonly note: NoteUnknownName;
-  private family: TransactionKind | undefined;
+  private transactionKind: TransactionKind | undefined;
   private listed: readonly string[] | undefined;
   /** This has one bit for each listed child that has neither posted nor dropped its promise. */
-  private unended = 0n;
+  private openChildren = 0n;
   private unlistedCalls: readonly string[] = [];
   /** These are the parties that no list names, each with its first line. */
   private parties: (Pick<Observation, 'party' | 'role'> & { readonly line: number })[] = [];
@@ -95,15 +95,15 @@ export class LineNames {
 
   observe(observation: Observation): void {
     const { type, party, role } = observation;
-    this.family ??= OPENED_BY[type] ?? 'composite';
-    const { family, note } = this;
-    if (CHECKED_TYPES.has(type) && !TYPES[family].has(type)) {
+    this.transactionKind ??= OPENED_BY[type] ?? 'composite';
+    const { transactionKind, note } = this;
+    if (CHECKED_TYPES.has(type) && !TYPES[transactionKind].has(type)) {
       note({
         kind: 'type',
         name: type,
-        known: TYPES[family],
+        known: TYPES[transactionKind],
         mayChangeVerdict: true,
-        why: `is no line of a ${family}`,
+        why: `is no line of a ${transactionKind}`,
       });
       return;
     }
@@ -114,21 +114,21 @@ export class LineNames {
     }
     checkKnownValues(observation, note);
     /** In a saga, a provider has the role `child` too, and it may crash. */
-    const child = family === 'composite' || needsChild(type) ? childOf(observation) : observation.child;
+    const child = transactionKind === 'composite' || needsChild(type) ? childOf(observation) : observation.child;
     if (child === undefined) {
-      if (needsChild(type)) note(withoutChild(type, family === 'saga' ? 'step' : 'child'));
+      if (needsChild(type)) note(withoutChild(type, transactionKind === 'saga' ? 'step' : 'child'));
     } else if (this.listed === undefined) this.checkParty(child, 'child');
-    else if (family === 'saga') this.checkStep(child, type);
-    else this.checkListed(child, this.unknown.line, type !== 'rejected' || this.unended > 0);
+    else if (transactionKind === 'saga') this.checkStep(child, type);
+    else this.checkListed(child, this.unknown.line, type !== 'rejected' || this.openChildren > 0);
     if (type === 'posted' || type === 'dropped') this.noteEnd(child);
     if (role !== 'child') this.checkParty(party, role);
-    else if (family === 'composite' && party !== child) this.checkSpelling(party, this.listed ?? []);
+    else if (transactionKind === 'composite' && party !== child) this.checkSpelling(party, this.listed ?? []);
   }
 
-  /** Once all listed children have ended, the refusal of a latecomer cannot be a broken promise of one of them. */
+  /** Once all listed children have ended, a refusal by an unlisted child cannot be a broken promise of one of them. */
   private noteEnd(child: string | undefined): void {
     const index = this.listed?.indexOf(child ?? '') ?? -1;
-    if (index >= 0) this.unended &= ~(1n << BigInt(index));
+    if (index >= 0) this.openChildren &= ~(1n << BigInt(index));
   }
 
   /** Without a child, some lines are about all children. `line` still has its unknown fields, of which one may be meant to name a child. */
@@ -142,7 +142,7 @@ export class LineNames {
   /** A later list adds to the first. Children that were named before any list must be in it. */
   private list(names: readonly string[]): void {
     this.listed = this.listed === undefined ? names : [...new Set([...this.listed, ...names])].slice(0, 1_024);
-    this.unended = (1n << BigInt(this.listed.length)) - 1n;
+    this.openChildren = (1n << BigInt(this.listed.length)) - 1n;
     for (const { party, role, line } of this.parties) if (role === 'child') this.checkListed(party, line);
     this.parties = this.parties.filter(({ role }) => role !== 'child');
   }

@@ -4,6 +4,10 @@
  *
  * A trace shows only the states of the children and of the log, which this file rebuilds from the observations. A condition that asks for
  * anything else leaves the property unjudged, unless one of our engines has written the violation into the trace (`stepped`).
+ *
+ * A monitor's `step` gets its state, its state for the line's child (always null here) and the line, and returns both states with its
+ * findings. In `run.ended`, `quiet` says that nothing was under way any more. `evidenceOf` returns the decision that a line proves to its
+ * party.
  */
 
 import { placeOfKey } from '../../../model/machine/statechart.ts';

@@ -2,6 +2,9 @@
  * `TraceCheck` is the core of `finality check`. The caller passes the bytes of a recorded trace to `write`, and gets the verdicts from
  * `end`. The trace's header and the options decide which settings the monitors get. Composites may be interleaved. Each has its own
  * `CompositeCheck`, whose memory does not grow with the length of the trace. The package exports this class, so its public names stay.
+ *
+ * A draft's `open` part has the properties that its file defines. A trace whose header names a draft of `GATE_FAMILY` is of a delegated
+ * task.
  */
 
 import { type Draft, parseDraft, REFERENCE } from '../../../model/composite/draft.ts';

@@ -2,6 +2,9 @@
  * `TraceTimelines` makes the timeline that a report draws for each violation in a recorded trace, from the latest lines of the violating
  * composite. The timelines' total length is limited, because a trace may have any number of violations. Once that limit is reached, a
  * violation gets no timeline.
+ *
+ * A timeline's `witnesses` are the indexes of the events that it marks. `withCauses` adds to each line the earlier line that has caused it,
+ * unless the trace states one.
  */
 import type { Observation } from '../../../model/observation.ts';
 import { withCauses } from '../../../properties/derived-causes.ts';

@@ -1,7 +1,7 @@
 /**
- * `Unopened` reports a composite that has lines, but no line that opens it, such as `composite.issued`. Its name may be misspelt, as "C71"
- * for "C17", and then those lines are missing from the other composite, whose verdict may be wrong. `trace-check.ts` calls `observe` for
- * each line, and `end` after the last.
+ * `UnopenedComposites` reports a composite that has lines, but no line that opens it, such as `composite.issued`. Its name may be misspelt, as "C71"
+ * for "C17", and then those lines are missing from the other composite, whose verdict may be wrong. `trace-check.ts` calls `observe` for each line,
+ * and `end` after the last.
  */
 import type { Observation } from '../../../model/observation.ts';
 import { OPENED_BY } from './line-names.ts';

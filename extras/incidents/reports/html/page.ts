@@ -2,6 +2,9 @@
  * This file renders the result of `finality saga` as an HTML page that is readable on a phone, with a card for each saga that is not
  * settled. The tag `html` escapes its values, except an object with `markup`, and leaves out those that are false or undefined. The result
  * also serves as the `ReportClock`, since it has the present time (`at`) and says whether times are dates.
+ *
+ * `name` isolates a name from the journal, whose letters may run from right to left. A saga's `needs` are the reasons why it needs a
+ * person. A step's `forward` and `inverse` list its own calls and those that undo it, and `remains` what stays even then.
  */
 import type { Recovery, RecoverySaga, RecoveryStep } from '../../../../properties/results/recovery.ts';
 import { counted, grouped } from '../../../../reports/characters.ts';
