@@ -2,6 +2,8 @@
  * Turns the roles that a draft file adds, such as a broker, into parties of the generic engine, and connects them to the composite's built-in
  * parties. `model.ts` makes one instance for each model. The role `logClient` is special: every party that uses the log gets its own client, which
  * takes READ or CAS, and sends ANSWER to its caller.
+ *
+ * A party's `host` is the party on whose side of a network partition it stays. `SystemRefused` is the error for a mistake in the user's model.
  */
 import { CALLER, type CompositeFacts, type GenericPart, LOG_CLIENT } from '../../../model/composite/generic-part.ts';
 import { nearestText } from '../../../model/nearest-name.ts';

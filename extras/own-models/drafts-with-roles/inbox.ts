@@ -1,7 +1,9 @@
 /**
  * Numbers the kinds of message that can wait at a leg or a child. A party's state keeps a list of these numbers. In a search a message stays in that
- * list for ever, since it may come late, again or never. To keep the states few, `alive` drops a message that can no longer matter, which loses no
- * behaviour.
+ * list for ever, since it may come late, again or never. To keep the states few, `withoutDeadMessages` drops a message that can no longer matter,
+ * which loses no behaviour.
+ *
+ * `kindOf` returns a key that is equal for messages which count as the same. `isRevoked` says that the handle has been revoked.
  */
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
@@ -19,12 +21,12 @@ export class Inbox {
   private readonly kindOf: (message: CompositeMessage) => string;
   private readonly known = new Map<Futures, Map<string, readonly number[]>>();
 
-  constructor(sent: readonly CompositeMessage[], kindOf: Inbox['kindOf'], hearings: Inbox['arrivalEventsOf']) {
+  constructor(sent: readonly CompositeMessage[], kindOf: Inbox['kindOf'], arrivalEventsOf: Inbox['arrivalEventsOf']) {
     const byKind = new Map(sent.map((message) => [kindOf(message), message]));
     this.kinds = [...byKind.keys()];
     this.messages = [...byKind.values()];
     this.kindOf = kindOf;
-    this.arrivalEventsOf = hearings;
+    this.arrivalEventsOf = arrivalEventsOf;
   }
 
   /** Returns -1 for a message that an action computes. The engine's own network carries such a message. */

@@ -2,6 +2,9 @@
  * Collects the internal events of a composite for `model.ts`: the delivery of a waiting message, each possible outcome of an access to the log, and
  * the faults. Each event has a type that begins with `$`, which `party.ts` or `log-party.ts` handles. Failure files store the events' names, and
  * seeded runs depend on their order.
+ *
+ * In a `$deliver`, `hearing` is an index among the events as which the message may arrive, of which the first is the usual one. `$alone` lets an
+ * abandoned write take effect, and `$go on` takes an access to its next stage. A party's `group` is the kind of its child, such as `preparing`.
  */
 import { eventKey } from '../../../model/machine/setup.ts';
 import type { CompositeMessage, Group, LogAccess } from '../../../model/outputs.ts';

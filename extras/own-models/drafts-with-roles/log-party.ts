@@ -2,6 +2,9 @@
  * The decision log as a party of the generic engine. Other parties call it within their own step, and it calls them back with `$answer`. If a draft
  * has a `logClient`, the clients find the answers, and this party only keeps the value that they have reported, so that the monitors see when it
  * changes.
+ *
+ * `$happen` carries a spontaneous event or a fault of the log, such as an outage. The engine caches each reaction by the state's `key` and the event,
+ * and takes undefined for an ignored event.
  */
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
@@ -35,7 +38,7 @@ interface LogState {
   /** True once the composite's handle has been revoked. */
   readonly isRevoked: boolean;
   /** The abandoned writes that are still under way, each as JSON, sorted. */
-  readonly strays: readonly string[];
+  readonly abandonedWrites: readonly string[];
 }
 
 interface LogCall {
@@ -75,21 +78,21 @@ export class LogParty implements Behaviour<LogState> {
   private readonly eventsAtLog: Assembly['eventsAtLog'];
   private readonly heads: readonly string[];
 
-  constructor(steps: ChartStepper, asked: Assembly['eventsAtLog'], heads: readonly string[]) {
+  constructor(steps: ChartStepper, eventsAtLog: Assembly['eventsAtLog'], heads: readonly string[]) {
     this.steps = steps;
-    this.eventsAtLog = asked;
+    this.eventsAtLog = eventsAtLog;
     this.heads = heads;
   }
 
   start(): BehaviourReaction<LogState> {
     return {
-      state: { chart: this.steps.initial, isDown: false, wasDecided: false, isRevoked: false, strays: [] },
+      state: { chart: this.steps.initial, isDown: false, wasDecided: false, isRevoked: false, abandonedWrites: [] },
       outputs: [],
     };
   }
 
-  key({ chart, isDown, wasDecided, isRevoked, strays }: LogState): string {
-    return JSON.stringify([chart.key, isDown, wasDecided, isRevoked, strays]);
+  key({ chart, isDown, wasDecided, isRevoked, abandonedWrites }: LogState): string {
+    return JSON.stringify([chart.key, isDown, wasDecided, isRevoked, abandonedWrites]);
   }
 
   view({ chart, isDown, wasDecided }: LogState): LogFacts & StateView {
@@ -178,7 +181,7 @@ export class LogParty implements Behaviour<LogState> {
   }
 
   private withAbandonedWrite(state: LogState, stray: AbandonedWrite): LogState {
-    return { ...state, strays: [...state.strays, textOf(stray)].sort() };
+    return { ...state, abandonedWrites: [...state.abandonedWrites, textOf(stray)].sort() };
   }
 
   private applyAbandonedWrite(
@@ -186,9 +189,9 @@ export class LogParty implements Behaviour<LogState> {
     stray: AbandonedWrite,
     way: number,
   ): BehaviourReaction<LogState> | undefined {
-    const place = state.strays.indexOf(textOf(stray));
+    const place = state.abandonedWrites.indexOf(textOf(stray));
     if (place < 0) return undefined;
-    const rest = { ...state, strays: state.strays.toSpliced(place, 1) };
+    const rest = { ...state, abandonedWrites: state.abandonedWrites.toSpliced(place, 1) };
     const applied = this.applyEvent(
       rest,
       stray.stage === 'write' ? secondHalf(stray.access) : this.eventOf(rest, stray, way),

@@ -34,9 +34,9 @@ export interface BuiltInPartyState {
   readonly promise: PromiseStatus;
   /** What has happened to the party permanently: `started`, `revoked`, `stopped` or `gone`. */
   readonly marks: readonly string[];
-  /** For a head, the `legText` of each leg, sorted. */
+  /** For a head, the `legGroupAndTags` of each leg, sorted. */
   readonly legs: readonly string[];
-  /** For a leg, how often its coordinator has crashed, up to `countsCrashes`. */
+  /** For a leg, how often its coordinator has crashed, up to `maxCountedCrashes`. */
   readonly crashes: number;
   /** For the operator, the child that its last act is about. */
   readonly about: string | null;

@@ -3,6 +3,10 @@
  * engines keep for it: waiting messages, an access to the log, and for a head the tags of its legs. `party-wiring.ts` explains those fields and the
  * events that begin with `$`. A method returns undefined if the party ignores the event. Tests compare this engine with the specialised ones, so both
  * must give the same observations.
+ *
+ * A state's `marks` say what has happened to the party permanently, such as `revoked`. `hearing` is an index among the events as which a message may
+ * arrive, and `way` among those as which the log may see an access. The `mode` is `search` for safety, `ends` for liveness, and `run` for a seeded
+ * run.
  */
 
 import { withAddedMessages } from '../../../model/composite/added-messages.ts';
@@ -195,14 +199,14 @@ export class CompositeParty implements Behaviour<BuiltInPartyState> {
   }
 
   private outputsOf(output: Output, { about }: BuiltInPartyState, event: EventObject): readonly PartyOutput[] {
-    const { id, legs, recipientsOf: toldTo, link, mode, timers, addressed } = this.wiring;
+    const { id, legs, recipientsOf, link, mode, timers, addressed } = this.wiring;
     switch (output.type) {
       case 'observe':
         return [this.observe(output.observation, undefined, about ?? id)];
       case 'call':
         return [this.observe(invokedBody(accessIndex(output.access)))];
       case 'tell': {
-        const recipients = legs.filter(({ group }) => toldTo(output.order).includes(group));
+        const recipients = legs.filter(({ group }) => recipientsOf(output.order).includes(group));
         return recipients.map((leg) => call(leg.id, { type: '$take', event: { type: output.order }, isOrder: true }));
       }
       case 'send': {

@@ -1,6 +1,9 @@
 /**
  * Prepares a draft with added roles, or with messages between children, for the prover. The proof uses tables, which allow more behaviour than the
  * draft does, so a failed proof is no counterexample. Counterexamples come from the generic engine alone, which runs the charts themselves.
+ *
+ * In the result, `beyond` says why no proof is attempted, `own` lists the draft's own properties, which are left to `verify`, and `refuting` searches
+ * for counterexamples. The mode `ends` searches for violations of liveness, and `search` for those of safety.
  */
 
 import { ProofRefused } from '../../../model/composite/called-roles.ts';

@@ -5,6 +5,8 @@
  * proof unsound is refused.
  *
  * A crash is modelled by two things: a call to a party that may crash can be missed, and such a party can restart at any moment.
+ *
+ * A role is *silent* if it sends nothing, so the table leaves it out. `UNNAMED` has the ids that stand for any child and any head as a sender.
  */
 import {
   type CalledRoles,
@@ -44,7 +46,7 @@ interface RoleCall {
 }
 
 /** A step in the middle of its calls. Each call is carried out completely before the next one. */
-interface Chain {
+interface StepInProgress {
   /** The state of each party, in the order of `parties`. */
   readonly states: readonly MachineState[];
   readonly client: MachineState | undefined;
@@ -127,7 +129,7 @@ export class RoleTable implements CalledRoles {
     return this.cached(`${roles} ${to} ${dataText(message, true)}`, () => {
       const definition = this.genericPart.roles[to];
       const calls = (definition === undefined ? [to] : idsOf(to, definition)).map((id) => ({ to: id, event: message }));
-      return this.runCalls({ ...this.chainIn(roles), waiting: calls });
+      return this.runCalls({ ...this.stepBegunIn(roles), waiting: calls });
     });
   }
 
@@ -135,7 +137,7 @@ export class RoleTable implements CalledRoles {
   beginAccess(roles: number, access: LogAccess): readonly ClientStep[] {
     const event = access.operation === 'read' ? { type: 'READ' } : { type: 'CAS', value: access.value };
     return this.cached(`${roles} ${dataText(event)}`, () => {
-      const chain = this.chainIn(roles, 0);
+      const chain = this.stepBegunIn(roles, 0);
       return this.runCalls(
         this.reacting(chain, this.client as ModelledParty, event) ?? { ...chain, answer: 'unknown' },
       );
@@ -148,7 +150,7 @@ export class RoleTable implements CalledRoles {
         .filter(({ party }) => party === CLIENT)
         .flatMap(
           ({ what }) =>
-            this.reacting(this.chainIn(roles, client), this.client as ModelledParty, what as PartyEvent) ?? [],
+            this.reacting(this.stepBegunIn(roles, client), this.client as ModelledParty, what as PartyEvent) ?? [],
         )
         .flatMap((chain) => this.runCalls(chain)),
     );
@@ -160,7 +162,7 @@ export class RoleTable implements CalledRoles {
       const party = this.parties.find((each) => each.id === id);
       if (party === undefined || what === 'stop') return [];
       const results = this.cached(`${roles} event ${index}`, () => {
-        const before = this.chainIn(roles);
+        const before = this.stepBegunIn(roles);
         const after =
           what === 'crash'
             ? this.withReaction(before, party, restarted(party, this.stateOf(before, party)))
@@ -185,7 +187,7 @@ export class RoleTable implements CalledRoles {
   }
 
   /** Begins a step in these states. Without `client`, no access is under way. */
-  private chainIn(roles: number, client?: number): Chain {
+  private stepBegunIn(roles: number, client?: number): StepInProgress {
     return {
       states: this.states.get(roles),
       client: client === undefined ? undefined : this.clientStates.get(client),
@@ -196,12 +198,12 @@ export class RoleTable implements CalledRoles {
     };
   }
 
-  private stateOf({ states, client }: Chain, party: ModelledParty): MachineState {
+  private stateOf({ states, client }: StepInProgress, party: ModelledParty): MachineState {
     return (party === this.client ? client : states[this.parties.indexOf(party)]) as MachineState;
   }
 
   /** Returns undefined if the party ignores the event. */
-  private reacting(chain: Chain, party: ModelledParty, event: PartyEvent): Chain | undefined {
+  private reacting(chain: StepInProgress, party: ModelledParty, event: PartyEvent): StepInProgress | undefined {
     const state = this.stateOf(chain, party);
     const reaction = this.reactions.getOrInsertComputed(`${party.id} ${state.key} ${dataText(event, true)}`, () => {
       const computed = party.behaviour.react(state, event);
@@ -212,7 +214,7 @@ export class RoleTable implements CalledRoles {
     return reaction && this.withReaction(chain, party, reaction);
   }
 
-  private withReaction(chain: Chain, party: ModelledParty, reaction: BehaviourReaction<unknown>): Chain {
+  private withReaction(chain: StepInProgress, party: ModelledParty, reaction: BehaviourReaction<unknown>): StepInProgress {
     const state = reaction.state as MachineState;
     const calls = reaction.outputs.flatMap((output): readonly RoleCall[] => {
       if (output.type === 'arm') throw new ProofRefused(`a timer of the role ${nameOf(party)}`);
@@ -224,7 +226,7 @@ export class RoleTable implements CalledRoles {
   }
 
   /** Carries out the waiting calls, and returns each way in which they can end. */
-  private runCalls(before: Chain): readonly ClientStep[] {
+  private runCalls(before: StepInProgress): readonly ClientStep[] {
     const [call, ...waiting] = before.waiting;
     if (call === undefined) return [this.stepOf(before)];
     const { to, event } = call;
@@ -245,7 +247,7 @@ export class RoleTable implements CalledRoles {
     ];
   }
 
-  private stepOf({ states, client, answer, missesCall }: Chain): ClientStep {
+  private stepOf({ states, client, answer, missesCall }: StepInProgress): ClientStep {
     if (client !== undefined) this.refuseMemory(client, answer !== undefined);
     const step = {
       roles: this.states.idOf(states),

@@ -2,6 +2,8 @@
  * Sets up one search of a composite on the generic engine, for `verify`, `compare` and the prover's counterexamples. It also writes the search's
  * setting into failure files, and reads it back for a replay. The mode `search` checks safety, and `ends` checks liveness. The property TB bounds
  * time, which no search here can check.
+ *
+ * `ownFaults` says whether the draft's added roles may crash or stop. `Slices` is a generator that yields its progress, and can be interrupted.
  */
 
 import * as z from 'zod';

@@ -1,6 +1,9 @@
 /**
  * Steps the XState chart of a built-in role, such as the child, for `party.ts` and `log-party.ts`. On the generic engine an event may carry any data,
  * so events are numbered as they come, and the chart's list of events (its `alphabet`) grows. Reactions are cached by those numbers.
+ *
+ * `placeOfKey` turns the key of a state into its dotted name. `anyOf` lets `hasTag` and `matches` take several arguments. `computed` offers sample
+ * steps to the check that a machine keeps no state outside its context.
  */
 
 import { REFERENCE } from '../../../model/composite/draft.ts';

@@ -1,6 +1,10 @@
 /**
  * Makes a composite under a draft with functions (added roles or properties) available to the commands as a `System`. `genericComposite` wraps one
  * model. `GenericCompositeSystem` serves seeded runs of any act, and builds a model for each act on first use.
+ *
+ * `sent` is what identifies the system to a job, and `replayedUnder` is the `--draft` that a replay needs. `ownsStimuli` says that the model defines
+ * which events can happen, so a replay that meets other ones blames the model. `keepInThread` keeps the jobs out of worker threads, since functions
+ * cannot be sent there. The property TB bounds time, which this engine cannot check.
  */
 
 import type * as z from 'zod';

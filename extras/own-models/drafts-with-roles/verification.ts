@@ -2,6 +2,9 @@
  * Runs `verify` for a draft with functions, and merges the results of several searches into one. If the draft adds only properties, the specialised
  * engine has checked the built-in ones, and the generic engine checks the new ones. A draft with roles runs on the generic engine alone: searches for
  * safety (mode `search`), small searches for liveness (mode `ends`), and seeded runs for the faults that the searches leave out.
+ *
+ * `written.isOpen` says that the whole draft needs the generic engine. A verdict's `excuse` is the explanation that is printed beside it.
+ * `madeUpTries` enables the check for properties that are true even in random states. The property TB bounds time, which no search here can check.
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -59,12 +62,12 @@ function kindsOfFault(
   ];
 }
 
-/** Picks the verdict that decides among those of several searches. `isSought` means a `sometimes`, which holds if one search has reached it. */
+/** Picks the verdict that decides among those of several searches. `isSometimes` means a `sometimes`, which holds if one search has reached it. */
 export function verdictIn<Found extends Pick<ExploredProperty, 'verdict'>>(
   found: readonly Found[],
-  isSought: boolean,
+  isSometimes: boolean,
 ): Found | undefined {
-  const order = isSought ? ['held', 'not judged', 'violated'] : ['violated', 'not judged', 'held', 'not exercised'];
+  const order = isSometimes ? ['held', 'not judged', 'violated'] : ['violated', 'not judged', 'held', 'not exercised'];
   return found.toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict))[0];
 }
 
@@ -191,11 +194,11 @@ function caveatsOf(
   searches: readonly Verified[],
 ): Pick<Verified['result'], 'warnings' | 'remarks' | 'beyondWithin'> {
   const [first] = searches;
-  const isDoubt = ({ id }: Remark): boolean => nameInId(id) === 'vacuous-property';
+  const isVacuityWarning = ({ id }: Remark): boolean => nameInId(id) === 'vacuous-property';
   const isInEverySearch = ({ id }: Remark): boolean =>
     searches.every(({ result }) => result.remarks?.some((each) => each.id === id));
-  const shared = (first?.result.remarks ?? []).filter((each) => isDoubt(each) && isInEverySearch(each));
-  const others = ((specialised ?? first)?.result.remarks ?? []).filter((each) => !isDoubt(each));
+  const shared = (first?.result.remarks ?? []).filter((each) => isVacuityWarning(each) && isInEverySearch(each));
+  const others = ((specialised ?? first)?.result.remarks ?? []).filter((each) => !isVacuityWarning(each));
   const runs = searches.flatMap(({ result }) => result.beyondWithin ?? []);
   const beyondWithin = [...new Map(runs.map((run) => [run.property, run])).values()];
   const remarks = distinctRemarks([...others, ...shared, ...beyondWithin.map(beyondWithinWarning)]);

@@ -1,6 +1,9 @@
 /**
  * Bundles a model with what the simulator and the search both need to run it: its tables, its conditions, its monitors and the wording of its trace.
  * A `GenericSystem` makes one, and all its runs and searches share it.
+ *
+ * A monitor's `whole` is its global state, and `child` its state for one child. Neither is needed for a claim. A property's `counterpart` picks the
+ * earlier line that a report shows beside a violation.
  */
 import type { Model, PartyObservation } from '../../../model/system/model.ts';
 import { defineProperty, type Property } from '../../../properties/property.ts';

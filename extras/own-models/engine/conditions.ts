@@ -2,6 +2,10 @@
  * Evaluates and caches a model's conditions: the user's functions of the parties' states, such as invariants, `when` and `within`. An answer is
  * cached by the states of only those parties that the condition has read so far. That is sound only for a pure function, so a sample of the answers
  * is computed again, to detect a dependence on the clock, on chance, on object identity, or on the order of Sets and keys.
+ *
+ * A party's view offers `reordered`, which gives its context in other orders of Sets and keys, and `started`, which gives the view after a start that
+ * is still to come. `watchingAmbient` reports whether a function has read the clock or chance, and `ambientProblem` runs it again with other
+ * readings.
  */
 import { ambientProblem, watchingAmbient } from '../../../model/machine/ambient.ts';
 import { nearestText } from '../../../model/nearest-name.ts';

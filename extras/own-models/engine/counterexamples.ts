@@ -1,6 +1,8 @@
 /**
  * Turns what a search has found into a schedule. A search keeps only states, so a `Walk` takes the real steps again and collects their trace. The
  * result is a summary for the report, and a `SavedPath`, which is the failure file that `finality replay` reads.
+ *
+ * A monitor's `sets.violated` is a bit mask of property indexes. `registrySteps` gives the steps of a trace that count towards a schedule's length.
  */
 
 import type { Property } from '../../../properties/property.ts';

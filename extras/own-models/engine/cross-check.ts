@@ -1,6 +1,9 @@
 /**
  * Cross-checks a finished search with seeded runs of the simulator. The simulator has its own code for the network, timers and crashes, so it can
  * find a violation that the search misses by a mistake. `verification.ts` calls this file if `crossCheckRuns` is set.
+ *
+ * `isCapacityAssumed` says that the capacity is only the default. `sampling` runs the seeded runs, and `counting` reports their progress.
+ * `engineRemarks` adds warnings to a result.
  */
 
 import { GrowsWithoutEnd, SystemRefused } from '../../../model/system/model.ts';

@@ -2,6 +2,9 @@
  * Reports deadlocks for `verify`. `deadlocks.ts` finds the states in which nothing more happens although a party still waits. This file builds the
  * schedule to the nearest one, and makes a verdict of it under `--deadlock` (`isRequired`), or else a warning. A role's `ends` are the states in
  * which it may rest.
+ *
+ * `unlessDropped` runs a long pass, and gives no result if an interruption has made it abandon that pass. `ends.isKnown` is false for a role that
+ * lists no ends, and whose machine never changes its state.
  */
 
 import { eventText } from '../../../model/system/data.ts';

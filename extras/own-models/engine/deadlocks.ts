@@ -1,6 +1,9 @@
 /**
  * Finds deadlocks among the states that a search has expanded. In an *end state*, only a fault can still happen. It is a deadlock if a party still
  * waits there, such as a client whose request was lost. The pass reuses the search's cached moves, so it computes no new reaction.
+ *
+ * A role's `ends` are the states in which it may rest. A move's `outcome` is undefined until it is computed, and null if the party ignores the event.
+ * Its `change` says what becomes of the message in the inbox.
  */
 
 import type { RestingStatus } from '../../../model/system/model.ts';

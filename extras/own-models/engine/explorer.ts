@@ -1,6 +1,9 @@
 /**
  * Serves `finality explore`, in which a user steps through a model by hand. For a position, it tells what has happened, what may happen next, and the
- * shortest path to a violation. A position is the list `taken`: for each step so far, its index among the steps that `possibleAt` offered.
+ * shortest path to a violation. A position is the list `taken`: for each step so far, its index among the steps that `possibleStepsAt` offered.
+ *
+ * In the result, `goodEnd` says whether the run can still end well, which this engine knows only once it is `lost`. `isMishap` marks a step that is a
+ * fault. A step's `lead` says what sets it off, and `follows` what it causes.
  */
 
 import type { Observation } from '../../../model/observation.ts';
@@ -86,18 +89,18 @@ export class GenericExplorer {
   ahead(taken: readonly number[], mostStates: number): Ahead {
     const { system, space } = this;
     const walk = this.walkAlong(taken) as Walk;
-    const places = [...system.properties.keys()].filter((propertyIndex) =>
+    const counted = [...system.properties.keys()].filter((propertyIndex) =>
       countsAsViolation(system, space, propertyIndex),
     );
-    const search = this.runSearch({ from: walk.state, mostStates, ample: { states: 0, among: propertySet(places) } });
+    const search = this.runSearch({ from: walk.state, mostStates, ample: { states: 0, among: propertySet(counted) } });
     const found = (propertyIndex: number): Ahead => ({
       kind: 'found',
       steps: this.numbersOf(walk).slice(taken.length),
       violates: [(system.properties[propertyIndex] as Property).id],
     });
-    for (const [propertyIndex, breach] of search.found)
-      if (places.includes(propertyIndex) && walkToViolation(walk, search, breach)) return found(propertyIndex);
-    for (const propertyIndex of places) {
+    for (const [propertyIndex, violation] of search.found)
+      if (counted.includes(propertyIndex) && walkToViolation(walk, search, violation)) return found(propertyIndex);
+    for (const propertyIndex of counted) {
       const lasso = this.lassoOf(walk, search, propertyIndex);
       if (lasso === undefined || lasso.stem.length < 2) continue;
       walk.follow(search, lasso.stem);

@@ -6,7 +6,7 @@
  * - a promise is not overtaken by timers for ever;
  * - under the model's option `time`, time passes. Every clock ends in the cycle, so it is enough that one state has nothing that is due at once.
  *
- * If a lost message just never arrives (`impliesLoss`), only the messages that the cycle itself sends arrive in it, and must be delivered.
+ * If a lost message just never arrives (`losesWithoutStep`), only the messages that the cycle itself sends arrive in it, and must be delivered.
  * A step is *owed* if fairness demands it. A step with `ends` settles a promise that a machine has invoked.
  */
 import type { Pausing } from '../../../sims/model-checker/pace.ts';

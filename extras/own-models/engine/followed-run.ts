@@ -2,6 +2,8 @@
  * Converts the trace of a simulated run into a `Walk` through the model checker's state space, so that a user can explore on from that run. For each
  * line of the trace, it takes the possible step whose preview has the same wording (`sentence`). The parties then do the same things in the same
  * order.
+ *
+ * A line of the type `stepped` is the engine's narration of a step. A `lose` step loses a message, and a `repeat` step delivers a duplicate.
  */
 
 import type { Observation } from '../../../model/observation.ts';
@@ -19,19 +21,19 @@ const isViolation = (line: Observation): boolean => line.violates !== undefined;
 
 /** Returns the walk as far as it could follow. `stray` is the first line that no possible step produces, if there is one. */
 export function followedRun(
-  places: GenericExplorer,
+  explorer: GenericExplorer,
   trace: readonly Observation[],
 ): { readonly walk: Walk; readonly stray: Observation | undefined } {
-  const walk = new Walk(places.space);
+  const walk = new Walk(explorer.space);
   /** The losses and repeats that the run has reported, and that the walk has yet to make. */
-  const due: string[] = [];
-  const isDue = (line: Observation | undefined): boolean => line !== undefined && due.includes(sentence(line));
-  const settle = (line: Observation | undefined): void => void (line && due.splice(due.indexOf(sentence(line)), 1));
+  const unmadeFaults: string[] = [];
+  const isDue = (line: Observation | undefined): boolean => line !== undefined && unmadeFaults.includes(sentence(line));
+  const settle = (line: Observation | undefined): void => void (line && unmadeFaults.splice(unmadeFaults.indexOf(sentence(line)), 1));
   const choices = () =>
-    possibleAt(places.space, walk.state).map(({ step }) => ({ step, ...places.preview(walk.state, step) }));
+    possibleAt(explorer.space, walk.state).map(({ step }) => ({ step, ...explorer.preview(walk.state, step) }));
   const loseAll = (): void => {
     const lost =
-      due.length === 0 ? undefined : choices().find(({ step, lines }) => step.kind === 'lose' && isDue(lines[0]));
+      unmadeFaults.length === 0 ? undefined : choices().find(({ step, lines }) => step.kind === 'lose' && isDue(lines[0]));
     if (lost === undefined) return;
     walk.take(lost.step);
     settle(lost.lines[0]);
@@ -44,7 +46,7 @@ export function followedRun(
       /** In a walk, a deadline is missed by a step of its own. */
       const late = choices().find(({ step, lines }) => step.kind === 'late' && lines[0]?.violates === line.violates);
       if (late !== undefined) walk.take(late.step);
-    } else if (isOfNetwork(line)) due.push(sentence(line));
+    } else if (isOfNetwork(line)) unmadeFaults.push(sentence(line));
     else if (shown > 0) shown--;
     else {
       const fitting = choices().filter(({ step, lines }) => {
@@ -54,14 +56,14 @@ export function followedRun(
       const copy = fitting.find(({ step, lines }) => step.kind === 'repeat' && isDue(lines[0]));
       const first = fitting.find(({ step }) => step.kind !== 'repeat');
       /** Under the model's option `time`, a duplicate arrives after the original, and has no deadline. */
-      const taken = places.space.clocks === undefined ? (copy ?? first) : (first ?? copy);
+      const taken = explorer.space.clocks === undefined ? (copy ?? first) : (first ?? copy);
       const isIgnored = line.isIgnored === true;
       const repeat =
-        taken === undefined || !isIgnored || places.space.clocks !== undefined
+        taken === undefined || !isIgnored || explorer.space.clocks !== undefined
           ? -1
-          : due.indexOf(repeatText(places, taken.step));
+          : unmadeFaults.indexOf(repeatText(explorer, taken.step));
       /** A duplicate that the receiver ignores changes nothing, and the original stays in the network. */
-      if (repeat >= 0) due.splice(repeat, 1);
+      if (repeat >= 0) unmadeFaults.splice(repeat, 1);
       else if (taken !== undefined) {
         walk.take(taken.step);
         if (taken === copy) settle(copy.lines[0]);

@@ -29,7 +29,7 @@ const [NOT_REACHED, AS_FIRST, BY_EDGE] = [0, 1, 2];
 export class Graph {
   readonly search: GenericSearch;
   readonly pace = new Pace();
-  /** For each state, the last region that `enclose` has put it into, or 0. A region is a set of states with a fast test of membership. */
+  /** For each state, the last region that `newRegionOf` has put it into, or 0. A region is a set of states with a fast test of membership. */
   private readonly regions: Int32Array;
   private regionCount = 0;
   /** Scratch space of `components`: each state's index among the given states, counted from 1. It is all 0 between calls. */

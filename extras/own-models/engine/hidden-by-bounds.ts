@@ -3,6 +3,9 @@
  * fire or time cannot pass, if the goal of a `leadsTo` lies only beyond the bounds, or if a deadline could be missed beyond them.
  * `liveness-verdicts.ts` calls these checks, and a hit gives the verdict `not judged`. The model's option `timely` lets a timer fire only when
  * nothing else is about to happen. Its option `time` gives timers and messages real clocks.
+ *
+ * A step's `what` is the number of its timer or message, or for `late` the index of its claim. `graph.pace` loops over states, and yields whenever a
+ * pause is due.
  */
 import { SystemRefused } from '../../../model/system/model.ts';
 import type { Pausing } from '../../../sims/model-checker/pace.ts';

@@ -2,6 +2,9 @@
  * Speeds up the breadth-first search by recognizing, without building it, a successor that the search already has. If party 2 has just moved, an
  * independent step of party 1 leads to a state that was already reached in the other order. Such a step is only counted, so the states, their order
  * and the counts of steps must equal those of the plain search. This is hot code.
+ *
+ * The search calls `beginAt` before it expands a state. `Space.expand` then calls `leavesOutAll` for each party that has moves, and `leavesOut` for
+ * each possible move. A *call* is a message that its receiver takes within the same step.
  */
 import { KEEPS } from './inboxes.ts';
 import type { Listing, Move, MoveOutcome } from './moves.ts';

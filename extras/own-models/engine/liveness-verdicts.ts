@@ -1,6 +1,8 @@
 /**
  * Gives the verdicts on a model's liveness properties, for `verification.ts`. It runs a second search that keeps its edges, and looks for a fair
  * cycle on which a property stays due (`liveness.ts`). If there is none, it checks that the bounds have not hidden one (`hidden-by-bounds.ts`).
+ *
+ * `unlessDropped` runs a long pass, and gives no result if an interruption has made it abandon that pass.
  */
 import type { Property } from '../../../properties/property.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
@@ -60,7 +62,7 @@ export function* livenessOf(
   const progress = { phase: 'cycles', states, waiting: 0, depth: 0, bytes: 0 };
   const analysis = findingsIn({ system, graph, bounded, remedy }, livenessProperties, mayStandStill);
   const { result, isInterrupted } = yield* unlessDropped(analysis, progress, graph.ended === 'interrupted');
-  if (result?.isDoubtful === true && !isInterrupted)
+  if (result?.needsSearchWithoutSymmetry === true && !isInterrupted)
     return yield* livenessOf(system, livenessProperties, { ...options, symmetry: false }, mayStandStill);
   const { verdicts, standstill } = result ?? droppedFindings(livenessProperties, mayStandStill);
   const cut = graph.cuts === 0 ? '' : '; schedules that leave the bounds are not followed';
@@ -78,7 +80,7 @@ interface KeptGraph {
 
 interface Findings extends Pick<Liveness, 'verdicts' | 'standstill'> {
   /** True if the graph has cycles under symmetry. Their fairness cannot be decided, so the search must be repeated without symmetry. */
-  readonly isDoubtful: boolean;
+  readonly needsSearchWithoutSymmetry: boolean;
 }
 
 const DROPPED = 'the search for cycles was interrupted';
@@ -88,7 +90,7 @@ const unknownStandstill = (why: string): string => `whether every timer can fire
 const droppedFindings = (livenessProperties: readonly Property[], mayStandStill: boolean): Findings => ({
   verdicts: new Map(livenessProperties.map((property) => [property, { verdict: 'not judged', excuse: DROPPED }])),
   standstill: mayStandStill ? unknownStandstill(DROPPED) : undefined,
-  isDoubtful: false,
+  needsSearchWithoutSymmetry: false,
 });
 
 function* findingsIn(
@@ -101,14 +103,14 @@ function* findingsIn(
   for (const property of livenessProperties) {
     const owed = yield* analyseObligation(graph, obligationOf(graph.space, system.properties.indexOf(property)));
     if (graph.space.symmetry !== undefined && owed.hasCycles)
-      return { ...droppedFindings(livenessProperties, mayStandStill), isDoubtful: true };
+      return { ...droppedFindings(livenessProperties, mayStandStill), needsSearchWithoutSymmetry: true };
     owedBy.set(property, owed);
   }
   const verdicts = new Map<Property, PropertyVerdictOfSearch>();
   for (const [property, owed] of owedBy) verdicts.set(property, yield* verdictOn(kept, property, owed));
-  if (!mayStandStill) return { verdicts, standstill: undefined, isDoubtful: false };
+  if (!mayStandStill) return { verdicts, standstill: undefined, needsSearchWithoutSymmetry: false };
   const standstill = bounded === null ? yield* standstillIn(graph) : unknownStandstill(bounded);
-  return { verdicts, standstill, isDoubtful: false };
+  return { verdicts, standstill, needsSearchWithoutSymmetry: false };
 }
 
 function* verdictOn(

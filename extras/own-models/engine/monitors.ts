@@ -1,6 +1,9 @@
 /**
  * Feeds the lines of a trace to a model's monitors, for the simulator and the search. The monitors' state (`memory`) is a few integers that the
  * caller owns, so a search can keep it inside its state vector. This file also hashes each line, for the hash of a run.
+ *
+ * `JointMonitor.step` steps all monitors at once. It leaves their next states and their verdict in its fields, which the next call overwrites. A line
+ * of the type `stepped` is the engine's narration of a step.
  */
 
 import type { AbstractObservation } from '../../../properties/compiled/abstract-observation.ts';
@@ -12,11 +15,8 @@ import type { Judging } from './judging.ts';
 import type { ModelTables } from './tables.ts';
 
 interface LineInfo {
-  /**
-   * The line's observation id, which numbers observations without their time and names. It is -1 for the engine's own narration, which no monitor
-   * here reads.
-   */
-  readonly letter: number;
+  /** This id numbers observations without their time and names. It is -1 for the engine's own narration, which no monitor here reads. */
+  readonly observationId: number;
   /** The index of the child that the line is about, or -1. */
   readonly child: number;
   readonly hash: number;
@@ -53,11 +53,11 @@ export class Monitors {
   /** Steps the memory that begins at `memory[at]` in place. Returns what the line violates or exercises, or undefined if the monitors do not read it. */
   step(memory: Int32Array, at: number, line: number): JointVerdict | undefined {
     if (this.width === 0) return undefined;
-    const { letter, child } = this.infoOf(line);
-    if (letter < 0) return undefined;
+    const { observationId, child } = this.infoOf(line);
+    if (observationId < 0) return undefined;
     const { judge } = this;
     const before = child < 0 ? 0 : (memory[at + 1 + child] as number);
-    judge.step(memory[at] as number, before, letter, this.observationIds.all[letter] as AbstractObservation);
+    judge.step(memory[at] as number, before, observationId, this.observationIds.all[observationId] as AbstractObservation);
     memory[at] = judge.nextGlobalState;
     if (child >= 0) memory[at + 1 + child] = judge.nextLocalState;
     return judge.verdict;
@@ -66,9 +66,9 @@ export class Monitors {
   private read(line: number): LineInfo {
     const { role, party, child = -1, body } = this.tables.lines.at(line);
     const about = this.judging.children[child]?.about ?? 'composite';
-    const letters = body.type === 'stepped' ? this.narrationIds : this.observationIds;
-    const letter = letters.number({ role, body, about, ...(party === undefined ? {} : { party }) });
-    const hash = (letters.hashes[letter] as number) + (child + 1) * 7919;
-    return { letter: letters === this.observationIds ? letter : -1, child, hash };
+    const ids = body.type === 'stepped' ? this.narrationIds : this.observationIds;
+    const observationId = ids.number({ role, body, about, ...(party === undefined ? {} : { party }) });
+    const hash = (ids.hashes[observationId] as number) + (child + 1) * 7919;
+    return { observationId: ids === this.observationIds ? observationId : -1, child, hash };
   }
 }

@@ -39,7 +39,7 @@ export interface Move {
   /** Is computed when the move is first possible. It is null if the party ignores the event. */
   outcome: MoveOutcome | null | undefined;
   readonly compute: () => MoveOutcome | null;
-  /** Caches `tornOf`. */
+  /** Caches `withCrashInside`. */
   torn: readonly Move[] | undefined;
 }
 
@@ -50,7 +50,7 @@ export interface Listing {
   inbox: number;
   count: number;
   readonly moves: Move[];
-  /** Caches `alwaysMovesOn`. */
+  /** Caches `alwaysChangesNode`. */
   movesOn: boolean | undefined;
 }
 
@@ -365,8 +365,8 @@ export class Moves {
       );
       node = this.nodes.changed(party, node, { order: [...order, ...added] });
     }
-    const crowd = row.ops.reduce((most, { kind, what }) => (kind === ARM ? Math.max(most, beside(what)) : most), 0);
+    const equalTimers = row.ops.reduce((most, { kind, what }) => (kind === ARM ? Math.max(most, beside(what)) : most), 0);
     this.hasCalls ||= ops.some(({ kind }) => kind === CALL);
-    return { row, node, ops, equalTimers: crowd, before: row.torn.length > 0 ? parts : undefined };
+    return { row, node, ops, equalTimers, before: row.torn.length > 0 ? parts : undefined };
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Puts the steps of a run into words, such as "receives VOTE from worker 1: now waiting, votes = 2". The part before the colon is the line's *lead*.
- * A party with `speaks` writes its own observations instead. Each line is interned in `Tables`, and most methods return its number. Failure files
- * keep this wording, and a replay compares it.
+ * A party with `speaks` writes its own observations instead. Each line is interned in `ModelTables`, and most methods return its number. Failure
+ * files keep this wording, and a replay compares it.
  */
 import type { Observation, ObservationOf } from '../../../model/observation.ts';
 import { dataText, eventText } from '../../../model/system/data.ts';
@@ -112,8 +112,8 @@ export class Narration {
   }
 
   /** Returns the recorded lines before `end` as observations. */
-  trace({ observationIds: letters, times, causes }: Recorder, end = letters.length): readonly Observation[] {
-    return letters
+  trace({ observationIds: lines, times, causes }: Recorder, end = lines.length): readonly Observation[] {
+    return lines
       .slice(0, end)
       .map((line, seq) => this.observation(line, seq, times[seq] as number, causes[seq] as number))
       .map((line) => (this.tables.model.time === undefined ? line : stamped(line, line.at ?? 0)));

@@ -2,6 +2,8 @@
  * Tests that a condition gives the same answer when symmetric parties change places, which symmetry reduction needs. For example, "worker 1 is done"
  * fails this test. `symmetry-checks.ts` keeps one instance for each condition. A *question* is one input of the condition, and a *renaming* is what a
  * series of swaps makes of it. Each question is answered only once.
+ *
+ * `questions.image` returns the number of a question after one swap. `condition.compute` calls the user's function without its cache.
  */
 import type { CachedCondition, PartyStates } from './conditions.ts';
 import type { Questions } from './questions.ts';

@@ -2,6 +2,8 @@
  * Replays a failure that a search has saved, for `finality replay`. The system may have changed since, so steps are found by name, and a step that
  * has become impossible is left out. Then every continuation without further faults is searched, so that a violation which only comes later is not
  * taken for a fix.
+ *
+ * A saved step's `shows` is the text of the trace lines that the step produced when it was saved.
  */
 
 import type { Observation } from '../../../model/observation.ts';
@@ -36,18 +38,21 @@ export interface WalkedAgain {
 
 export function walkAgain(space: Space, schedule: readonly SavedStep[]): WalkedAgain {
   const walk = new Walk(space);
-  let parted: number | undefined;
+  let divergedAt: number | undefined;
   for (const [index, { step: name, shows }] of schedule.entries()) {
     const steps = possibleAt(space, walk.state).map(({ step }) => step);
     const step =
       steps.find((each) => each.name === name) ?? steps.find((each) => space.moves.steps.sortedName(each) === name);
     if (step !== undefined) walk.take(step);
-    if (parted === undefined && (step === undefined || walk.taken().at(-1)?.shows !== shows)) parted = index + 1;
+    if (divergedAt === undefined && (step === undefined || walk.taken().at(-1)?.shows !== shows)) divergedAt = index + 1;
   }
-  return { walk, divergedAt: parted };
+  return { walk, divergedAt };
 }
 
-/** If the order of Sets or keys turns out to matter, the replay is repeated on a model that keeps that order. `inOrderAfter` throws any other error on. */
+/**
+ * If the order of Sets or keys turns out to matter, the replay is repeated on a model that keeps that order. `keepingOrderOrRethrow` throws any other
+ * error on.
+ */
 export function replayGenericWalk(system: GenericSystem, saved: SavedPath): ReturnType<typeof replayed> {
   try {
     return replayed(system, saved);

@@ -2,6 +2,9 @@
  * Holds the virtual clock and the event queue of one simulated run, and draws its delays, losses and duplicates. `simulator.ts` owns it. Each draw is
  * made at a *choice point*, which has its own recorded list of choices. Saved runs replay those lists, so do not add, remove or reorder a call of
  * `pick`. `time` is the model's option that bounds latency and drift. A scenario lacks `whereEnabled` only if an old release has stored it.
+ *
+ * With `whereEnabled`, a model's faults happen when they are enabled, and not at times that are drawn in advance. The weight `mishap` is that of
+ * those faults. A weight is a chance out of `TOTAL_WEIGHT`.
  */
 import type { ModelNetwork, Time } from '../../../model/system/model.ts';
 import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
@@ -24,7 +27,7 @@ export class RunClock {
   private counters = new Counters(0);
   /** How far the clock has jumped ahead of the queue's time, in ms. */
   private skipped = 0;
-  /** The longest wait that `overtakes` has seen in this run, in ms. */
+  /** The longest wait that `drawsClockJump` has seen in this run, in ms. */
   private longest = 0;
 
   constructor(scenario: GenericScenario, time: Time | undefined) {

@@ -1,6 +1,9 @@
 /**
  * Prepares a model's internal events for the simulator, which are the events that no party sends, such as a crash or the end of a promise. It also
  * draws crashes inside a step.
+ *
+ * `what` is an event, or the string `crash` or `stop`. The weight `mishap` is that of the model's own faults. Party p draws at choice point `2 * p`.
+ * In a row's `torn`, the remainders with `leavesNoTrace` come last.
  */
 import type { InternalEvent } from '../../../model/system/model.ts';
 import type { CompiledModel } from './compiled.ts';
@@ -11,7 +14,7 @@ import { CRASH, type ReactionRow } from './tables.ts';
 /** How soon an internal event happens if the model does not say, in ms. */
 export const SOON = 20;
 
-/** An internal event with numbers in place of names. `isEnding` marks the end of a promise. `fault` is the index of its fault, or -1. */
+/** An internal event with numbers in place of names. `settlesPromise` marks the end of a promise. `fault` is the index of its fault, or -1. */
 export interface RunEvent extends Pick<InternalEvent, 'name' | 'what'> {
   readonly isEnding: boolean;
   readonly party: number;

@@ -1,6 +1,9 @@
 /**
  * Checks the properties during one simulated run. The simulator passes in each line of the trace, for the monitors, and the party states after each
  * step, for the model's claims. The base class keeps the verdicts, the counters and the run's hash. Times (`at`) are in ms.
+ *
+ * From the base class, `add` counts one line with the monitors' verdict on it, `violate` and `count` record a property's result, and `violatedAt` has
+ * the line of each property's first violation, or -1. A claim's `within` is its deadline, and only a `leadsTo` has `from`.
  */
 
 import type { Counters } from '../../../sims/run/counters.ts';

@@ -2,6 +2,8 @@
  * Tracks the timers of a simulated run, for `simulator.ts`. Each start of a timer gets a number, which goes into the event queue. A cancelled start
  * stays in the queue, and `next` skips it. Timers with the same name at one party share a `slot`. A new start replaces the running one, unless the
  * timer `stacks`.
+ *
+ * A timer that `stacks` runs beside its earlier starts, as in XState.
  */
 import type { ModelTables, Pair } from './tables.ts';
 

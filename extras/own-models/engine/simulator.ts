@@ -2,6 +2,9 @@
  * The generic engine's discrete-event simulator. `run` takes entries from a queue in virtual time, lets the parties react, injects faults and checks
  * the properties. A run depends only on the model, the scenario and the choices. Saved runs replay their choices, so do not add, remove or reorder a
  * draw. Party p draws at choice point `2 * p`, and the messages to it at `2 * p + 1`. This is hot code.
+ *
+ * The weight `mishap` is that of the faults which the model declares. The caller sets `recorder` to collect the trace, and `narrator` to be told of
+ * each step in words.
  */
 import { eventText } from '../../../model/system/data.ts';
 import type { Choices } from '../../../sims/run/choices.ts';
@@ -85,8 +88,8 @@ export class GenericSimulator implements Simulation {
     this.faults = possible.filter(({ fault }) => fault >= 0);
     this.eventsDue = new Float64Array(this.events.length);
     this.faultCounts = new Int32Array(model.faults.length + 1);
-    const sites = [...this.faults.map(({ party }) => party * 2), ...network.map(() => this.choicePoints.length - 1)];
-    this.countdowns = new FaultCountdowns(sites, scenario.faults.mishap);
+    const faultChoicePoints = [...this.faults.map(({ party }) => party * 2), ...network.map(() => this.choicePoints.length - 1)];
+    this.countdowns = new FaultCountdowns(faultChoicePoints, scenario.faults.mishap);
   }
 
   run(choices: Choices): RunOutcome {
@@ -242,11 +245,11 @@ export class GenericSimulator implements Simulation {
   private step(party: number, event: number, by: number): void {
     const { tables, packedStates: partyStates } = this;
     const fullStep = tables.row(party, (partyStates[party] as number) >> 1, event);
-    const tear =
+    const crashInStep =
       fullStep.torn.length === 0
         ? undefined
         : drawCrashInStep(fullStep, this.crashesOf(party), this.clock, tables.actors.length * 2);
-    const row = tear?.row ?? fullStep;
+    const row = crashInStep?.row ?? fullStep;
     this.writeLine(this.compiled.narration.step(row, by, partyStates));
     if (row.isIgnored) return;
     this.clock.taken++;
@@ -264,9 +267,9 @@ export class GenericSimulator implements Simulation {
     }
     if (row.fails) this.timers.stopAll(party);
     if (row.order.length > 0) this.timers.keepOrder(row.order);
-    if (tear === undefined) return;
-    this.countFault(tear.crash.fault, NETWORK_FAULTS.length + tear.crash.fault);
-    this.goDown(party, tear.crash.what);
+    if (crashInStep === undefined) return;
+    this.countFault(crashInStep.crash.fault, NETWORK_FAULTS.length + crashInStep.crash.fault);
+    this.goDown(party, crashInStep.crash.what);
   }
 
   /** Passes an event to an observer. That is no step of the run, so a seed gives the same run with and without observers. */

@@ -3,7 +3,7 @@
  * party, an inbox for each party, how often each limited fault has happened, the partitions, the clock zone under the option `time`, and the
  * monitors' memory.
  *
- * `expand` appends successors to the parallel buffers `states`, `steps` and `results`. Set `count` to 0 first, and copy what you keep, since the next
+ * `expand` appends successors to the parallel buffers `states`, `steps` and `results`. Set `successorCount` to 0 first, and copy what you keep, since the next
  * use overwrites them. A parameter `at` is the offset of a successor in `states`. This is the search's inner loop, so add no allocation or closure.
  */
 import type { JointVerdict } from '../../../properties/compiled/joint-verdicts.ts';
@@ -108,7 +108,7 @@ export class Space {
   /** This field and the next three describe the step that is being taken. `isWaiting` means that the step finds no room in the network. */
   private source: Int32Array;
   private isWaiting = false;
-  private isCrowded = false;
+  private hasFoundQueueFull = false;
   private broken = NO_PROPERTIES;
 
   constructor(
@@ -138,8 +138,8 @@ export class Space {
     this.width = width + this.monitors.width;
     const isSymmetric = symmetry && model.symmetric.length > 0 && time === undefined;
     const children = this.monitors.width > 0 ? width + 1 : -1;
-    const mirror = isSymmetric ? new Symmetry(tables, this.nodes, this.inboxes, children) : undefined;
-    this.symmetry = mirror;
+    const reduction = isSymmetric ? new Symmetry(tables, this.nodes, this.inboxes, children) : undefined;
+    this.symmetry = reduction;
     const splits = this.splits < 0 ? [] : compiled.partitions();
     /** A renaming may put the first party on the other side, so then both orders of the sides are needed. */
     const isMoved = isSymmetric && model.symmetric.flat().some((each) => each.parties.includes(tables.idOf(0)));
@@ -149,7 +149,7 @@ export class Space {
     this.conditions = new Conditions(
       tables,
       judging.properties.length,
-      mirror?.checks.testCondition.bind(mirror.checks),
+      reduction?.checks.testCondition.bind(reduction.checks),
     );
     this.moves = new Moves(tables, this.nodes, this.inboxes, this.conditions, isExact);
     this.clocks = time && new Clocks(tables, this.nodes, this.inboxes, this.conditions.claims, time);
@@ -305,7 +305,7 @@ export class Space {
   private advance(at: number, step: GenericStep | undefined, row: ReactionRow | undefined): void {
     const { clocks, states, zone } = this;
     if (clocks === undefined) return;
-    if (this.isCrowded && step?.kind === 'timer' && clocks.outruns(step.what, this.capacity)) this.stalled ??= step;
+    if (this.hasFoundQueueFull && step?.kind === 'timer' && clocks.outruns(step.what, this.capacity)) this.stalled ??= step;
     states[at + zone] = clocks.after(
       states[at + zone] as number,
       step,
@@ -324,7 +324,7 @@ export class Space {
     const { states } = this;
     for (let slot = 0; slot < width; slot++) states[at + slot] = state[slot] as number;
     this.source = state;
-    this.isWaiting = this.isCrowded = false;
+    this.isWaiting = this.hasFoundQueueFull = false;
     this.broken = NO_PROPERTIES;
     return at;
   }
@@ -344,10 +344,10 @@ export class Space {
     this.count = count + 1;
   }
 
-  private apply(at: number, party: number, { row, node, ops, equalTimers: crowd }: MoveOutcome, by: number): void {
+  private apply(at: number, party: number, { row, node, ops, equalTimers }: MoveOutcome, by: number): void {
     const { states, nodes } = this;
     states[at + party] = node;
-    if (crowd >= this.capacity && !this.ignoresBounds) this.isWaiting = true;
+    if (equalTimers >= this.capacity && !this.ignoresBounds) this.isWaiting = true;
     if (this.listener !== undefined && row !== undefined && !this.tables.isObserver(party)) {
       this.listener.took?.(row);
       this.writeLine(at, this.compiled.narration.step(row, by, this.partyStatesOf(states, at)));
@@ -380,7 +380,7 @@ export class Space {
     const { order, loses } = this.tables.model.network;
     if (order === 'fifo' || !loses) this.isWaiting = true;
     else this.dropped++;
-    this.isCrowded ||= this.clocks?.isTravelling(this.source[this.zone] as number, message) === true;
+    this.hasFoundQueueFull ||= this.clocks?.isTravelling(this.source[this.zone] as number, message) === true;
   }
 
   private writeLine(at: number, line: number): void {

@@ -2,6 +2,9 @@
  * Tests the author's claim that parties are symmetric. Symmetry reduction is sound if every swap commutes with the machines and leaves the conditions
  * unchanged, and this file tests that on every reaction and answer that the search computes. `SystemRefused` means that the claim is wrong.
  * `PartlySymmetric` means that only a detail differs, such as an order, and the search is then repeated without symmetry.
+ *
+ * A *question* is one input of a condition. The ops ARM and DISARM start and cancel a timer. A *deferral* is one decision on whether a party lets a
+ * message wait.
  */
 import { dataText, eventText, renamed } from '../../../model/system/data.ts';
 import { type InternalEvent, PartlySymmetric, SystemRefused } from '../../../model/system/model.ts';
@@ -139,7 +142,7 @@ const difference = ({ members: [first, second] }: Swap, what: string): string =>
 const refusal = (swap: Swap, what: string): string =>
   `${difference(swap, what)}; keep ids in a Set, do not sort them or name one, or leave \`symmetric\` out`;
 
-/** Compares the outputs in any order, without the trace lines. `SAY` is the highest kind, so `what * SAY + kind` is a unique code. */
+/** Compares the outputs in any order, without the trace lines. `WRITE_LINE` is the highest kind, so `what * WRITE_LINE + kind` is a unique code. */
 function haveSameOutputs(first: Effect, second: Effect): boolean {
   if (first.ops.length + second.ops.length === 0) return true;
   const codesOf = ({ ops }: Effect): readonly number[] =>

@@ -2,6 +2,10 @@
  * Wraps a model of the generic engine as a `System`, the interface through which the commands simulate, verify and replay. A model contains the
  * user's functions, so it cannot be sent to a worker and stays in the thread that has read its file. Such a system has no `act`, so that parameter is
  * an empty object.
+ *
+ * `sent` is what identifies the system to a job, and `replayedUnder` is the `--draft` that a replay needs. `ownsStimuli` says that the model defines
+ * which events can happen, so a replay that meets other ones blames the model. `keepInThread` keeps its jobs out of worker threads. `remade` builds
+ * the model anew, with or without the order of Sets and keys.
  */
 
 import * as z from 'zod';

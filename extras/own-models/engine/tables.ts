@@ -23,7 +23,7 @@ export const [START, CRASH, RESTART] = [0, 1, 2];
 /** The kinds of output: send a message, call a party within the same step, start a timer, cancel it, and write a line of the trace. */
 export const [SEND, CALL, ARM, DISARM, SAY] = [0, 1, 2, 3, 4];
 
-/** An output. `what` is a message for SEND and CALL, a timer for ARM and DISARM, and a trace line for SAY. */
+/** An output. `what` is a message for SEND and CALL, a timer for ARM and DISARM, and a trace line for WRITE_LINE. */
 export interface Op {
   readonly kind: number;
   readonly what: number;
@@ -280,7 +280,7 @@ export class ModelTables {
     };
   }
 
-  /** Computes a row's `restarts` and `order` from its outputs. */
+  /** Computes a row's `restartedTimers` and `order` from its outputs. */
   private startedBy(ops: readonly Op[]): readonly [ReactionRow['restarts'], ReactionRow['order']] {
     const timer = (number: number): NumberedTimer => this.timers.at(number);
     const started = [...new Set(ops.flatMap(({ kind, what }) => (kind === ARM ? what : [])))];

@@ -2,6 +2,9 @@
  * Reports the *idle* handlers after a complete search: the transitions of a machine that no schedule has triggered, and that the pass therefore does
  * not cover. If the model shows a `mistake`, such as an event that no party sends, the run is inconclusive. For the other handlers, a few seeded runs
  * try whether one more fault, such as lost messages, would reach them, and a warning says so.
+ *
+ * `withFurtherFaults` gives variants of the model with one more fault each. `idleHandlers` reads what the model's machines have done so far, so it
+ * must be called after the runs.
  */
 
 import { isHandledBy } from '../../../model/machine/handlers.ts';

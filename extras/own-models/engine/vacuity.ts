@@ -1,7 +1,9 @@
 /**
  * Asks after a pass whether each `always` property could have failed at all. A property that compares a misspelt value, for example, is true in every
- * state. Each property is tried on made-up states, which mix the states that the parties have reached and change their values (`MadeUp` draws those).
- * An observer is tried on made-up events. That is only a sample, so the result is a warning.
+ * state. Each property is tried on made-up states, which mix the states that the parties have reached and change their values (`MadeUp` draws those
+ * values at random). An observer is tried on made-up events. That is only a sample, so the result is a warning.
+ *
+ * `literals` are the strings and numbers in the model's source. An observer's event `got.TYPE` says that a party has acted on an event of that type.
  */
 import { literalsIn } from '../../../model/machine/written-parts.ts';
 import { dataText } from '../../../model/system/data.ts';

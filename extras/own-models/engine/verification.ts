@@ -2,6 +2,9 @@
  * Runs `verify` on a system of the generic engine, and assembles its result. One search checks safety, and a second one, which keeps its graph,
  * checks liveness. If the network's capacity is only a default and has cut something, smaller searches with more room follow. A pass is then examined
  * for vacuous properties and for handlers that never ran.
+ *
+ * A search's `ended` says why it has stopped. A `blindSpot` is something that a condition reads and can never see, which refuses a pass. A *spare*
+ * handler is one whose event never comes. The result's `closure` says how liveness was checked.
  */
 
 import { harmlessText } from '../../../model/machine/unreachable.ts';

@@ -1,6 +1,7 @@
 /**
  * A `Walk` takes one schedule through a `Space` step by step, and collects its trace and its violations. A search keeps only states, so
- * counterexamples, replays and `finality explore` use a walk to get the steps in words. Its methods overwrite the successor buffers of the space.
+ * counterexamples, replays and `finality explore` use a walk to get the steps in words. A step's lines reach the walk through the space's `listener`,
+ * while `expand` takes that one step. The walk's methods overwrite the successor buffers of the space.
  */
 
 import type { Observation } from '../../../model/observation.ts';

@@ -2,6 +2,9 @@
  * Compares a real program with its model, step by step. A `Comparison` takes the model's party through each stimulus that the program gets, and lists
  * how the program's response differs in state, messages, timers and promises. Tests call `requestFor` and then `take`. The check of a log calls
  * `stimulusOf` and then `take`.
+ *
+ * `Pending` pairs the program's timers or promises with the model's, and so translates between the program's ids and the model's objects.
+ * `toJsonForm` and `fromJsonForm` convert Sets, Maps and bigints for the wire.
  */
 import type { RoleDefinition } from '../../../model/system/definition.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';

@@ -2,6 +2,9 @@
  * Notes, while `state-graph.ts` searches a system, where a bound of the model keeps a step from happening: `within`, an event's `when`, or a guard.
  * For example, a guard `sent < 2` holds back a client's third request. A real program could go on there, so the report lists each such place as not
  * tested.
+ *
+ * `within` is the author's condition that bounds a search. The model's `happenings` are its internal events, which no party sends. A `row` is the
+ * engine's cached reaction of a party to an event in one state.
  */
 
 import type { InternalEvent, PartyEvent } from '../../../model/system/model.ts';

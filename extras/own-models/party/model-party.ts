@@ -2,6 +2,9 @@
  * Runs the model of one party by itself, to say what a program must do at each stimulus. `PartyMachine` computes and caches the machine's reactions.
  * `ModelParty` follows one test or log through them, and tracks the running timers and promises. Those are compared by object identity, so do not
  * copy them.
+ *
+ * A reaction's outputs `arm` and `disarm` start and cancel a timer, and `abandons` lists the promises that it gives up. `durable` lists what survives
+ * a crash, where `$state` stands for the machine's state. `atomic: true` rules out crashes inside a step.
  */
 
 import { nodesOf } from '../../../model/system/chart.ts';

@@ -63,33 +63,33 @@ export class PartyPaths {
     const search = ++this.searches;
     for (let level: readonly PathEnd[] = [this.start]; level.length > 0;) {
       const next = this.successors(level, Number.POSITIVE_INFINITY, search);
-      for (const [transition, places] of next) all.set(transition, (all.get(transition) ?? []).concat(places));
+      for (const [transition, pathEnds] of next) all.set(transition, (all.get(transition) ?? []).concat(pathEnds));
       level = [...next.values()].flat();
     }
     return all;
   }
 
   /** Returns the party's next transitions from these path ends. `maxStates` limits how many states the other parties' steps may visit from each. */
-  after(places: readonly PathEnd[], maxStates = Number.POSITIVE_INFINITY): Successors {
-    return this.successors(places, maxStates, ++this.searches);
+  after(pathEnds: readonly PathEnd[], maxStates = Number.POSITIVE_INFINITY): Successors {
+    return this.successors(pathEnds, maxStates, ++this.searches);
   }
 
   /** Returns the path on which the party takes stimuli with these keys after its start, or undefined if no schedule has it. */
   following(keys: readonly string[]): PartyPath | undefined {
-    let places: readonly PathEnd[] | undefined = [this.start];
+    let pathEnds: readonly PathEnd[] | undefined = [this.start];
     for (const key of keys) {
-      const next: Successors = this.after(places);
-      places = [...next].find(([transition]) => this.graph.transitions[transition]?.key === key)?.[1];
-      if (places === undefined) return undefined;
+      const next: Successors = this.after(pathEnds);
+      pathEnds = [...next].find(([transition]) => this.graph.transitions[transition]?.key === key)?.[1];
+      if (pathEnds === undefined) return undefined;
     }
-    return places[0]?.path;
+    return pathEnds[0]?.path;
   }
 
-  private successors(places: readonly PathEnd[], maxStates: number, search: number): Successors {
+  private successors(pathEnds: readonly PathEnd[], maxStates: number, search: number): Successors {
     const { seenBy, party } = this;
     const { edges, transitions } = this.graph;
     const found = new Map<number, PathEnd[]>();
-    for (const { path, state } of places) {
+    for (const { path, state } of pathEnds) {
       if (seenBy[state] === search) continue;
       seenBy[state] = search;
       const waiting = [state];
@@ -111,8 +111,8 @@ export class PartyPaths {
 }
 
 function add(found: Map<number, PathEnd[]>, before: PartyPath, transition: number, state: number): void {
-  const places = found.get(transition) ?? [];
-  const last = places.at(-1)?.path;
-  places.push({ path: last?.before === before ? last : extended(before, transition), state });
-  if (last === undefined) found.set(transition, places);
+  const pathEnds = found.get(transition) ?? [];
+  const last = pathEnds.at(-1)?.path;
+  pathEnds.push({ path: last?.before === before ? last : extended(before, transition), state });
+  if (last === undefined) found.set(transition, pathEnds);
 }

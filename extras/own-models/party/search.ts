@@ -1,6 +1,9 @@
 /**
  * Builds the state graph from which the tests of a role are chosen. A system that is small enough is searched completely. Of a larger one, the graph
  * has the states near the start, and those that seeded runs reach.
+ *
+ * `OrderMatters` is thrown when a step or a condition depends on the order of Sets or keys, and `GrowsWithoutEnd` when a party's data keeps growing.
+ * The capacity is the number of messages for which the network has room.
  */
 
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';

@@ -2,6 +2,9 @@
  * The reachable states of a system, with the steps of one role labelled, from which `suite.ts` chooses tests. It uses the generic engine's `Space`
  * without symmetry, which would hide the steps of all parties but one. A `partyState` is twice the number of a party's state, plus 1 if the party is
  * down.
+ *
+ * The model's `happenings` are its internal events, which no party sends. Their `what` is a string for a crash or a stop, and `ends` marks the end of
+ * a promise. A `row` is a party's cached reaction, and `echoes` are delivered messages whose duplicates may still come.
  */
 
 import type { GlobalStateView, InternalEvent, Model, PartyEvent, PartyView } from '../../../model/system/model.ts';
@@ -33,7 +36,7 @@ export const SILENT = -1;
 export class StateGraph {
   /** The first transitions are the starts of the role's parties, in their order. */
   readonly transitions: Transition[] = [];
-  /** For each expanded state, a flat list of pairs: a target state, and a transition's number or SILENT. State 0 is the initial one. */
+  /** For each expanded state, a flat list of pairs: a target state, and a transition's number or NOT_OF_ROLE. State 0 is the initial one. */
   readonly edges: (Int32Array | undefined)[] = [];
   readonly held: HeldEvents;
   private readonly space: Space;
@@ -155,7 +158,7 @@ export class StateGraph {
     return number;
   }
 
-  /** Returns the transition of a step of the role. A step without a reaction, such as a loss, is SILENT. */
+  /** Returns the transition of a step of the role. A step without a reaction, such as a loss, gets NOT_OF_ROLE. */
   private labelOf(state: Int32Array, step: GenericStep, partyState: number): number {
     const byPartyState = this.labels.get(step) ?? new Map<number, number>();
     this.labels.set(step, byPartyState);

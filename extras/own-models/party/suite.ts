@@ -2,6 +2,8 @@
  * Chooses the tests of a role from the state graph. A *goal* is a sequence that some test must contain: each transition of each party, each two
  * successive ones, and each two with a restart between them, since what a crash has lost shows only at the next event. Seeded longer paths follow. A
  * seed gives the same tests only while the order of the draws stays the same.
+ *
+ * A `PathEnd` is a path with a state of the system that it can lead to. A path is stored as its last `transition` and the path `before` it.
  */
 import { type Choices, SeededChoices } from '../../../sims/run/choices.ts';
 import { extended, type PartyPath, PartyPaths, type PathEnd, type Successors, transitionsIn } from './paths.ts';
@@ -52,16 +54,16 @@ export class Suite {
       const choices = new SeededChoices(`${this.seed}/path ${run}`);
       /** Some paths repeat their last event again and again, which uniform choices hardly ever do. */
       const repeatsIn8 = [0, 4, 7][choices.pick(0, 3)] as number;
-      let place = (this.parties[run % this.parties.length] as PartyPaths).start;
+      let pathEnd = (this.parties[run % this.parties.length] as PartyPaths).start;
       for (let step = 0; step < STEPS.seeded; step++) {
-        const options = this.optionsAt(place, choices);
-        const lastKey = this.transition(place.path.transition).key;
+        const options = this.optionsAt(pathEnd, choices);
+        const lastKey = this.transition(pathEnd.path.transition).key;
         const again = options.find(({ path }) => this.transition(path.transition).key === lastKey);
         const next = again !== undefined && choices.pick(0, 8) < repeatsIn8 ? again : this.oneOf(options, choices);
         if (next === undefined) break;
-        place = next;
+        pathEnd = next;
       }
-      return place.path;
+      return pathEnd.path;
     });
   }
 
@@ -108,8 +110,8 @@ export class Suite {
     };
     const firsts = paths.all();
     add('', firsts);
-    for (const [first, places] of firsts) {
-      const seconds = paths.after(places);
+    for (const [first, pathEnds] of firsts) {
+      const seconds = paths.after(pathEnds);
       add(`${first} `, seconds);
       for (const [second, afterRestart] of seconds)
         if (this.isRestart(second)) add(`${first} ${second} `, paths.after(afterRestart));
@@ -137,20 +139,20 @@ export class Suite {
     const paths: PartyPath[] = [];
     for (const [key, goal] of [...this.goals].sort(([, a], [, b]) => b.path.length - a.path.length)) {
       if (covered.has(key)) continue;
-      let place = goal;
-      this.mark(place.path, covered);
+      let pathEnd = goal;
+      this.mark(pathEnd.path, covered);
       for (let idle = 0, steps = 0; idle < STEPS.afterGoal && steps < STEPS.atMost; steps++) {
-        const options = this.optionsAt(place, choices);
+        const options = this.optionsAt(pathEnd, choices);
         const fresh = options.filter(isNew);
         /** A transition that stays in its state loses no chance to cover another one. */
-        const staying = fresh.filter(({ state }) => state === place.state);
+        const staying = fresh.filter(({ state }) => state === pathEnd.state);
         const next = this.oneOf([staying, fresh].find((each) => each.length > 0) ?? options, choices);
         if (next === undefined) break;
         idle = fresh.length > 0 ? 0 : idle + 1;
-        place = next;
-        for (const ending of this.endingsOf(place.path)) covered.add(ending);
+        pathEnd = next;
+        for (const ending of this.endingsOf(pathEnd.path)) covered.add(ending);
       }
-      paths.push(place.path);
+      paths.push(pathEnd.path);
     }
     return paths.reverse();
   }
@@ -168,7 +170,7 @@ export class Suite {
     return offered.map(([transition, next]) => ({ path: extended(path, transition), state: next }));
   }
 
-  private oneOf(places: readonly PathEnd[], choices: Choices): PathEnd | undefined {
-    return places.length === 0 ? undefined : places[choices.pick(0, places.length)];
+  private oneOf(pathEnds: readonly PathEnd[], choices: Choices): PathEnd | undefined {
+    return pathEnds.length === 0 ? undefined : pathEnds[choices.pick(0, pathEnds.length)];
   }
 }

@@ -1,6 +1,8 @@
 /**
  * Bundles what a test of a program needs to know of the role that it takes: the role's parties (`seats`), the system's state graph, the tests, and a
  * `Comparison` for each run. The expensive search runs when something first asks for it.
+ *
+ * An *observer* is a machine that watches the parties. It reads a role's state through the event `step.ROLE`, and its context through `context.ROLE`.
  */
 import { handles } from '../../../model/machine/handlers.ts';
 import { modelPropertiesOf } from '../../../model/system/claims.ts';

@@ -2,6 +2,9 @@
  * Translates a user's protocol into an `Assembly`, the input of the core's model checker and prover. The coordinator becomes the *head*, each memory
  * a *leg*, and each participant a *child* of the group `preparing`. There is no log. A message that was sent stays available, so it may arrive late,
  * again or never. The protocol's faults are the field `mishaps`.
+ *
+ * A *fact* is a condition on how many children have a tag, which an event's `when` names. An `Alphabet` numbers the observations for the monitors.
+ * The fairness keys A5 to A7 are the Internet-Draft's assumptions for closure.
  */
 
 import type { EventObject } from '../../../model/machine/setup.ts';
@@ -37,10 +40,10 @@ export const PROTOCOL_FAIRNESS = { A5: true, A6: true, A7: false };
 export const searchableProtocol = (
   protocol: ClosedProtocol,
   participants: number,
-  mishaps: 'any number' | 'each once' = 'any number',
+  faultBudget: 'any number' | 'each once' = 'any number',
 ): Searchable => ({
   setting: { participants },
-  assembly: (properties) => protocolAssembly(protocol, participants, properties, mishaps),
+  assembly: (properties) => protocolAssembly(protocol, participants, properties, faultBudget),
   nameOf: participantName,
 });
 
@@ -48,7 +51,7 @@ export function protocolAssembly(
   protocol: ClosedProtocol,
   participants: number,
   properties: readonly Property[],
-  mishaps: 'any number' | 'each once' = 'any number',
+  faultBudget: 'any number' | 'each once' = 'any number',
 ): Assembly {
   const internalEvents = [...protocol.events, ...protocol.mishaps];
   const compiled = new (class extends Alphabet {
@@ -56,7 +59,7 @@ export function protocolAssembly(
       return { composite: protocol.name, party: role === 'child' ? (child ?? role) : role, child };
     }
   })(properties);
-  const isCounted = mishaps === 'each once';
+  const isCounted = faultBudget === 'each once';
   return {
     children: participants,
     ...withoutLog(),

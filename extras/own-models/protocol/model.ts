@@ -2,6 +2,9 @@
  * Translates a user's protocol into a model of the generic engine, which simulates it. The parties are the coordinator, its memory ("notes") of each
  * participant, and the participants. Each chart is already a table, so a state is a number. A `place` is a participant's index, or -1 for the
  * coordinator.
+ *
+ * The model's `happenings` are its internal events. A party with `speaks` writes its own trace lines. The outputs `arm` and `disarm` start and cancel
+ * a timer. `countedTimers` are those whose firing a campaign counts among its faults.
  */
 
 import { MachineTable } from '../../../model/machine/table.ts';

@@ -2,6 +2,9 @@
  * Turns a `never` or `finally` property of a user's protocol into a monitor. The monitor follows the `moved` observations, which carry the tags of
  * each new state, and counts the parties that have each condition's tag. Those counts follow from the parties' states, so the monitor adds no states
  * to a search.
+ *
+ * A monitor's `step` gets its global state (`whole`) and its state for the observation's participant (`child`), and returns both with its findings.
+ * `counterpart` picks the earlier observation that a report shows beside a violation.
  */
 import type { Observation } from '../../../model/observation.ts';
 import { type ChildMembership, defineProperty, type MonitorStep, type Property } from '../../../properties/property.ts';
@@ -44,8 +47,8 @@ export function protocolProperty(property: ProtocolProperty, initial: InitialTag
     monitor: () => ({
       whole: { participants: 0, counts: conditions.map(() => 0) },
       child: first,
-      step: (whole, child, observation, standing) => {
-        const after = stateAfter(conditions, tagged, initial, whole, child, observation, standing);
+      step: (whole, child, observation, membership) => {
+        const after = stateAfter(conditions, tagged, initial, whole, child, observation, membership);
         const holding = conditions.map((each, index) =>
           holds(each, after.whole.counts[index] ?? 0, after.whole.participants),
         );
@@ -72,7 +75,7 @@ function stateAfter(
   whole: GlobalCounts,
   child: ParticipantTags,
   observation: Observation,
-  standing: ChildMembership,
+  membership: ChildMembership,
 ): MonitorStep<GlobalCounts, ParticipantTags> {
   if (observation.type === 'protocol.begun') {
     const { participants } = observation;
@@ -80,7 +83,7 @@ function stateAfter(
   }
   if (observation.type !== 'moved') return { whole, child };
   const now = tagged(observation.tags);
-  const isCoordinator = standing === 'none';
+  const isCoordinator = membership === 'none';
   const after: ParticipantTags = isCoordinator
     ? child
     : observation.role === 'child'

@@ -2,6 +2,9 @@
  * Describes a user's protocol to the prover, which shows its `never` properties for any number of participants. Each property becomes a situation
  * that must be unreachable: tags of the coordinator (`head`), patterns that `some` participant matches, and patterns that `none` does. If the proof
  * fails, searches with 1 to 8 participants look for a real counterexample.
+ *
+ * An `Exclusion` has the `excluded` situation, and the `occasion` that exercises it. A `view` is the prover's state of the coordinator with one
+ * participant. `unclaimed` lists properties that need not hold, and `unchecked` the handlers whose event never comes.
  */
 
 import type { Summary } from '../../../sims/prover/attempt.ts';

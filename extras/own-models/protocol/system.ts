@@ -1,6 +1,9 @@
 /**
  * Wraps a user's protocol as a `System`, the interface through which the commands simulate and replay. What one run is about (its `act`) is here only
  * the number of participants. Simulation uses the generic engine, with one compiled model for each number.
+ *
+ * `replayedUnder` is the `--draft` that a replay needs. `ownsStimuli` says that the model defines which events can happen, so a replay that meets
+ * other ones blames the model.
  */
 
 import * as z from 'zod';

@@ -1,6 +1,9 @@
 /**
  * Runs `verify` for a user's protocol on the core's model checker. Safety is checked with any number of faults, and liveness (`closure`) with each
  * fault at most once.
+ *
+ * `unchecked` has the texts about handlers whose event never comes, which prevent a pass. With `deadMessages`, the search removes the messages to
+ * which no machine will react any more.
  */
 
 import { remark } from '../../../properties/results/remarks/index.ts';

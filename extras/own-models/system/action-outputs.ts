@@ -1,6 +1,9 @@
 /**
  * Translates the recorded actions of an XState machine into outputs for the engine. `send` becomes messages, and `after` and a delayed `raise` become
  * timers. A plain action, which is any function of the user, is never run. Events are `sealed`, which means deeply copied and frozen.
+ *
+ * INVOKED, ABANDONED and ASSIGNED are the actions by which `recording-machine.ts` records the start of a promise, its cancellation, and an
+ * assignment. A timer that `stacks` runs beside its earlier starts, and one that `isNameless` cannot be cancelled.
  */
 import type { Chart } from '../../../model/system/chart.ts';
 import { dataText, eventText, sealed } from '../../../model/system/data.ts';

@@ -1,6 +1,6 @@
 /**
  * Turns the promises that a machine invokes into events. A promise is never run. It may end with each output and each error that its role declares
- * under `invokes`, and each such `Ending` becomes an internal event of the party.
+ * under `invokes`, and each such `PromiseOutcomeEvent` becomes an internal event of the party.
  */
 
 import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode } from 'xstate';

@@ -1,7 +1,7 @@
 /**
  * Makes a user's XState machine the `Behaviour` of one party: its reactions to events, crashes and restarts. States are interned by a text key, and
  * hold frozen copies of their data. The engine caches each reaction, so `checked` computes it again in other ways, to see that only state and event
- * decide it. Those ways are plain XState in place of the short cut, other orders of Sets and keys, and the *originals*, which are the objects that
+ * decide it. Those ways are plain XState in place of the fast path, other orders of Sets and keys, and the *originals*, which are the objects that
  * the machine itself has made.
  */
 

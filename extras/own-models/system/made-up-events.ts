@@ -1,6 +1,8 @@
 /**
  * Tests whether an observer can be violated at all, for the warning about vacuous properties. The observer gets random sequences of the events that
  * it has seen, in other orders and with changed data. Its events have types such as `sent.PAY`, `got.PAY` and `step.ROLE`.
+ *
+ * `MadeUp` draws the random values. A `RecordingMachine` computes a machine's transitions without running its actions.
  */
 import type { AnyMachineSnapshot, AnyStateNode, StateValue } from 'xstate';
 import { idsOf, type PartyEvent } from '../../../model/system/model.ts';

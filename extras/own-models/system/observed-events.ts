@@ -1,6 +1,6 @@
 /**
  * Derives the events that observers get from one step of a party: `got.TYPE`, `sent.TYPE`, `step.ROLE`, `context.ROLE`, `crash.ROLE` and
- * `restart.ROLE`. All events of a step travel as one *bundle*, which `unbundled` takes apart. The search, the simulator and the check of logs share
+ * `restart.ROLE`. All events of a step travel as one *bundle*, which `eventsInBundle` takes apart. The search, the simulator and the check of logs share
  * this file, so they agree.
  */
 import type { Chart } from '../../../model/system/chart.ts';

@@ -2,6 +2,9 @@
  * Adds a system's observers to its model. An observer is a machine that only watches. It becomes one more party, which the others call at the end of
  * each step that it has a handler for. This file also refuses an observer's handler that no step can trigger. A chart's `computed` lists the source
  * of actions whose sends are not known beforehand.
+ *
+ * `got.TYPE` tells an observer that a party has acted on an event, and `sent.TYPE` that it has sent one. A send with `isCall` arrives within the same
+ * step.
  */
 import { isHandledBy } from '../../../model/machine/handlers.ts';
 import { nearestText } from '../../../model/nearest-name.ts';

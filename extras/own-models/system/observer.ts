@@ -1,6 +1,8 @@
 /**
  * An *observer* is a user's machine that gets events about what the parties do, and whose tags state a property. It must never reach the tag
  * `violated`, and must always leave the tag `pending`. This class checks its chart, derives those properties (`claims`), and runs it as a party.
+ *
+ * `seen.remarks` maps the text of each warning to its name. A claim with `needsEvent` counts as exercised only if the observer gets an event.
  */
 import type { AnyStateMachine } from 'xstate';
 import { isHandledBy } from '../../../model/machine/handlers.ts';

@@ -1,6 +1,8 @@
 /**
  * Classifies a party's state for the check of deadlocks: if nothing more happens, has the party `finished`, or is it `waiting`, or `idle` like a
  * server between tasks? A role may list its proper `ends`. Without that list, `UsualEnds` decides from the chart.
+ *
+ * In the result, `isKnown` says that the role lists its ends or has states that tell them, and `isProper` is the author's own function for them.
  */
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { nearestText } from '../../../model/nearest-name.ts';

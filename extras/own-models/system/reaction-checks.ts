@@ -19,7 +19,7 @@ export interface Computation<State> {
   /** Describes the step for messages, as in `worker in idle {jobs: 0}, on JOB`. */
   where(): string;
   first(): BehaviourReaction<State> | undefined;
-  /** Computes the reaction by XState alone, without the short cut. */
+  /** Computes the reaction by XState alone, without the fast path. */
   again(): BehaviourReaction<State> | undefined;
   /** Returns in how many other orders the Sets and keys of the context and the event are tried. Call it after `first`. */
   orders(): number;

@@ -1,7 +1,10 @@
 /**
- * Builds the parties of a system's roles, which are XState machines, with their internal events and faults. The result is called a *cast*. Systems,
- * drafts with roles and the tests of a party all use `castOf`. It also refuses names that do not fit together, such as a message without a handler.
- * Seeded runs depend on the order of the parties and events.
+ * Builds the parties of a system's roles, which are XState machines, with their internal events and faults. Systems, drafts with roles and the tests
+ * of a party all use `buildPartiesOfRoles`. It also refuses names that do not fit together, such as a message without a handler. Seeded runs depend
+ * on the order of the parties and events.
+ *
+ * An author *marks* a handler under `unreachable` if nothing is meant to trigger it. A chart's `computed` has the source of the actions whose sends
+ * are not known beforehand. `atomic: false` lets a party crash inside a step.
  */
 
 import type { AnyStateNode } from 'xstate';
@@ -61,11 +64,11 @@ export interface CastOptions {
 type Roles = Readonly<Record<string, DraftRole>>;
 
 /** Throws `SystemRefused` for a mistake in the roles. */
-export function castOf(roles: Roles, surroundings: CastOptions = {}): Cast {
-  const { crashes = {}, others = {}, isMutant = false, keepsOrder = false, unreachable, composite } = surroundings;
+export function castOf(roles: Roles, options: CastOptions = {}): Cast {
+  const { crashes = {}, others = {}, isMutant = false, keepsOrder = false, unreachable, composite } = options;
   const charts = new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
-  const book = new AddressBook(roles, others, isMutant ? new Map() : charts);
-  const faults = [...(surroundings.faults ?? [])];
+  const addresses = new AddressBook(roles, others, isMutant ? new Map() : charts);
+  const faults = [...(options.faults ?? [])];
   const sightings: Sightings[] = [];
   const handlers: RoleHandlers[] = [];
   const parties: ModelledParty[] = [];
@@ -81,7 +84,7 @@ export function castOf(roles: Roles, surroundings: CastOptions = {}): Cast {
   for (const [role, definition] of Object.entries(roles)) {
     const chart = charts.get(role) as Chart;
     const defect =
-      chart.defect() ?? (isMutant ? undefined : mismatchedName(role, definition, charts, book, unreachable));
+      chart.defect() ?? (isMutant ? undefined : mismatchedName(role, definition, charts, addresses, unreachable));
     if (defect !== undefined) throw new SystemRefused(`${role}: ${defect}`);
     const seen = new Sightings(role, chart.nodes, new ContextFields(role, chart, definition.optional ?? [], isMutant));
     const fault = (name: string, times = Infinity): number =>
@@ -128,7 +131,7 @@ export function castOf(roles: Roles, surroundings: CastOptions = {}): Cast {
       : true;
     for (const [index, id] of idsOf(role, definition).entries()) {
       const input = () => definition.input?.(index, id, composite as CompositeFacts);
-      const behaviour = behaviourOf({ id, chart, seen, atomic, keepsOrder }, input, definition, book);
+      const behaviour = behaviourOf({ id, chart, seen, atomic, keepsOrder }, input, definition, addresses);
       parties.push({ id, role, behaviour, letsMessagesWait: definition.unhandled === 'wait', ends });
       if (own.some(({ what }) => typeof what === 'string'))
         seen.crashing ??= crashingRole(role, chart, definition, behaviour);
@@ -138,7 +141,7 @@ export function castOf(roles: Roles, surroundings: CastOptions = {}): Cast {
       role,
       chart,
       parties: parties.filter((party) => party.role === role),
-      unsent: unsentHandlers(role, definition, charts, book).handlers,
+      unsent: unsentHandlers(role, definition, charts, addresses).handlers,
       crashes: own.some(({ what }) => what === 'crash'),
     });
   }
@@ -164,11 +167,11 @@ function behaviourOf(
   party: Pick<MachineParty, 'id' | 'chart' | 'seen' | 'atomic' | 'keepsOrder'>,
   input: () => unknown,
   role: DraftRole,
-  book: AddressBook,
+  addresses: AddressBook,
 ): MachineBehaviour {
   const { id, seen } = party;
   const { durable = [], unhandled } = role;
-  const addressees = (address: string, message: string): readonly string[] => book.addressees(address, message, id);
+  const addressees = (address: string, message: string): readonly string[] => addresses.addressees(address, message, id);
   const given = watchingAmbient(input);
   /** A time in the input is a constant, which matters only if a step compares it with the clock. So only chance is refused here. */
   const chance = given.read.find((source) => source !== 'the clock');
@@ -244,11 +247,11 @@ function unsentHandlers(
   role: string,
   definition: DraftRole,
   charts: ReadonlyMap<string, Chart>,
-  book: AddressBook,
+  addresses: AddressBook,
 ): { readonly coming: readonly string[]; readonly handlers: readonly string[] } {
   const chart = charts.get(role) as Chart;
   const all = [...charts.values()];
-  const sent = all.flatMap(({ sends }) => sends).filter(({ to }) => to === undefined || book.roleOf(to) === role);
+  const sent = all.flatMap(({ sends }) => sends).filter(({ to }) => to === undefined || addresses.roleOf(to) === role);
   const coming = [...ownEventsOf(definition, chart), ...sent.map(({ message }) => message), RESTART];
   const computed = all.flatMap((each) => each.computed);
   const isSent = (handler: string): boolean =>
@@ -261,15 +264,15 @@ function mismatchedName(
   role: string,
   definition: DraftRole,
   charts: ReadonlyMap<string, Chart>,
-  book: AddressBook,
+  addresses: AddressBook,
   unreachable: Unreachable | undefined,
 ): string | undefined {
   const chart = charts.get(role) as Chart;
   const all = [...charts.values()];
   for (const { to, message } of chart.sends) {
-    const misfit = to === undefined ? undefined : book.misfit(to, message);
+    const misfit = to === undefined ? undefined : addresses.misfit(to, message);
     if (misfit !== undefined) return misfit;
-    if (to === undefined && !book.hasUnknownSenders && !all.some((each) => each.hasHandlerFor(message))) {
+    if (to === undefined && !addresses.hasUnknownSenders && !all.some((each) => each.hasHandlerFor(message))) {
       const handled = all.flatMap(({ handlers }) => [...handlers.keys()]);
       return `it sends "${message}", for which no role has a handler: ${nearestText(message, handled)}`;
     }
@@ -277,9 +280,9 @@ function mismatchedName(
   const unheard = ownEventsOf(definition, chart).find((type) => !chart.hasHandlerFor(type));
   if (unheard !== undefined)
     return `no state has a handler for "${unheard}": ${nearestText(unheard, chart.handlers.keys())}`;
-  const { coming, handlers } = unsentHandlers(role, definition, charts, book);
+  const { coming, handlers } = unsentHandlers(role, definition, charts, addresses);
   /** What other roles or computed actions send is not known here. In that case only a likely misspelling is refused. */
-  const hasUnknownSenders = book.hasUnknownSenders || all.some(({ computed }) => computed.length > 0);
+  const hasUnknownSenders = addresses.hasUnknownSenders || all.some(({ computed }) => computed.length > 0);
   const isMisspelt = (handler: string): boolean => {
     const others = [...coming, ...chart.handlers.keys()].filter((each) => each !== handler);
     return misspeltName(handler, others) !== undefined;
@@ -289,6 +292,6 @@ function mismatchedName(
   );
   if (deadHandler === undefined) return undefined;
   const place = pathOf(chart.handlers.get(deadHandler) as AnyStateNode);
-  const mark = book.hasUnknownSenders ? '' : `; ${orMark(role, deadHandler)}`;
+  const mark = addresses.hasUnknownSenders ? '' : `; ${orMark(role, deadHandler)}`;
   return `nothing sends "${deadHandler}", for which ${place} has a handler, and it is not in spontaneous or faults: ${nearestText(deadHandler, coming)}${mark}`;
 }

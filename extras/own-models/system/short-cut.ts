@@ -2,6 +2,9 @@
  * A fast path for steps that only test guards and assign, as most steps of a machine with much data do. It evaluates them directly, without XState's
  * macrostep, which takes several times as long. Any other step is left to XState. The result must equal XState's, and `reaction-checks.ts` compares a
  * sample.
+ *
+ * A machine's transitions and `_nodes` are XState's internals. `countAsRead` tells the check of orders that the user's code may have read the objects
+ * in these fields.
  */
 import type { AnyMachineSnapshot, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { actionOf } from '../../../model/system/chart.ts';

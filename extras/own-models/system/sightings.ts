@@ -1,7 +1,9 @@
 /**
  * Collects what the parties of one role have met during a search or a run, and what a verdict therefore does not cover, such as actions that were not
- * run. The machines write into a `Sightings` as they step. At the end it gives warnings, and *blind spots*, which are reasons to refuse a pass: a
+ * run. The machines write into a `RoleWarnings` as they step. At the end it gives warnings, and *blind spots*, which are reasons to refuse a pass: a
  * condition reads something that it can never see.
+ *
+ * A *plain action* is a function of the user, which the engine never runs. `notesNamed` gives warnings the name by which a report knows them.
  */
 
 import type { AnyStateNode } from 'xstate';

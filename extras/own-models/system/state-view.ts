@@ -1,6 +1,9 @@
 /**
  * Builds the view of a machine that a user's conditions get, with `matches`, `hasTag` and `context`. Asking for a state or tag that the machine lacks
  * is an error, since it would make a condition constant.
+ *
+ * `placeOfKey` turns a JSON list with an XState value into the state's dotted name, and joins parallel regions with " and ". `remarks` maps the text
+ * of each warning to its name.
  */
 
 import type { AnyMachineSnapshot } from 'xstate';
@@ -32,7 +35,7 @@ export function anyOf<Asked>(
 
 export const stateNameOf = (value: unknown): string => placeOfKey(JSON.stringify([value])) || 'running';
 
-/** Also notes in `seen.asked` what was asked for, so that a state which steps only pass through can be reported. */
+/** Also notes in `seen.askedByConditions` what was asked for, so that a state which steps only pass through can be reported. */
 export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: MachineParty): StateView {
   const refuse = (what: string, name: string, known: Iterable<string>): never => {
     throw new TypeError(`${id} has no ${what} "${name}": ${nearestText(name, known)}`);

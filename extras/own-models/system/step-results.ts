@@ -5,7 +5,7 @@
 import { dataText, isSameData, sealed } from '../../../model/system/data.ts';
 import type { RecordedAction, RecordedMachineStep } from './recording-machine.ts';
 
-/** The result of the short cut: the step has only assigned these fields. */
+/** The result of the fast path: the step has only assigned these fields. */
 export interface Assignment {
   readonly assigned: object;
 }

@@ -2,6 +2,9 @@
  * Validates what `defineSystem` returns, and builds the `Model` that the generic engine runs: parties, observers, network and properties (`claims`).
  * The model can also rebuild itself in variants: `remade` with the order of Sets and keys, and `withEventsOf` and `withFurtherFaults` to examine
  * handlers that never ran.
+ *
+ * `OrderMatters` is thrown when a step depends on the order of Sets or keys. `time` gives timers and messages clocks, and `timely` lets timers fire
+ * only when nothing else can happen. A `blindSpot` is something that a condition reads and can never see.
  */
 
 import { type Parsed, parsed, refused } from '../../../model/input.ts';

@@ -2,6 +2,8 @@
  * Lists how far a step may have got if its party crashes inside it, for roles with `atomic: false`. After `assign` and a send to two parties, for
  * example, the crash may leave nothing, the assignment alone, or that with either or both messages. Saved schedules name a crash by its index, so
  * keep the order.
+ *
+ * INVOKED, ABANDONED and ASSIGNED are the recorded start of a promise, its cancellation, and an assignment with the context after it.
  */
 
 import type { PartyOutput } from '../../../model/system/model.ts';

@@ -2,6 +2,9 @@
  * Adds real time to the search, as in timed automata, for models with the option `time`. A state has one clock for each running timer, each message
  * that can arrive, and each open deadline. A *zone* (`zone.ts`) bounds their values. The clocks with their zone are a *timing*, which `Space` keeps
  * as one interned number in the state. Equal clocks are listed oldest first, and the oldest ends first.
+ *
+ * A step's `what` is the number of its timer or message, or for `late` the index of its claim. A claim's `within` is its deadline in ms, and `from`
+ * its first condition.
  */
 import { SystemRefused, type Time } from '../../../../model/system/model.ts';
 import { ABSENT, IntLists, IntMap } from '../../../../properties/int-tables.ts';

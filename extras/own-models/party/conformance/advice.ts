@@ -1,6 +1,9 @@
 /**
  * Words the advice for a failed test of a party: the violation in one line (`harm`), a likely cause, and a fix. It goes by the rule that the last
  * step has broken, and by whether a crash or an inconsistent result is involved. None of it changes a verdict.
+ *
+ * In the texts, `within` is the model's condition that bounds a search, `when` is the condition of one event, and `durable` lists the fields that
+ * survive a crash.
  */
 import type { ComparedStep } from '../comparison.ts';
 import type { PartyRule } from '../difference.ts';
@@ -54,8 +57,8 @@ const UNANSWERED: PartyAdvice = {
 };
 
 /**
- * Advises on an event that the model has disabled. The harness cannot tell a rule of the protocol from a bound that keeps the model finite, so the
- * advice covers both.
+ * Advises on an event that the model has disabled, which means that its machine takes no transition for it. The harness cannot tell a rule of the
+ * protocol from a bound that keeps the model finite, so the advice covers both.
  */
 function ofDisabled({ kind, disabled }: ComparedStep): PartyAdvice | undefined {
   const isOwnEvent = kind === 'event';

@@ -2,6 +2,9 @@
  * Lists the bounds of a model that end its paths where a real program could go on, such as "at most one crash". Full coverage says nothing about what
  * lies beyond them, so the report prints each bound's `unseen` text as not covered. The bounds come from `within`, the network's capacity, guards
  * and `when` conditions, the number of events, the budgets of faults, and the number of parties.
+ *
+ * `within` is the author's condition that bounds a search. `time` gives timers and messages clocks, and `timely` lets timers fire only when nothing
+ * else can happen. A `stop` is a crash without a restart.
  */
 
 import type { RoleDefinition } from '../../../../model/system/definition.ts';

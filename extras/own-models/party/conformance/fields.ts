@@ -5,9 +5,9 @@ import { STATE } from '../state.ts';
 
 const placeOf = (field: string): string => (field === STATE ? 'state.value' : `state.context.${field}`);
 
-/** `hidden` has the fields that were not reported. `read` maps each field that a property reads to that property. */
-export function verdictOnFields(hidden: ReadonlySet<string>, read: ReadonlyMap<string, string>): CheckVerdict {
-  const needed = [...read].filter(([field]) => hidden.has(field));
+/** `unreported` has the fields that were not reported. `read` maps each field that a property reads to that property. */
+export function verdictOnFields(unreported: ReadonlySet<string>, read: ReadonlyMap<string, string>): CheckVerdict {
+  const needed = [...read].filter(([field]) => unreported.has(field));
   if (needed.length === 0) return { verdict: 'passed' };
   const each = needed.map(([field, property]) => `${placeOf(field)}, which the property "${property}" reads`);
   return {
@@ -17,10 +17,10 @@ export function verdictOnFields(hidden: ReadonlySet<string>, read: ReadonlyMap<s
   };
 }
 
-export function hiddenFieldsNote(hidden: ReadonlySet<string>): readonly string[] {
-  if (hidden.size === 0) return [];
+export function hiddenFieldsNote(unreported: ReadonlySet<string>): readonly string[] {
+  if (unreported.size === 0) return [];
   return [
-    `${[...hidden].sort().map(placeOf).join(', ')}: not reported, so a wrong value shows only by what it leads to`,
+    `${[...unreported].sort().map(placeOf).join(', ')}: not reported, so a wrong value shows only by what it leads to`,
   ];
 }
 

@@ -2,6 +2,9 @@
  * Turns the verdicts on the logs of several parties (`../joint/`) into the cases and notes of a result, for `finality check`. There is one case for
  * the rule that each received message was sent, and one for each property. A violation with a `doubt` only warns, and a check that these logs cannot
  * decide may become a note.
+ *
+ * A `doubt` is the reason why the order of the violation may be impossible, or outside what the property assumes. `saw` describes a violation, and
+ * `harm` names it in one line. A party's `seat` has its id and role.
  */
 
 import { scheduleId } from '../../../../conformance/harness/search/saved.ts';

@@ -1,7 +1,7 @@
 /**
  * Builds the result of `finality check LOG --system FILE` from a `LogCheck` that has read all lines. The case `log` says whether each line matches
- * the machine, and `state-reported` whether the log has the fields that properties read. The cases of `joint-cases.ts` follow. A `gap` is the reason
- * why some lines were not checked.
+ * the machine, and `state-reported` whether the log has the fields that properties read. The cases of `joint-cases.ts` follow. A *gap* is a line that
+ * is missing or cannot be read.
  */
 
 import { scheduleId } from '../../../../conformance/harness/search/saved.ts';

@@ -1,6 +1,8 @@
 /**
  * Lets a test use a party that is an object in this process, in place of a program that speaks JSON-RPC. `adaptedParty` turns each request into a
  * call of the method of that name. The object uses real Sets, Maps and bigints, which are converted from and to their JSON form here.
+ *
+ * A `Seat` has a party's id, role and input, and the ids of all parties. A `Refusal` becomes a JSON-RPC error.
  */
 
 import {

@@ -1,6 +1,9 @@
 /**
  * Builds the cases and the result that reports read, for a test of a party and for the check of a log. Hundreds of tests make only a few cases, so
  * that the ids which policies and baselines name stay the same when the model changes.
+ *
+ * A case's `kept` lists the rules that it has shown to hold, and `saw` says what was seen of a broken one. `POWER_CASE` is the case that counts the
+ * simulated power cuts. A finding's `harm` is the violation in one line.
  */
 
 import { ruleNamed } from '../../../../conformance/harness/contract/rules.ts';

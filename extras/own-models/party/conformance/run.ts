@@ -1,6 +1,9 @@
 /**
  * Runs `finality test party`: first the tests that cover the model's transitions, and then seeded longer ones, or instead the events of a saved
  * failure. The first failure ends the run. It is shrunk, run again for confirmation, and saved. The result also lists what the tests do not cover.
+ *
+ * `POWER_CASE` is the case that counts the simulated power cuts. The fault `limit` in a verdict means that a check was not judged, and not that the
+ * target is broken. A target's `cannotCrash` is the reason why it cannot be killed, or null.
  */
 
 import { POWER_CASE, PowerCoverage, WITHOUT_POWER_LOSS } from '../../../../conformance/harness/power/coverage.ts';

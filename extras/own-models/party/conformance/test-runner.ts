@@ -1,6 +1,9 @@
 /**
  * Connects a role of the user's system to the harness's common runner. `roleOf` describes it as a `Role` without fixed cases, and `PartyTestRunner`
  * makes a case of each test and runs it. `run.ts` and `shortest.ts` choose the tests.
+ *
+ * `runTrial` calls the role's `open` and then its `run`, so a case's `opened` gets the trial before its first event. The run's `facts` are what the
+ * trials have found out about the program, such as its name.
  */
 
 import { COMMON_RULES } from '../../../../conformance/harness/contract/rules.ts';

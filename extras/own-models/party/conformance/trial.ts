@@ -1,6 +1,9 @@
 /**
  * Runs one test against a fresh instance of the program. The program gets the test's events one by one over JSON-RPC, until a response differs from
  * the model's reaction. `incarnations` are the program's successive processes: a restart kills one, and starts the next on the same data folder.
+ *
+ * The base class's `check` records whether a rule holds, and adds a broken one to `failures`. Throwing `NotJudged` or `CouldNotRun` ends the test
+ * without a verdict. `pullPlug` kills the process at once, and `cannotCrash` is the reason why the target cannot be killed, or null.
  */
 
 import { AdapterTrial } from '../../../../conformance/harness/adapter-trial.ts';

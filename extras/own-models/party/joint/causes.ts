@@ -2,6 +2,9 @@
  * Matches each message that a party has received to the earliest step in the sender's log that can have sent it. Messages have no ids, so they are
  * matched by their contents, under the model's rules for order and duplicates. A message without a send is a violation only if the sender's log is
  * known to be complete.
+ *
+ * A role with `atomic: false` may crash inside a step, and `durable` lists what survives a crash, where `$state` stands for the machine's state. A
+ * network that `repeats` duplicates messages, and one that `redelivers` may deliver any earlier message again.
  */
 import { Chart } from '../../../../model/system/chart.ts';
 import { eventText } from '../../../../model/system/data.ts';

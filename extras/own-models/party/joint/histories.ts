@@ -1,6 +1,9 @@
 /**
  * Keeps a compact history of each party while `log-check.ts` reads the logs, so that they can be checked together afterwards. An entry has the
  * model's state and messages after one line. Memory is limited: beyond about 512 MiB the histories are cut.
+ *
+ * A `stimulus` is what has set a step off, such as a message or a timer, and `expected` is the model's reaction to it. `dataText` gives a text that
+ * is equal only for equal data.
  */
 import { dataText } from '../../../../model/system/data.ts';
 import type { PartyEvent, StateView } from '../../../../model/system/model.ts';

@@ -2,6 +2,9 @@
  * Checks the observers and the `always` properties of a system along one interleaving of its parties' logs. `verdicts.ts` makes one instance for each
  * order that it tries, calls `follow` once, and reads the public fields. A *claim* is a property. An *observer* is a machine that watches the steps,
  * must never reach the tag `violated`, and must always leave the tag `pending`.
+ *
+ * `bundleOf` packs the events of a step that an observer handles. A claim with `needsEvent` is exercised only if its observer gets an event. `within`
+ * is the author's condition that bounds a search.
  */
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
 import {

@@ -43,10 +43,10 @@ export class LoggedWorld {
   readonly world: GlobalStateView;
   private readonly views = new Map<string, PartyView>();
 
-  constructor(cast: Cast, histories: Histories) {
+  constructor(partyIds: Cast, histories: Histories) {
     const { views } = this;
-    for (const id of [...cast.values()].flat()) views.set(id, withoutLog(id, missingText(histories, id)));
-    const roles = [...cast].map(([role, ids]) => [
+    for (const id of [...partyIds.values()].flat()) views.set(id, withoutLog(id, missingText(histories, id)));
+    const roles = [...partyIds].map(([role, ids]) => [
       role,
       { enumerable: true, get: () => ids.map((id) => views.get(id)) },
     ]);

@@ -1,7 +1,10 @@
 /**
  * Checks the logs of several parties together: that each received message was sent, and that the observers and the `always` properties hold. Logs
  * have no common clock, so up to 16 orders that respect the messages are tried. A violation only warns if the model's timing or bounds might rule its
- * order out. A *claim* is a property, and `cast` has the ids of the parties by role.
+ * order out. A *claim* is a property, and `partyIds` has the ids of the parties by role.
+ *
+ * The model's timing is one of three options: `time` gives timers and messages clocks, `timely` lets timers fire only when nothing else can happen,
+ * and `readsOthers` lets an event wait for another party's state.
  */
 
 import { modelPropertiesOf } from '../../../../model/system/claims.ts';
@@ -83,12 +86,12 @@ interface Circumstances {
   readonly mayGoOn: string | undefined;
   readonly timing: string | undefined;
   /** How the run may differ from those that the properties are written for. */
-  readonly novelty: string | undefined;
+  readonly differenceFromModel: string | undefined;
 }
 
 /** A property may be written for the numbers of its model, as in `taken <= 5`, whereas a log may have any. Returns how the logs differ in that way. */
-function noveltyOf({ roles }: SystemDefinition, cast: Cast, [order]: readonly JudgedOrder[]): string | undefined {
-  const other = Object.entries(roles).find(([role, { count = 1 }]) => cast.get(role)?.length !== count);
+function differenceFromModelOf({ roles }: SystemDefinition, partyIds: Cast, [order]: readonly JudgedOrder[]): string | undefined {
+  const other = Object.entries(roles).find(([role, { count = 1 }]) => partyIds.get(role)?.length !== count);
   if (other !== undefined) return `the model has another number of parties of ${other[0]}`;
   return order?.hasOwnData === true ? 'the logs have events with data that the model does not list' : undefined;
 }
@@ -96,12 +99,12 @@ function noveltyOf({ roles }: SystemDefinition, cast: Cast, [order]: readonly Ju
 function doubtAbout(
   claim: ModelProperty,
   isBeyondBounds: boolean,
-  { timing, novelty }: Circumstances,
+  { timing, differenceFromModel }: Circumstances,
 ): string | undefined {
   if (timing !== undefined) return `under \`${timing}\` that order may be impossible`;
   if (isBeyondBounds) return 'the run has left `within` or a `when` by then, which the property may assume';
-  if (novelty === undefined || claim.observer !== undefined) return undefined;
-  return `${novelty}, so the property may not be written for this run: --complete makes it a failure`;
+  if (differenceFromModel === undefined || claim.observer !== undefined) return undefined;
+  return `${differenceFromModel}, so the property may not be written for this run: --complete makes it a failure`;
 }
 
 function outcomeOf(claim: ModelProperty, circumstances: Circumstances): JointOutcome {
@@ -130,10 +133,10 @@ function outcomeOf(claim: ModelProperty, circumstances: Circumstances): JointOut
 
 /** `isComplete` is the user's statement that the run is over, and that no party has done more than its log shows. */
 export function jointVerdicts(system: SystemDefinition, histories: Histories, isComplete: boolean): JointVerdicts {
-  const [cast, charts] = [castIn(system, histories), chartsOf(system)];
+  const [partyIds, charts] = [castIn(system, histories), chartsOf(system)];
   /** The parties start in the order of the model, whatever that of the files is. */
-  const all = [...new Set([...cast.values()].flat())].flatMap((id) => histories.all.get(id) ?? []);
-  const missing = [...cast].flatMap(([role, ids]) =>
+  const all = [...new Set([...partyIds.values()].flat())].flatMap((id) => histories.all.get(id) ?? []);
+  const missing = [...partyIds].flatMap(([role, ids]) =>
     ids.filter((id) => !histories.all.has(id)).map((id) => ({ role, why: missingText(histories, id) })),
   );
   const whyLogIsMissingFor = (observer: Observer): string | undefined =>
@@ -146,7 +149,7 @@ export function jointVerdicts(system: SystemDefinition, histories: Histories, is
   const causes = new Causes(system, histories, isComplete);
   const byTurns = new CausalOrder(all, causes);
   const checkOrder = ({ entries }: CausalOrder): JudgedOrder =>
-    new JudgedOrder(system, new LoggedWorld(cast, histories), usableObservers).follow(entries, invariants);
+    new JudgedOrder(system, new LoggedWorld(partyIds, histories), usableObservers).follow(entries, invariants);
   const firsts = all.length > 1 ? all.slice(0, MAX_ORDERS - 1) : [];
   const orders = [checkOrder(byTurns), ...firsts.map((first) => checkOrder(new CausalOrder(all, causes, first)))];
 
@@ -154,8 +157,8 @@ export function jointVerdicts(system: SystemDefinition, histories: Histories, is
   const mayGoOn = lacks ?? (isComplete ? undefined : 'the run may have gone on: if it is over, say --complete');
   const isAlone = all.length === 1;
   const timing = isAlone && missing.length === 0 ? undefined : timingOf(system, orders);
-  const novelty = isAlone ? 'the log of a single party may have any input' : noveltyOf(system, cast, orders);
-  const circumstances = { orders, lacks, mayGoOn, timing, novelty: isComplete ? undefined : novelty };
+  const differenceFromModel = isAlone ? 'the log of a single party may have any input' : differenceFromModelOf(system, partyIds, orders);
+  const circumstances = { orders, lacks, mayGoOn, timing, differenceFromModel: isComplete ? undefined : differenceFromModel };
   const claims = new Map(properties.map((claim) => [claim, outcomeOf(claim, circumstances)]));
   for (const observer of observers) {
     const why = whyLogIsMissingFor(observer);

@@ -2,6 +2,9 @@
  * Checks a protocol's definition, and computes each of its charts as a complete table, which is called *closing* it. The result is plain data, which
  * can go to other threads and machines without the user's code. Every transition that does something gets a `moved` observation, which is all that
  * the monitors and schedules need.
+ *
+ * An `Omission` describes the piece, such as a transition or an output, that a mutant lacks. `refuseHiddenState` throws if a chart keeps state
+ * outside its context.
  */
 
 import { type AnyStateMachine, createMachine } from 'xstate';

@@ -2,6 +2,9 @@
  * Finds mistakes in the names of a user's protocol that XState would silently accept. Each event that is sent must have a handler, each handler must
  * have an event that triggers it, and each tag in a condition must be on some state. `closed-protocol.ts` refuses a definition with such a problem,
  * except that a merely dead handler is only reported.
+ *
+ * A *dead* handler is one that nothing can trigger. The author *marks* it as intended under `unreachable`, which `orMark` advises. The actions `arm`
+ * and `disarm` start and stop a timer. `nearestText` suggests the known name that is nearest to a misspelt one.
  */
 
 import type { InputProblem } from '../../../../model/input.ts';

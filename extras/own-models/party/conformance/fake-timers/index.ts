@@ -1,6 +1,9 @@
 /**
  * `composite-finality/fake-timers`: makes a party for `finality test party` of code that uses `setTimeout`, the clock and promises,
  * such as a library from npm. Import it before that code, which may keep `setTimeout` in a variable when it is loaded.
+ *
+ * `routeClocks` makes the global timer functions use the fake clock of the party whose code is running. A `Seat` has a party's id, role and input,
+ * and the ids of all parties.
  */
 
 import { routeClocks } from '../../../../../conformance/io/clock-routing.ts';

@@ -1,6 +1,9 @@
 /**
  * Runs the steps of a party under `withFakeTimers`. A step handles one event until the party's code has nothing left to do but wait. What the code
  * has sent, started and cancelled meanwhile is collected as its reaction.
+ *
+ * `within` gives undefined if its promise takes longer than so many ms. `cloneInOurRealm` is a `structuredClone` whose result belongs to this
+ * module's realm.
  */
 import { within, yieldToEventLoop } from '../../../../../conformance/io/clock.ts';
 import { onClock, routeClocks } from '../../../../../conformance/io/clock-routing.ts';
@@ -13,8 +16,8 @@ import type { PartyTimers } from './party-timers.ts';
 /** More callbacks of `setImmediate` in one step are taken for a loop that polls. */
 const MAX_IMMEDIATES = 1_000;
 
-/** The creation of a party is polled every `lookMs`. After `mostLooks` polls with a fake timer running, it is taken to await that timer. */
-const CREATION = { lookMs: 10, mostLooks: 500 };
+/** The creation of a party is polled every `pollMs`. After `maxPolls` polls with a fake timer running, it is taken to await that timer. */
+const CREATION = { pollMs: 10, maxPolls: 500 };
 
 /**
  * The steps of all parties take turns. Some libraries, such as Bluebird, run all their callbacks from one queue, and so would run
@@ -53,8 +56,8 @@ export class PartyStepRunner {
   /** `create` may await real I/O and `setImmediate`. It cannot await a timer, since the harness fires none before the first step. */
   async created<Party>(create: () => Party | Promise<Party>): Promise<Party> {
     const creating = this.run(async () => ({ party: await create() }));
-    for (let looks = 0; looks < CREATION.mostLooks; looks += Number(this.timers.hasPending)) {
-      const made = await within(creating, CREATION.lookMs);
+    for (let polls = 0; polls < CREATION.maxPolls; polls += Number(this.timers.hasPending)) {
+      const made = await within(creating, CREATION.pollMs);
       if (made !== undefined) return made.party;
       await this.settle();
     }
