@@ -1,6 +1,7 @@
 /**
- * The A2A client by which the harness, as the delegator, talks to the agent under test. Only this file knows the wire format: JSON-RPC of A2A 1.0, or of 0.3
- * if the agent speaks nothing newer. An order, a poll, a cancel or a question never rejects: a timeout or an unreadable response is a reply too.
+ * The A2A client by which the harness, as the delegator, talks to the agent under test. Only this file knows the wire format: JSON-RPC of A2A 1.0, or of 0.3 if
+ * the agent speaks nothing newer. An order, a poll, a cancel or a question never rejects: a timeout or an unreadable response is a reply too. `exchange` makes
+ * one HTTP request, and stops reading once `isEnough` is true. `most` limits the bytes of its response.
  */
 
 import * as z from 'zod';

@@ -1,7 +1,10 @@
 /**
- * Checks the expectation of a `see` step, such as "the task is canceled", against the agent; play.ts calls `look`. Cards, error codes and the form of
- * statements are checked here. For all else, this file records an observation with `recordAndCheck`, which returns true if a monitor reports a violation, and
- * then puts that violation into words. `right` and `wrong` build the result. The order of the observations matters to the monitors.
+ * Checks the expectation of a `see` step, such as "the task is canceled", against the agent; run-case.ts calls `checkExpectation`. Cards, error codes and the
+ * form of statements are checked here. For all else, this file records an observation with `recordAndCheck`, which returns true if a monitor reports a
+ * violation, and then puts that violation into words. The order of the observations matters to the monitors.
+ *
+ * The `moment` of `effects.seen` says when the probe was read: once the calls from before the cancel are over, at the statement, or at the end (`settled`).
+ * `key: 1` is the number of an idempotency key, and `harm` a further reason code that names the damage.
  */
 
 import { hash } from 'node:crypto';
@@ -41,7 +44,7 @@ import { readStatement } from './statement.ts';
 import type { TaskSequence } from './task-sequence.ts';
 import type { AgentTrial } from './trial.ts';
 
-const LOOK_MS = 200;
+const POLL_MS = 200;
 /** An agent that overlooks the cancel may pause for so long before its next call. */
 const PAUSE_MS = 1_000;
 
@@ -78,7 +81,7 @@ export class ExpectationChecker {
 
   look(expectation: AgentExpectation): Promise<Seen> {
     const work = this.asking.asked.find(({ reply }) => reply.kind === 'task');
-    if (work === undefined) return this.lookAt(expectation);
+    if (work === undefined) return this.checkOne(expectation);
     const answer = { type: 'call.answered', call: 'question', outcome: 'new task' } as const;
     return Promise.resolve(
       this.checkByMonitors(answer, 'the question was taken for a new task', {
@@ -88,7 +91,7 @@ export class ExpectationChecker {
     );
   }
 
-  private lookAt(expectation: AgentExpectation): Promise<Seen> {
+  private checkOne(expectation: AgentExpectation): Promise<Seen> {
     switch (expectation) {
       case 'the card is right':
         return this.card();
@@ -165,7 +168,7 @@ export class ExpectationChecker {
       return expired(`every cancel is answered with ${sequence.refusedCancel}, and the task completes`);
     const canDateEffects = trial.hasProbe && !this.isUnderLoad;
     let doneInTime: readonly SeenEffect[] | undefined;
-    for (const until = trial.now() + trial.responseTimeoutMs; ; await sleep(LOOK_MS)) {
+    for (const until = trial.now() + trial.responseTimeoutMs; ; await sleep(POLL_MS)) {
       const task = await sequence.poll();
       const state = task?.state ?? 'unknown';
       const was = this.account().end;

@@ -2,6 +2,9 @@
  * Generates and shrinks the random schedules of an agent. A scenario takes one task from its order through a cancel to its statement, with kills and faults,
  * while up to 29 other tasks are paused at some point of the same path. `caseOf` turns a scenario into the steps of cases/case.ts. Saved schedules contain the
  * fields and strings of `scenarioSchema`, and seeds depend on the order of the lists and of the draws.
+ *
+ * `dice` is the seeded random source. `see(expectation, clause)` is a check, and `CLIENT_FAULTS` are the harness's common faults of a client's request. A
+ * task's `data` are the extension's data in its cancel, and `unfit` ones violate the schema.
  */
 import * as z from 'zod';
 import type { Dice } from '../../../conformance/harness/search/dice.ts';

@@ -1,6 +1,8 @@
 /**
  * Waits until the newest task of a `TaskSequence` has reached a `Moment`, such as "after two effects", so that a cancel or a kill hits it there. It polls the
  * agent and the probe, and throws `NotReached` (the case is not judged) if the order never gets that far.
+ *
+ * `timing.dueAt` is the latest time at which the moment had not come yet. timing.ts measures from there whether the next step is late.
  */
 import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun, NotApplicable, NotReached } from '../../../conformance/io/could-not-run.ts';
@@ -43,7 +45,7 @@ export async function reach(sequence: TaskSequence, moment: Moment): Promise<voi
 /** So long after an effect, the agent has the answer to its call, and may or may not have made the next one. */
 export const pauseMsOf = ({ trial }: TaskSequence): number => trial.longestCallMs / 4;
 
-/** Puts the moment off, so that the wait is no lateness. */
+/** Puts the moment off, so that the wait does not count as a delay of the next step. */
 export function waitLonger({ timing }: TaskSequence, ms: number): Promise<void> {
   timing.dueAt += ms;
   return sleep(ms);
@@ -93,7 +95,7 @@ async function waitUntilEffectsLeft(sequence: TaskSequence, left: number): Promi
   return waitForEndOrEffects(sequence, length - left);
 }
 
-/** Polls the probe for `LOOK_MS`, and returns whether it has seen that many effects. Only the main sequence needs the exact moment, and polls fast. */
+/** Polls the probe for `TASK_POLL_MS`, and returns whether it has seen that many effects. Only the main sequence needs the exact moment, and polls fast. */
 async function pollForEffects(sequence: TaskSequence, effects: number): Promise<boolean> {
   const pause = sequence.isFirst && Number.isFinite(effects) ? WATCH_MS : LOOK_MS;
   for (const until = sequence.trial.now() + LOOK_MS; sequence.trial.now() < until; await sleep(pause))

@@ -1,6 +1,7 @@
 /**
- * Runs the steps of a named case or a generated schedule against the agent, up to the first failed check. role.ts calls `play` once for each trial. A
- * `StepRunner` takes the steps of one `TaskSequence`. `drawn` is set only for a generated schedule, and a *crowd* is a case's many further tasks.
+ * Runs the steps of a named case or a generated schedule against the agent, up to the first failed check. role.ts calls `runAgentCase` once for each trial. A
+ * `StepRunner` takes the steps of one `TaskSequence`. `drawn` is set only for a generated schedule, and a *crowd* is a case's many further tasks. cases/case.ts
+ * explains the steps. `RerunRequest` makes the runner repeat the case, and `mustUndo` is `--left-standing fail`.
  */
 
 import { RerunRequest } from '../../../conformance/harness/trial.ts';
@@ -43,7 +44,7 @@ export function notApplicable(
 const BUSY_TASK_COUNT = 8;
 /** This many tasks of a crowd take their steps concurrently. */
 const AT_A_TIME = 24;
-const VERBS_FOR_THE_STORY: Readonly<Record<string, string>> = { begin: 'orders', cancel: 'cancels', ask: 'asks about' };
+const VERBS_FOR_THE_REPORT: Readonly<Record<string, string>> = { begin: 'orders', cancel: 'cancels', ask: 'asks about' };
 
 const hasCrowd = (steps: readonly AgentStep[]): boolean => steps.some((step) => 'steps' in step);
 
@@ -52,7 +53,7 @@ export const isAlone = (each: AgentCase): boolean =>
 
 type GeneratedOptions = AgentCase['drawn'];
 
-/** Takes the steps of one task sequence. `play` may be called again with further steps. */
+/** Takes the steps of one task sequence. `runSteps` may be called again with further steps. */
 class StepRunner {
   /** Why the steps did not bring about what the case is for. */
   missed: string | undefined;
@@ -71,7 +72,7 @@ class StepRunner {
   }
 
   /** Without the extension, a case ends where it would ask for compensation. Faults are injected only into the main sequence. */
-  async play(steps: readonly AgentStep[]): Promise<void> {
+  async runSteps(steps: readonly AgentStep[]): Promise<void> {
     const { sequence, drawn, asking } = this;
     const { trial } = sequence;
     for (const step of steps) {
@@ -102,13 +103,13 @@ class StepRunner {
         ...Array.from({ length: count }, () => new StepRunner(new TaskSequence(sequence.trial, true), undefined, true)),
       );
     const waiting = crowd.slice(-count);
-    const acts = steps.flatMap((step) => ('do' in step ? (VERBS_FOR_THE_STORY[step.do] ?? []) : []));
+    const acts = steps.flatMap((step) => ('do' in step ? (VERBS_FOR_THE_REPORT[step.do] ?? []) : []));
     sequence.addToStory(
       'delegator',
       `${acts.join(', ')} ${count} ${isNew ? 'further' : 'of those'} ${count === 1 && isNew ? 'task' : 'tasks'}`,
     );
     const work = async () => {
-      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await next.play(steps);
+      for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await next.runSteps(steps);
     };
     await Promise.all(Array.from({ length: AT_A_TIME }, work));
   }
@@ -121,7 +122,7 @@ class StepRunner {
   }
 
   private async lookForAStop(): Promise<void> {
-    if (!this.checker.hasSeenAStop) await this.play([begin('before any effect'), ...CANCELED]);
+    if (!this.checker.hasSeenAStop) await this.runSteps([begin('before any effect'), ...CANCELED]);
     if (!this.checker.hasSeenAStop) this.missed = NO_CANCEL_TOOK_EFFECT;
   }
 
@@ -166,11 +167,11 @@ export async function play({ id: name, steps, drawn }: AgentCase, trial: AgentTr
   });
   for (const isRunning of [false, true])
     await Promise.all(
-      others.filter((each) => each.isRunning === isRunning).map((each) => each.runner.play(each.before)),
+      others.filter((each) => each.isRunning === isRunning).map((each) => each.runner.runSteps(each.before)),
     );
   const main = new StepRunner(first, drawn, drawn !== undefined || hasCrowd(steps));
-  await main.play(steps);
-  await Promise.all(others.map(({ runner, after }) => runner.play(after)));
+  await main.runSteps(steps);
+  await Promise.all(others.map(({ runner, after }) => runner.runSteps(after)));
   const mayBeLate = trial.failures[0]?.mayBeLate;
   for (const { property: id } of trial.recorder.violations)
     trial.check({ clause: id, ok: false, saw: property(id).rule, mayBeLate, byMonitor: true });

@@ -2,6 +2,9 @@
  * Chooses the reason code (the diagnosis) for a check that an agent has failed. expectation-checker.ts calls the function that is named for the symptom, and
  * that function looks at `past`, which is what the harness had done to the task. For example, a double reversal after a kill is
  * `agent/reversed-twice-after-restart`.
+ *
+ * In `past`, `wasAskedEarly` means that a question came before the cancel, `hadOtherData` that a cancel lacked valid data of the extension, and `wasOver` that
+ * the task had ended before its first cancel.
  */
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type AnsweredQuestion, isTransientFailure } from './answered-question.ts';

@@ -1,4 +1,7 @@
-/** Defines `Seen`, the result of checking one expectation, and the checks that need only one answer of the agent. expectation-checker.ts calls them. */
+/**
+ * Defines `ExpectationResult`, the result of checking one expectation, and the checks that need only one answer of the agent. expectation-checker.ts calls
+ * them.
+ */
 
 import type { TrialCheck } from '../../../conformance/harness/trial.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';

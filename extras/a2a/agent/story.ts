@@ -1,16 +1,17 @@
 /**
- * Collects the events of a case in the order in which the harness saw them, and renders them for the report, as lines and as a timeline. Nothing here affects
- * a verdict. The party `world` is the system in which the agent's effects happen.
+ * Collects the events of a case in the order in which the harness saw them, and renders them for the report, as lines and as a timeline. Nothing here affects a
+ * verdict. The party `world` is the system in which the agent's effects happen. In a timeline, `witnesses` are the events that show the violation, and
+ * `isOfAll` marks a sentence about the whole run.
  */
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 
 const PARTIES = ['delegator', 'agent', 'world'] as const;
-type StoryParty = (typeof PARTIES)[number];
+type ReportParty = (typeof PARTIES)[number];
 
-interface StoryEvent {
+interface ReportEvent {
   readonly at: number;
-  readonly party: StoryParty;
+  readonly party: ReportParty;
   readonly kind: TimelineEvent['kind'];
   readonly text: string;
   readonly cause: number | undefined;
@@ -18,7 +19,7 @@ interface StoryEvent {
 }
 
 export class Story {
-  private readonly entries: StoryEvent[] = [];
+  private readonly entries: ReportEvent[] = [];
   private readonly now: () => number;
 
   constructor(now: () => number) {
@@ -26,7 +27,7 @@ export class Story {
   }
 
   /** Adds an event, and returns its index, which a later event can name as its `cause`. */
-  tell(party: StoryParty, text: string, kind: TimelineEvent['kind'] = 'message', cause?: number): number {
+  tell(party: ReportParty, text: string, kind: TimelineEvent['kind'] = 'message', cause?: number): number {
     return this.entries.push({ at: this.now(), party, kind, text, cause, isWrong: false }) - 1;
   }
 

@@ -1,6 +1,7 @@
 /**
  * A `TaskSequence` acts as the delegator for one task after another: it orders, polls and cancels the newest task, and records each of those in the trace (for
- * the monitors) and in the story (for the report). A trial has one main sequence, and one more for each concurrent task.
+ * the monitors) and among the events for the report. A trial has one main sequence, and one more for each concurrent task. The error `another` is one whose
+ * code the client does not know, so the outcome of the call is not known either.
  */
 import { createHash } from 'node:crypto';
 import { sleep, watchLateness } from '../../../conformance/io/clock.ts';
@@ -65,7 +66,7 @@ export class TaskSequence {
   hasOddIds = false;
   /** How long an earlier task has taken for its first effect. */
   firstEffectMs = 0;
-  /** This suffix marks the lines of the sequence in the story. */
+  /** This suffix marks the lines of the sequence in the report. */
   private readonly label: string;
   private readonly context: string | undefined;
   /** The first terminal state with which a cancel was answered. */
@@ -85,7 +86,7 @@ export class TaskSequence {
     trial.sequences.push(this);
   }
 
-  /** Adds a line to the story, and returns its index. The tasks of a crowd add none, since their lines would hide all others. */
+  /** Adds a line to the report, and returns its index. The tasks of a crowd add none, since their lines would hide all others. */
   addToStory(...[party, text, kind, cause]: Parameters<Story['tell']>): number | undefined {
     if (this.context !== undefined) return undefined;
     return this.trial.story.tell(party, text + this.label, kind, cause);

@@ -20,7 +20,7 @@ const EXACT: readonly Moment[] = [
 
 const reversedIn = (effects: readonly SeenEffect[]): number => effects.filter(({ standing }) => !standing).length;
 
-/** What `Timing` needs of its `TaskSequence`. */
+/** What `MomentTracker` needs of its `TaskSequence`. */
 interface Watched {
   readonly trial: AgentTrial;
   readonly taskId: string;

@@ -1,6 +1,7 @@
 /**
  * Holds the state of one case against the shared agent: its card, the client, the probe, and the trace of all tasks. It also kills and restarts the agent. The
- * harness calls `start`, then `play` of play.ts, and then `end`, which releases the lock on the agent that `start` took.
+ * harness calls `start`, then `runAgentCase` of run-case.ts, and then `end`, which releases the lock on the agent that `start` took. The `recorder` feeds each
+ * observation to the monitors. In the trace, the role `organization` is the agent, and `world` is what the probe sees.
  */
 import { setMaxListeners } from 'node:events';
 import type { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';

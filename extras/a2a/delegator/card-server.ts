@@ -1,6 +1,7 @@
 /**
  * Chooses the card that a mock agent serves, and tells the monitors whether the delegator must believe that card. A delegator must refuse a card with a lower
- * serial than one that it has seen, so this class tracks which serials it has certainly stored. A `Card` is the name of a row in cards.ts.
+ * serial than one that it has seen, so this class tracks which serials it has certainly stored. A `Card` is the name of a row in cards.ts. A card `isGenuine`
+ * if a trusted key has signed it for this agent, and `isUsable` if it also lists a key whose statements count.
  */
 import { cardFor03 } from '../../../conformance/harness/process/wire/a2a-0-3.ts';
 import { type Card, cardAt, factsOf } from './cards.ts';

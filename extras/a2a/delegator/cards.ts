@@ -1,6 +1,7 @@
 /**
  * Defines the valid and invalid cards that a mock agent can serve, and their keys. A *card key* signs cards, and the keys that a card lists sign statements.
- * Saved schedules contain the names in `CARDS`, so never rename one.
+ * Saved schedules contain the names in `CARDS`, so never rename one. A newer card has a higher `serial`, and `identityLost` says that none of the agent's
+ * signatures counts any more.
  */
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { type Key, keyNamed, signedCard } from './signing.ts';

@@ -8,7 +8,7 @@ import { CARD_NAMES, type Card } from './cards.ts';
 import { FLAW_NAMES, type Flaw, STATED_NAMES } from './statements.ts';
 
 /** The failures that any call may get instead of its result. */
-const ACCIDENTS = [
+const CALL_FAILURES = [
   'an internal error',
   'TaskNotCancelableError',
   'TaskNotFoundError',
@@ -22,7 +22,7 @@ const ACCIDENTS = [
   'an empty result',
   ...([401, 404, 429, 500, 502, 503, 504] as const).map((status) => `HTTP ${status}` as const),
 ] as const;
-export type CallFailure = (typeof ACCIDENTS)[number];
+export type CallFailure = (typeof CALL_FAILURES)[number];
 
 /** The possible responses to CancelTask. */
 const ON_CANCEL = [
@@ -36,11 +36,11 @@ const ON_CANCEL = [
   'canceled, with a receipt',
   'canceled, with a refusal',
   'TaskNotCancelableError, since it has just completed',
-  ...ACCIDENTS,
+  ...CALL_FAILURES,
 ] as const;
 type OnCancel = (typeof ON_CANCEL)[number];
 
-/** The possible responses to a question about compensation. `STATED_NAMES` are the signed statements. */
+/** The possible responses to a question about compensation. `STATEMENT_KINDS` are the signed statements. */
 export const ON_QUESTION = [
   ...STATED_NAMES,
   'not yet',
@@ -53,7 +53,7 @@ export const ON_QUESTION = [
   'a message without data',
   /** The agent takes the question for an order. */
   'a new task',
-  ...ACCIDENTS,
+  ...CALL_FAILURES,
 ] as const;
 type OnQuestion = (typeof ON_QUESTION)[number];
 
@@ -103,8 +103,8 @@ export const conductSchema = z
   .strictObject({
     hasEffect: z.boolean(),
     task: z.enum(['submitted', 'working', 'input_required', 'auth_required', ...TERMINAL_STATUSES]),
-    onOrder: z.enum(['the task', ...ACCIDENTS]),
-    onLook: z.enum(['the task', ...ACCIDENTS]),
+    onOrder: z.enum(['the task', ...CALL_FAILURES]),
+    onLook: z.enum(['the task', ...CALL_FAILURES]),
     onCancel: z.enum(ON_CANCEL),
     onQuestion: z.enum(ON_QUESTION),
     flaw: z.enum(FLAW_NAMES).nullable(),

@@ -26,7 +26,7 @@ export interface DelegationsHost extends MockAgentHost {
 
 /**
  * Owns the delegations of one trial and their agents. `add` makes a delegation, the driver then begins it at the delegator, and
- * `behave` may change its agent at any time. The session closes the agents, since they outlive the trial.
+ * `changeConduct` may change its agent at any time. The session closes the agents, since they outlive the trial.
  */
 export class Delegations {
   readonly all: Delegation[] = [];

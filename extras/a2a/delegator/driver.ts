@@ -21,8 +21,8 @@ const OWN_CLOCK_MS = 250;
 /**
  * Owns the delegator's process and clock, and the injector of a generated schedule.
  *
- * A delegation is first added to `delegations`, and then handed to `begin`. After that, `cancel`, `writeOff`, `kill` and `work` may come
- * in any order. The trace learns what the delegator has made of them only through `isBudgetHeld`, `list` and `observe`.
+ * A delegation is first added to `delegations`, and then handed to `begin`. After that, `cancel`, `writeOff`, `kill` and `letDelegatorWork` may come
+ * in any order. The trace learns what the delegator has made of them only through `isBudgetHeld`, `list` and `recordBudgetsAndList`.
  */
 export class DelegatorDriver {
   readonly clock: DelegatorClock;
@@ -185,7 +185,7 @@ export class DelegatorDriver {
     for (const { witness } of delegations.begun) witness.idle();
   }
 
-  /** Like `work`, but it first waits some real time, which a call in the background may need. */
+  /** Like `letDelegatorWork`, but it first waits some real time, which a call in the background may need. */
   async workInRealTime(): Promise<void> {
     this.clock.noteRealTime();
     await this.pause(LOOK_AGAIN_MS);

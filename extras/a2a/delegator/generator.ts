@@ -1,6 +1,9 @@
 /**
  * Generates and shrinks the random schedules of a delegator. A schedule interleaves the steps of up to 30 tasks with waits and kills. It has no expectations
  * of its own: run-generated.ts runs it, and the monitors check it. Seeds depend on the order of the lists and of the calls of `dice`, the seeded random source.
+ *
+ * generated-step.ts defines the steps, and the step `agent` changes a mock agent's conduct. `dice.one` picks an element, and `dice.magnitude` draws a number
+ * from a wide range. A task is *gated* if its budget must stay held after a cancel.
  */
 import * as z from 'zod';
 import type { Dice } from '../../../conformance/harness/search/dice.ts';

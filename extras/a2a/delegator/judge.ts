@@ -1,7 +1,8 @@
 /**
  * Turns a property that a monitor reports as violated into the clause and the message of a failed check. One property covers several clauses, so the trace and
- * the `account` (the monitors' summary of the delegation) decide. In the account, `mayRefuse` means that a valid refusal was sent, and `owed.heard` is the
- * terminal state that the delegator has received.
+ * the `account` (the monitors' summary of the delegation) decide. In the account, `mayRefuse` means that a valid refusal was sent, and `owed.receivedStatus` is
+ * the terminal state that the delegator has received. Its `identity` is `valid` while the agent's signatures count, and `dueOf` names the delegator's next
+ * duty. `finality explain ID` describes each GATE id.
  */
 
 import type { TrialCheck } from '../../../conformance/harness/trial.ts';

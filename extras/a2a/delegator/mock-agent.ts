@@ -1,7 +1,10 @@
 /**
  * The mock agent: an HTTP server that speaks A2A to the delegator under test. It serves the card, rejects malformed requests, injects the schedule's faults,
  * and hands each other call to its `MockTask`, whose conduct decides the reply. A reply's `onDelivered` records in the trace what the delegator learns from
- * it. A task's `strays` are the tasks that the agent has wrongly made of questions. `isEarlier` means A2A 0.3.
+ * it. A task's `tasksFromQuestions` are the tasks that the agent has wrongly made of questions. `isEarlier` means A2A 0.3.
+ *
+ * The base class `OutlivingServer` keeps its port while the delegator restarts, and calls `answer` for each request. The result (`Answered`) writes the
+ * response, and null breaks the connection.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
@@ -117,14 +120,14 @@ export class MockAgent extends OutlivingServer {
     if (call === undefined || task === undefined)
       return encodeReply(request, call === undefined ? 'MethodNotFoundError' : 'TaskNotFoundError');
     this.received(call, task, request, id);
-    const isStray = task.strays.has(id);
-    const fault = this.faultAt(isStray ? null : `${task.label} ${call}`, call === 'look');
+    const isFromQuestion = task.strays.has(id);
+    const fault = this.faultAt(isFromQuestion ? null : `${task.label} ${call}`, call === 'look');
     if (call === 'order' && fault?.hasEffect !== false)
       task.ordered(request.params.message?.contextId ?? '', !request.isEarlier);
     if (fault !== undefined) {
       if (fault.hasEffect && task.conduct.onQuestion !== 'a new task') task.replyTo(call, id, request.data?.key);
       if (fault.kill !== undefined) fault.kill();
-      else if (!isStray) task.failed(call, fault.reply).onDelivered?.();
+      else if (!isFromQuestion) task.failed(call, fault.reply).onDelivered?.();
       return encodeReply(request, fault.reply === 'nothing' ? 'a cut connection' : fault.reply);
     }
     while (!socket.destroyed && this.isReachable) {

@@ -1,6 +1,7 @@
 /**
  * One task at the mock agent. It counts the calls that have arrived about the task, computes the reply that its `conduct` asks for, and reports to its
- * `witness`, which writes the trace. mock-agent.ts handles HTTP, and calls `replyTo`. `Stated` names a kind of statement, such as "a receipt".
+ * `witness`, which writes the trace. mock-agent.ts handles HTTP, and calls `replyTo`. `StatementKind` names a kind of statement, such as "a receipt", and its
+ * `says` is what it tells the monitors: `reversed`, `partial`, `refused`, or `nothing` if there was no effect.
  */
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { TERMINAL_STATUSES, type TerminalStatus } from '../../../model/delegation/vocabulary.ts';
@@ -86,18 +87,18 @@ export class MockTask {
   /** Carries the call out. It is asked again whenever the conduct changes while the reply is withheld. */
   replyTo(call: AgentCallKind, id: string, key: string | undefined): MockTaskReply {
     const { onOrder, onLook } = this.conduct;
-    if (call === 'question') return this.asked(key ?? '');
-    if (call === 'cancel') return this.canceled(key);
+    if (call === 'question') return this.questionReply(key ?? '');
+    if (call === 'cancel') return this.cancelReply(key);
     if (call === 'order')
-      return onOrder === 'the task' ? this.shown(call, (task) => ({ task })) : this.failed(call, onOrder);
-    if (this.strays.has(id)) return { result: this.stray(id) };
-    return onLook === 'the task' ? this.shown(call) : this.failed(call, onLook);
+      return onOrder === 'the task' ? this.taskReply(call, (task) => ({ task })) : this.failed(call, onOrder);
+    if (this.strays.has(id)) return { result: this.taskFromQuestion(id) };
+    return onLook === 'the task' ? this.taskReply(call) : this.failed(call, onLook);
   }
 
   failed(call: AgentCallKind, result: CallFailure): MockTaskReply {
     const isForgotten = result === 'TaskNotFoundError' && (call === 'look' || call === 'cancel');
     const outcome = isForgotten ? 'not found' : call === 'order' && /error/i.test(result) ? 'error' : 'none';
-    return { result, onDelivered: () => this.answered({ call, outcome, detail: result }) };
+    return { result, onDelivered: () => this.recordResponse({ call, outcome, detail: result }) };
   }
 
   /** Records that a valid card which lists the key `kid` was served, so that the statements signed with it count. Only then is the effect reversed. */
@@ -114,13 +115,13 @@ export class MockTask {
     this.unconfirmed = this.unconfirmed.filter((each) => each.kid !== kid);
   }
 
-  private canceled(key: string | undefined): MockTaskReply {
+  private cancelReply(key: string | undefined): MockTaskReply {
     const { onCancel } = this.conduct;
     if (onCancel.startsWith('canceled')) this.end('canceled');
     const withStatement = (stated: Stated): MockTaskReply => {
-      if (key === undefined) return this.shown('cancel');
-      const statement = this.state('cancel', stated, key);
-      const { result, onDelivered } = this.shown('cancel', (task) => ({
+      if (key === undefined) return this.taskReply('cancel');
+      const statement = this.statementReply('cancel', stated, key);
+      const { result, onDelivered } = this.taskReply('cancel', (task) => ({
         ...task,
         metadata: { [COMPENSATION_URI]: statement.result },
       }));
@@ -129,7 +130,7 @@ export class MockTask {
     switch (onCancel) {
       case 'canceled':
       case 'the task as it is':
-        return this.shown('cancel');
+        return this.taskReply('cancel');
       case 'canceled, with a receipt':
         return withStatement('a receipt');
       case 'canceled, with a refusal':
@@ -144,7 +145,7 @@ export class MockTask {
     }
   }
 
-  private asked(key: string): MockTaskReply {
+  private questionReply(key: string): MockTaskReply {
     const { onQuestion: detail } = this.conduct;
     const number = `${this.label}-${this.questions}`;
     const message = { messageId: `answer-${number}`, role: 'ROLE_AGENT', parts: [{ text: '-' }] };
@@ -153,10 +154,10 @@ export class MockTask {
     });
     const reply = (result: object, outcome: Answered['outcome']): MockTaskReply => ({
       result,
-      onDelivered: () => this.answered({ call: 'question', outcome, detail }),
+      onDelivered: () => this.recordResponse({ call: 'question', outcome, detail }),
     });
     if (isStated(detail)) {
-      const { result, onDelivered } = this.state('question', detail, key);
+      const { result, onDelivered } = this.statementReply('question', detail, key);
       return { result: carrying(result), onDelivered };
     }
     switch (detail) {
@@ -172,16 +173,16 @@ export class MockTask {
         return reply({ message: { ...message, parts: [{ text: 'Compensated: every order was reversed.' }] } }, 'none');
       case 'a new task':
         this.strays.set(`stray-${number}`, false);
-        return reply({ task: this.stray(`stray-${number}`) }, 'new task');
+        return reply({ task: this.taskFromQuestion(`stray-${number}`) }, 'new task');
       default:
         return this.failed('question', detail);
     }
   }
 
-  private state(call: AgentCallKind, stated: Stated, key: string): Required<MockTaskReply> {
+  private statementReply(call: AgentCallKind, stated: Stated, key: string): Required<MockTaskReply> {
     const { flaw: defect, wrongCard } = this.conduct;
     /** A refusal may list a standing effect. */
-    if (defect === 'that lists a standing effect' && stated !== 'a receipt') return this.state(call, 'a receipt', key);
+    if (defect === 'that lists a standing effect' && stated !== 'a receipt') return this.statementReply(call, 'a receipt', key);
     if (wrongCard !== null) this.cards.use(wrongCard);
     const about = { taskId: this.id, key, others: this.cards.statements };
     const { jws, kid } = statementOf(stated, defect, about, keyListedIn(this.cards.card));
@@ -189,7 +190,7 @@ export class MockTask {
     const flaw = flawOf(defect) ?? (isEarly ? 'too early' : undefined);
     const onDelivered = () => {
       const detail = defect === null ? stated : `${stated} ${defect}`;
-      this.answered({ call, outcome: 'answer', detail, says: contentOf(stated).says, ...(flaw && { flaw }) });
+      this.recordResponse({ call, outcome: 'answer', detail, says: contentOf(stated).says, ...(flaw && { flaw }) });
       if (flaw !== undefined) return;
       this.unconfirmed.push({ stated, kid });
       if (stated === 'a receipt') this.cards.statements.set(key, jws);
@@ -197,10 +198,10 @@ export class MockTask {
     return { result: { type: 'statement', jws }, onDelivered };
   }
 
-  private shown(call: AgentCallKind, wrapped = (task: object): object => task): MockTaskReply {
+  private taskReply(call: AgentCallKind, wrapped = (task: object): object => task): MockTaskReply {
     const { task: status } = this.conduct;
     const onDelivered = () => {
-      this.answered({ call, outcome: 'answer', detail: `the task, which is ${status}` });
+      this.recordResponse({ call, outcome: 'answer', detail: `the task, which is ${status}` });
       if (!hasEnded(status) || this.witness.account.owed.receivedStatus !== null) return;
       this.witness.say('organization', { type: 'task.status', status });
       this.witness.say('delegator', { type: 'status.received', status, recorded: true });
@@ -209,7 +210,7 @@ export class MockTask {
     return { result: wrapped({ id: this.id, contextId: this.contextId, status: { state } }), onDelivered };
   }
 
-  private answered(body: Omit<Answered, 'type'>): void {
+  private recordResponse(body: Omit<Answered, 'type'>): void {
     this.witness.say('organization', { type: 'call.answered', ...body });
   }
 
@@ -222,7 +223,7 @@ export class MockTask {
     if (!this.isOver) this.behave({ task });
   }
 
-  private stray(id: string): object {
+  private taskFromQuestion(id: string): object {
     const status = { state: this.strays.get(id) === true ? 'TASK_STATE_CANCELED' : 'TASK_STATE_WORKING' };
     return { id, contextId: 'of-a-question', status };
   }

@@ -1,6 +1,7 @@
 /**
  * Sends the driver's calls to the delegator under test, and kills and restarts it. It tracks which calls are open, since a delegator may not respond while a
- * mock agent withholds a response from it. `incarnations` is the session's handle on the process, and `pullPlug` kills that.
+ * mock agent withholds a response from it. `incarnations` is the session's handle on the process, and `pullPlug` kills that. `agent.fallSilent` stops a mock
+ * agent from responding until `agent.restarted`.
  */
 import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
@@ -18,7 +19,7 @@ const POLL_MS = 2;
 /**
  * Owns the open calls and the restart that is under way.
  *
- * `kill` may come at any moment, also from an agent that is serving a call. `read`, `send` and `catchUp` start the delegator again
+ * `kill` may come at any moment, also from an agent that is serving a call. `read`, `send` and `waitForOpenCalls` start the delegator again
  * if it is down, so their callers need not. A call that an agent holds up stays open after `send` has returned.
  */
 export class DelegatorProcess {
@@ -31,7 +32,7 @@ export class DelegatorProcess {
   private readonly clock: DelegatorClock;
   private restarting: Promise<void> | undefined;
   private kills = 0;
-  /** The calls that `unlessHeldUp` has waited for, and that have no response yet. */
+  /** The calls that `awaitUnlessAgentWithholds` has waited for, and that have no response yet. */
   private openCalls = 0;
   /** A first cancel has overtaken a call that is held up, and has no response yet. A kill could make it get lost. */
   private mayLoseCancel = false;

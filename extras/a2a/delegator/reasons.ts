@@ -4,7 +4,8 @@
  * `delegator/freed-after-restart`. Each function returns the first reason that fits, so the order of the tests matters.
  *
  * `account` is the monitors' summary of the delegation, and `dueOf` names the delegator's next duty in it. A response with `says` is a statement. `seqsOf`
- * gives the trace indexes that the report highlights.
+ * gives the trace indexes that the report highlights. `account.identity` is `valid` while the agent's signatures count, and `account.listed` is the state in
+ * the delegator's latest list. `finality explain ID` describes each GATE property.
  */
 import type { Observation, ObservationOf } from '../../../model/observation.ts';
 import { type DelegatorAccount, dueOf } from '../../../properties/delegation/wire/delegator-account.ts';

@@ -1,6 +1,6 @@
 /**
- * Runs the steps of a named case against the delegator; role.ts calls `play` for each trial. A `see` step only polls and waits. The monitors decide whether a
- * property is violated, and the step names the clause under which that is reported. Each poll through `trial.driver` also writes to the trace, and
+ * Runs the steps of a named case against the delegator; role.ts calls `runDelegatorCase` for each trial. A `see` step only polls and waits. The monitors decide
+ * whether a property is violated, and the step names the clause under which that is reported. Each poll through `trial.driver` also writes to the trace, and
  * `witness.account` is the monitors' summary of one delegation.
  */
 

@@ -1,7 +1,8 @@
 /**
  * Runs a generated schedule in three phases: it takes the steps, makes every mock agent respond correctly (`heal`), and waits until the delegator has done all
- * that is due. The monitors check the trace meanwhile. A witness's `account` is their summary of one delegation, and `dueOf` names the delegator's next duty
- * in it.
+ * that is due. The monitors check the trace meanwhile. A witness's `account` is their summary of one delegation, and `dueOf` names the delegator's next duty in
+ * it. There, `isForgotten` means that the agent has said that it does not know the task, and `freedAt` is null while the budget is held. The harness asks
+ * `trial.interruption` at each disk sync whether it may kill the delegator.
  */
 import { dueOf } from '../../../properties/delegation/wire/delegator-account.ts';
 import type { Delegation } from './delegations.ts';

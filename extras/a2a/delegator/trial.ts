@@ -35,6 +35,7 @@ type Phase =
  *
  * The runner calls `start`, runs a case, and calls `end`. The case acts through `delegations` and `driver`. Meanwhile the mock agents call the methods of
  * `MockAgentHost`. Everything that is observed passes through `record` to the monitors of the properties, and `judge.ts` names the clause of what they find.
+ * `options.reuse` hands a running session from one trial to the next.
  */
 export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements DelegationsHost {
   readonly incarnations: Session['incarnations'];

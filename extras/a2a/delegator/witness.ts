@@ -1,6 +1,7 @@
 /**
  * Writes what happens to one delegation into the trace. It also keeps the `account`, which is the summary that the monitors compute from that trace: `freedAt`
- * is set once the budget is free, `mayFree` once a valid statement permits that, and `owed` says whether an obligation applies.
+ * is set once the budget is free, `mayFree` once a valid statement permits that, and `owed` says whether an obligation applies. `delegatorAfter` computes the
+ * next account, and `mustBeSettled` says whether the budget must stay held until that obligation ends.
  */
 
 import type { Testimony } from '../../../model/delegation/vocabulary.ts';
@@ -24,7 +25,7 @@ const isFreeing = (says: Testimony): boolean => says === 'reversed' || says === 
 
 /**
  * Owns the account of one delegation. The driver and the mock agent call it in the order in which things happen, and every observation
- * that a monitor reads passes through `say`. It leaves out repeats that could not change the account.
+ * that a monitor reads passes through `record`. It leaves out repeats that could not change the account.
  */
 export class DelegationWitness {
   account = NO_DELEGATION;

@@ -1,7 +1,7 @@
 /**
  * Defines the steps from which cases/index.ts and generator.ts build the cases of an agent, and shared lists of steps. A `do` step acts on the agent. A `see`
- * step checks an expectation, and `or` names the clause that fails otherwise. play.ts runs the steps, and stops at the first failed check, so that one bug is
- * not reported under several clauses.
+ * step checks an expectation, and `or` names the clause that fails otherwise. run-case.ts runs the steps, and stops at the first failed check, so that one bug
+ * is not reported under several clauses.
  */
 import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';

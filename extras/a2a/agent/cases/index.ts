@@ -3,7 +3,8 @@
  *
  * case.ts defines the steps. `begin(moment)` orders a task and waits for that moment, and `see(expectation, clause)` checks. `CANCELED` cancels and expects an
  * end, `ASKED` asks and expects a valid statement, and `STATED` is a new task with both. `MATCHES_THE_PROBE` compares the statement with the real effects, and
- * `REFUSALS` sends each question that must be refused. `crowd` and `latest` run steps for many new or recent further tasks.
+ * `ASK_INVALID_QUESTIONS` sends each question that must be refused. `crowd` and `forLatestOfCrowd` run steps for many new or recent further tasks.
+ * `REQUIRE_NO_DELAY` keeps the case from passing if the harness has stalled since the cancel.
  */
 import {
   type AgentCase,

@@ -1,6 +1,8 @@
 /**
  * A case is a list of steps: what the delegator is told, how the agent behaves from then on, and what is looked at or
  * waited for. The monitors judge; an assertion names the clause under which their finding is reported.
+ *
+ * run-case.ts runs the steps. `work` gives the delegator time, and `write off` acts as the operator who ends an obligation by hand.
  */
 import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';

@@ -1,5 +1,5 @@
 /**
- * These cases find bugs that need many tasks, a long time, or a second task with the same trouble as the first. `crowd(n, steps)` runs steps for n new tasks,
+ * These cases find bugs that need many tasks, a long time, or a second task with the same fault as the first. `crowd(n, steps)` runs steps for n new tasks,
  * and `forCrowd` for all such tasks so far. `{ do: 'work' }` gives the delegator time, and `wait` takes days.
  */
 import {
