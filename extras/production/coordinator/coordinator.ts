@@ -4,6 +4,9 @@
  * `resume` repeats the steps from `decide` on. `waits.repeat` retries a call until it does not throw.
  *
  * The mutants in ../conformance/coordinator/ wrap the methods by name, which is why they are public. The ids in comments are clauses of the Internet-Draft.
+ *
+ * NON_EFFECTIVE is the state before a decision, and STALLED a COMMIT after which no child will post. `joinRule` says which children must post: all, or the
+ * required ones and then the optional ones. `registerId` is the identity of a log.
  */
 
 import type { FromLog, Register } from '../../../conformance/kit/contract/decision-log.ts';

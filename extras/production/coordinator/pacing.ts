@@ -1,6 +1,6 @@
 /**
- * Keeps the coordinator from overloading a party. After a pause, a party finds a backlog of calls. If it were given all
- * of them again at each timeout, every response would come too late, and the retries would keep it so for ever.
+ * Keeps the coordinator from overloading a party. After a pause, a party finds a backlog of calls. If it were given all of them again at each timeout, every
+ * response would come too late, and the retries would keep it so for ever. A party is a sink, the log or the PED. `Slots` is a counting semaphore.
  */
 import { hash } from 'node:crypto';
 import { Slots } from '../../../conformance/kit/slots.ts';
@@ -27,7 +27,7 @@ const LONGEST_PAUSE_MS = 8_000;
 /** The pause between two retries at one party, so that a party which refuses at once gets at most 100 a second. */
 const SPACING_MS = 10;
 
-/** What has become of a call so far. `Pacing.attempt` keeps the counts. */
+/** What has become of a call so far. `CallThrottle.attempt` keeps the counts. */
 export interface Attempts {
   /** A vote that comes after the deadline aborts its composite, while any other call only delays it. */
   readonly isVote: boolean;

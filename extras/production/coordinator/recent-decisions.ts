@@ -1,6 +1,7 @@
 /**
- * Finds a log that was restored from a backup, and so has kept its identity but lost decisions. Only the coordinator may write COMMIT, so it
- * writes each lost decision back, before a sink can take the empty register for a reason to abort.
+ * Finds a log that was restored from a backup, and so has kept its identity but lost decisions. Only the coordinator may write COMMIT, so it writes each lost
+ * decision back, before a sink can take the empty register for a reason to abort. A composite is NON_EFFECTIVE until it is decided, and `registerId` is the
+ * identity of a log.
  */
 import type { DecisionLog } from '../../../conformance/kit/contract/decision-log.ts';
 import type { Decision } from '../../../model/names.ts';

@@ -1,6 +1,6 @@
 /**
  * Retries each call of the coordinator until it succeeds, with backoff, and lists the open ones for an operator. If a composite still waits for a call a
- * minute after its votes were in, an alert is raised. A `Join` is the coordinator's record of one composite.
+ * minute after its votes were in, an alert is raised. A `Join` is the coordinator's record of one composite, and its `since` is when the votes were in.
  */
 import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
 import { type Attempts, backoffMs, FIRST_PAUSE_MS, Pacing } from './pacing.ts';

@@ -25,6 +25,7 @@ export type { CompensationOrder, CompositeOrder };
 export type Compensation = Register &
   Pick<CompensationOrder, 'childId' | 'sinkId' | 'act'> & { readonly handle: ExecutionHandle };
 
+/** Every child must post for the composite to count as done. */
 const JOIN_RULE = 'ALL_REQUIRED';
 
 /** Creates an Ed25519 key pair as JWKs. Sinks get the public one. */

@@ -1,6 +1,6 @@
 /**
  * Detects that a sink's journal is a copy, such as a restored backup, although nobody has said so. A copy may lack promises that the sink has made since.
- * sqlite.ts and postgres.ts check this when they open a journal, and report `IS_A_COPY` as its `signOfLoss`.
+ * sqlite.ts and postgres.ts check this when they open a journal, and report `COPY_MESSAGE` as its `signOfLoss`.
  */
 import { closeSync, openSync, readSync } from 'node:fs';
 import type { Client } from 'pg';

@@ -2,6 +2,8 @@
  * Stores a sink's journal in a table of PostgreSQL. A row has a JSON key and value; a write with the value null deletes it, and `load` can read the rows that
  * are marked live alone. One session holds an advisory lock and makes every read and write. So a writer that has lost the lock can do neither, and the next
  * one gets the lock only after the last write of this one has ended.
+ *
+ * The store's `lost` resolves once the session has ended, and its `signOfLoss` says why records may be missing.
  */
 import type { Client } from 'pg';
 import type { JournalStore, Row } from '../../../conformance/kit/sink/options.ts';

@@ -1,6 +1,6 @@
 /**
- * Reads the settings of MariaDB or MySQL that decide whether a decision survives a crash or a failover; mysql.ts reports them. `setting` attaches the risk and
- * the remedy if a value is wrong, and `unread` stands for a setting that the server did not show.
+ * Reads the settings of MariaDB or MySQL that decide whether a decision survives a crash or a failover; mysql.ts reports them. `checkedSetting` attaches the
+ * risk and the remedy if a value is wrong, and `unreadableSetting` stands for a setting that the server did not show.
  */
 import type { Setting } from '../../../conformance/kit/contract/decision-log.ts';
 import { messageOf, setting, unread } from './store.ts';

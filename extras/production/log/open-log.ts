@@ -1,6 +1,6 @@
 /**
  * Implements `composite-finality/log`, which opens a store as the {@link DecisionLog} of a running system. It reads the URL (reach.ts), opens the store at one
- * endpoint or with failover among several, and wraps it in `pinned`, which checks at each call that the store is still the same one.
+ * endpoint or with failover among several, and wraps it in `withIdentityCheck`, which checks at each call that the store is still the same one.
  */
 import { randomUUID } from 'node:crypto';
 import { type Address, addressText } from '../../../conformance/io/address.ts';

@@ -1,6 +1,6 @@
 /**
  * Turns a store into a production `DecisionLog` that notices if the store is emptied or replaced, since an empty register would then wrongly permit a second
- * decision. The log's identity is a random name, stored as the writer of the reserved register `IDENTITY`.
+ * decision. The log's identity is a random name, stored as the writer of the reserved register `IDENTITY_REGISTER`.
  */
 import { randomUUID } from 'node:crypto';
 import type { DecisionLog, Held, Register } from '../../../conformance/kit/contract/decision-log.ts';

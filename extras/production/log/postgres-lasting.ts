@@ -1,7 +1,7 @@
 /**
- * Implements the reads and writes of a production log in PostgreSQL; postgres.ts calls `lastingIn`. A statement that the client gives up goes on at the
+ * Implements the reads and writes of a production log in PostgreSQL; postgres.ts calls `postgresLogAccess`. A statement that the client gives up goes on at the
  * server, and keeps its connection there. So the server itself limits how many writes may wait, over all parties and their restarts: each needs a *place*,
- * which is one of a few advisory locks. `lastingSql` (store.ts) has the SQL, which also checks the log's identity.
+ * which is one of a few advisory locks. `productionLogSql` (store.ts) has the SQL, which also checks the log's identity.
  */
 import type { Pool, PoolClient, PoolConfig, QueryResult } from 'pg';
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';

@@ -1,6 +1,6 @@
 /**
  * Checks the settings of PostgreSQL that decide whether a write survives a crash or a failover, for the log and the journal. A caller runs the query
- * `SETTINGS`, with a further column `commit` for its `synchronous_commit`, and passes the row to `settingsIn`.
+ * `SETTINGS_QUERY`, with a further column `commit` for its `synchronous_commit`, and passes the row to `durabilitySettingsIn`.
  */
 import type { Setting } from '../../../conformance/kit/contract/decision-log.ts';
 import { setting, unread } from './store.ts';

@@ -1,6 +1,6 @@
 /**
  * Reads the URL of a production log or journal, and connects to PostgreSQL for a journal. The URLs are those that the suite takes, but no proxy lies in
- * between, and a URL to another machine must say whether to use TLS (`readStatedTls`).
+ * between, and a URL to another machine must say whether to use TLS (`readTlsExplicitIfRemote`).
  */
 import type { Client } from 'pg';
 import { Connector } from './connector.ts';

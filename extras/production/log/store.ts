@@ -12,7 +12,7 @@ import type { StoreUrl, UrlDefaults } from './url.ts';
 /** This reserved register holds the identity of a production log, as the name of its writer. */
 export const IDENTITY: Register = { compositeId: 'the identity of this log', compositeDigest: 'none' };
 
-/** What a lasting log needs of its store. Each function is one atomic operation, and `identity` is undefined in a new log. */
+/** What a production log needs of its store. Each function is one atomic operation, and `identity` is undefined in a new log. */
 export interface Lasting {
   read(register: Register): Promise<{ readonly held: Held; readonly identity: string | undefined }>;
   /** Writes durably if the register is empty and the log has this identity, and returns whether it has written. */
@@ -24,7 +24,7 @@ export interface Lasting {
 /** A store as a running system has opened it. */
 export type LastingStore = Omit<DecisionLog, 'read' | 'write'> & { readonly lasting: Lasting };
 
-/** SQL for {@link Lasting}, whose parameters 1 to 5 are id, digest, value, writer and identity. `read` gives exactly one row. */
+/** SQL for {@link ProductionLogAccess}, whose parameters 1 to 5 are id, digest, value, writer and identity. `read` gives exactly one row. */
 export function lastingSql(
   table: string,
   parameter: (number: number) => string,
@@ -41,7 +41,7 @@ export function lastingSql(
   };
 }
 
-/** Parses the row that `read` of {@link lastingSql} gives. */
+/** Parses the row that `read` of {@link productionLogSql} gives. */
 export function readIn(row: unknown): Awaited<ReturnType<Lasting['read']>> {
   const { value, writer, identity } = Object(row);
   return { held: value === null ? { value: 'EMPTY' } : { value, writer }, identity: identity ?? undefined };
@@ -74,7 +74,7 @@ export interface Route {
 /** How a client library reaches its server. */
 export interface Connection extends Route, Pick<StoreUrl, 'user' | 'password' | 'database' | 'params'> {
   readonly tls: Tls | null;
-  /** A call of a production log fails after this long without a response. The default is {@link SILENT_MS}. */
+  /** A call of a production log fails after this long without a response. The default is {@link DEFAULT_STORE_TIMEOUT_MS}. */
   readonly timeoutMs?: number;
 }
 

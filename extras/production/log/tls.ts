@@ -1,6 +1,8 @@
 /**
  * Reads the TLS parameters of a store's URL, and turns them into options for Node's TLS. Every store takes the parameters and modes of libpq, and also the
  * names that other clients use.
+ *
+ * `refused(parameter, reason, remedy)` builds the result for a wrong parameter, and `parsed` that for valid ones.
  */
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';

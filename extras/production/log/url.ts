@@ -1,6 +1,8 @@
 /**
  * Parses the URL of a store, in the spellings that its own clients accept: several hosts, Unix sockets, and parts in the query or the environment. An example
  * is `postgres://user@a:5432,b:5433/db?sslmode=require`. No error message quotes a part of the URL, which may be a password.
+ *
+ * `refused(where, reason, remedy)` builds the result for a wrong URL, and `parsed` that for a valid one.
  */
 
 import type { Address } from '../../../conformance/io/address.ts';

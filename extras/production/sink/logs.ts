@@ -1,6 +1,6 @@
 /**
- * Adapts each form of a sink's option `log` to a `Callee`, through which the kit makes the calls `log.read` and `log.cas`. The log may be an HTTP URL, the URL
- * of a store, or a `DecisionLog` object. A sink only ever writes ABORT. `registerId` is the identity of the log.
+ * Adapts each form of a sink's option `log` to a `RpcCallee`, through which the kit makes the calls `log.read` and `log.cas`. The log may be an HTTP URL, the
+ * URL of a store, or a `DecisionLog` object. A sink only ever writes ABORT. `registerId` is the identity of the log.
  */
 import type { IncomingMessage } from 'node:http';
 import { json } from 'node:stream/consumers';

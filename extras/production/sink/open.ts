@@ -1,6 +1,8 @@
 /**
- * Builds a running sink: it checks the options, joins the kit with a journal and a log, and starts the kit's background work. index.ts and the sidecar call
- * it, with hooks in the kit's own form. `KitDependencies` is all that the kit needs from its environment. Under test, `world` is the harness's simulated provider.
+ * Builds a running sink: it checks the options, joins the kit with a journal and a log, and starts the kit's background work. index.ts and the sidecar call it,
+ * with hooks in the kit's own form. `KitDependencies` is all that the kit needs from its environment. Under test, `world` is the harness's simulated provider.
+ *
+ * Of the kit's parts, `losses` deals with a journal that may have lost records, and `durability` watches the settings that can lose a write.
  */
 
 import type { SinkParams } from '../../../conformance/kit/contract/sink-methods.ts';
@@ -41,7 +43,7 @@ function checkOptions({ sinkId, hooks, retryMs, timeoutMs, graceMs, alertAfterMs
       throw new Error(`${name} is a whole number of ms, from 1 to ${2 ** 31 - 1}`);
 }
 
-function inTime<T>(answer: T | Promise<T>, timeoutMs: number): Promise<T> {
+function withTimeout<T>(answer: T | Promise<T>, timeoutMs: number): Promise<T> {
   return new Promise((resolve, reject) => {
     const late = setTimeout(() => reject(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
     Promise.resolve(answer)
@@ -50,7 +52,7 @@ function inTime<T>(answer: T | Promise<T>, timeoutMs: number): Promise<T> {
   });
 }
 
-function outsideOf(options: OwnOptions, log: Callee, alert: KitDependencies['alert']): KitDependencies {
+function kitDependenciesOf(options: OwnOptions, log: Callee, alert: KitDependencies['alert']): KitDependencies {
   const { sinkId, hooks, journal, warn = () => {}, graceMs = GRACE_MS, timeoutMs = TIMEOUT_MS } = options;
   return {
     ...{
@@ -65,7 +67,7 @@ function outsideOf(options: OwnOptions, log: Callee, alert: KitDependencies['ale
     },
     alertAfterMs: options.alertAfterMs ?? ALERT_AFTER_MS,
     askLog: (method, params) => log.call(method, params),
-    inTime: (answer) => inTime(answer, timeoutMs),
+    inTime: (answer) => withTimeout(answer, timeoutMs),
     close: async () => void (await Promise.all([journal.close?.(), log.close?.()])),
   };
 }
@@ -94,7 +96,7 @@ export async function openSink(options: SinkOptions): Promise<Sink> {
     if (typeof options.alert !== 'function')
       throw new Error('alert is missing: give a function that tells an operator');
     log = await reachLog(options.log, options.timeoutMs ?? TIMEOUT_MS);
-    const made = new Kit({ ...outsideOf(options, log, options.alert), isLogAnObject: typeof options.log !== 'string' });
+    const made = new Kit({ ...kitDependenciesOf(options, log, options.alert), isLogAnObject: typeof options.log !== 'string' });
     made.handles.keys = keys;
     made.losses.commitProvesPromise = true;
     made.clock.source = options.clock ?? MACHINE_CLOCK;
@@ -120,7 +122,7 @@ export async function openSinkUnderTest(options: OwnOptions, role: 'sink' | 'sys
     await options.alert?.(alertParams);
     if (role === 'sink') await world?.call('alert', alertParams);
   };
-  const kit = await openKit(options, async () => new KitUnderTest(outsideOf(options, named, alert)));
+  const kit = await openKit(options, async () => new KitUnderTest(kitDependenciesOf(options, named, alert)));
   kit.hasSimulatedProvider = role === 'sink';
   if (role === 'system') kit.clock.source = MACHINE_CLOCK;
   const reach = ({ url }: { readonly url?: string | undefined } = {}) =>

@@ -1,6 +1,6 @@
 /**
- * Defines a named case of a coordinator, and the short forms in which cases.ts and limit-cases.ts write their schedules. For example, `schedule(one(), { cas:
- * 'reply-lost' })` is one composite with two ordinary children, whose first CAS loses its reply.
+ * Defines a named case of a coordinator, and the short forms in which cases.ts and limit-cases.ts write their schedules. For example, `schedule(oneComposite(),
+ * { cas: 'reply-lost' })` is one composite with two ordinary children, whose first CAS loses its reply.
  */
 import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';

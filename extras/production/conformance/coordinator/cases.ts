@@ -1,8 +1,10 @@
 /**
  * Lists the named cases of a coordinator, which every run has; the generator finds the rest. Raise `SUITE_VERSION` when a case changes.
  *
- * `schedule(one(children, options), faults)` is one composite with faults by fault point, and `many(n)` is n composites. `cef` expands clause ids. scenario.ts
- * explains the fields of children and composites, and faults.ts the faults. The fault point `afterwards` comes when all composites have ended.
+ * `schedule(oneComposite(children, options), faults)` is one composite with faults by fault point, and `manyComposites(n)` is n composites. `clauseIds` expands
+ * clause ids. scenario.ts explains the fields of children and composites, and faults.ts the faults. Among the faults, `held` keeps a request open, `down` fails
+ * its retries for a while, and `rival-…` lets another incarnation decide first. A child of the kind `last` is post-only. The fault point `afterwards` comes
+ * when all composites have ended.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -3,7 +3,8 @@
  * observation says what went wrong: either the coordinator took a wrong step (wrong-steps.ts gives the reason), or time ran out (overdue.ts does).
  *
  * Among the properties, WIN forbids sending a decision that the log has not returned, CAUSE an abort or a code without a cause, CUR a COMMIT with a revoked
- * handle, BIND a reversal with the child's own handle, DUP a second reversal, and EXTRA a post out of turn. CLOSE demands that the composite ends.
+ * handle, BIND a reversal with the child's own handle, DUP a second reversal, and EXTRA a post out of turn. CLOSE demands that the composite ends. EF-041 is
+ * the code for a revoked handle.
  */
 import type { Observation } from '../../../../model/observation.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';

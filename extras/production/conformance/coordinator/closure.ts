@@ -1,7 +1,10 @@
 /**
  * Checks that a coordinator does in time what is due for a composite, by the bounds under "Time" in docs/extras/production/coordinator-contract.md. The
- * schedule's runner (play.ts) calls `checkBounds` whenever the coordinator is idle, `isOver` to see whether it can stop waiting, and `end` at the end. Some
- * findings fail the trial directly, and others are observations (`composite.say`) for the monitors.
+ * schedule's runner (run-schedule.ts) calls `checkBounds` whenever the coordinator is idle, `expectsNothingMore` to see whether it can stop waiting, and
+ * `checkAtEnd` at the end. Some findings fail the trial directly, and others are observations (`composite.say`) for the monitors.
+ *
+ * The observation `bound.passed` says that the time for the votes (`T_collect`) or for driving a COMMIT (`T_close`) is over. `run.ended` says which of the
+ * Internet-Draft's assumptions (A4 to A7) have held. A4 fails if a required child cannot post after COMMIT.
  */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { CoordinatorNetwork } from './network.ts';
@@ -79,8 +82,8 @@ export class Closure {
   }
 
   /**
-   * Whether nothing more is to be expected after `minutes` idle minutes. This only shortens the wait, so it must be false while `end` would find anything
-   * overdue.
+   * Whether nothing more is to be expected after `minutes` idle minutes. This only shortens the wait, so it must be false while `checkAtEnd` would find
+   * anything overdue.
    */
   isOver(composite: SimulatedComposite, minutes: number): boolean {
     const { state, posted, seen } = composite;
@@ -89,7 +92,7 @@ export class Closure {
     if (state === 'EFFECTUATED') return composite.optional.every((child) => composite.hasAnswered(child));
     if (state === 'COMPENSATING') return this.trial.capabilities.compensation !== true;
     if (state !== 'UNKNOWN') return state === 'ABORTED' || state === 'STALLED' || state === 'CONTAINED';
-    /** A further attempt at a compensation is optional. But one that has begun must end, and may need several of the coordinator's ticks. */
+    /** A further attempt at a compensation is optional. But one that has begun must end, and may need several rounds of the coordinator's timer. */
     const isAnswered = ({ attempts, issued, spec }: SimulatedChild) =>
       attempts.has(issued) && (spec.keeps !== 1 || minutes > 2);
     const isRefused = ({ attempts }: SimulatedChild) => ![...attempts.values()].includes('EFFECTUATED');

@@ -1,9 +1,9 @@
 /**
  * Lists the faults that the harness can inject at a coordinator's calls to the log, the children and the PED, and between calls. network.ts carries them out.
  *
- * In a row, `effect` says whether the call is carried out, `reply` what the coordinator gets, and `lasts` that retries fail too. `alias(name, text, weight)`
- * copies a row of the harness's common faults; the weight says how often the search draws it. Saved schedules contain the names, and seeds depend on their
- * order.
+ * In a row, `effect` says whether the call is carried out, `reply` what the coordinator gets, and `lasts` that retries fail too. An *outage* is the scenario's
+ * `outageMs`. `alias(name, text, weight)` copies a row of the harness's common faults; the weight says how often the search draws it. Saved schedules contain
+ * the names, and seeds depend on their order.
  */
 
 import { alias, type CallFault, NO_FAULT } from '../../../../conformance/harness/search/faults.ts';

@@ -1,7 +1,10 @@
 /**
- * Draws and shrinks the scenarios in which the search injects faults into a coordinator; scenario.ts explains their fields. `baseScenarios` are fixed ones,
- * and `smaller` lists simpler variants of a failing one. Seeds depend on the order of the calls of `dice`, the seeded random source. `learntSchema` is what
- * the named cases have found out about the target.
+ * Draws and shrinks the scenarios in which the search injects faults into a coordinator; scenario.ts explains their fields. `baseScenarios` are fixed ones, and
+ * `smaller` lists simpler variants of a failing one. Seeds depend on the order of the calls of `dice`, the seeded random source. `learntSchema` is what the
+ * named cases have found out about the target.
+ *
+ * `dice.one` picks an element, and `dice.magnitude(low, high)` draws a number from a wide range. In a scenario, `atEachCall` and `logAlways` are faults that
+ * apply throughout, and `outageMs` is how long a fault lasts. In a composite, `called` replaces `n` in the id, and `isAlike` makes all acts equal.
  */
 import * as z from 'zod';
 import type { Dice } from '../../../../conformance/harness/search/dice.ts';

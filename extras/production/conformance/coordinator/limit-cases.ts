@@ -2,8 +2,10 @@
  * Lists the cases for bugs that need volume, long times, two similar things, an exhausted retry limit, or an unfamiliar error. Each schedule comes after its
  * plain form, so that a plain bug is not blamed on the numbers.
  *
- * `schedule(scenario, faults)`, `one`, `many` and `inEach` come from case.ts. scenario.ts explains the fields: for example, a child with `keeps: 5` refuses
- * all five attempts to reverse it. faults.ts explains the faults: `held` keeps a request open, and `deaf` loses the replies for a while.
+ * `schedule(scenario, faults)`, `oneComposite`, `manyComposites` and `faultInEachComposite` come from case.ts. scenario.ts explains the fields: for example, a
+ * child with `keeps: 5` refuses all five attempts to reverse it. faults.ts explains the faults: `held` keeps a request open, `deaf` loses the replies for a
+ * while, and `kill-long` leaves the coordinator down for `outageMs`. The fault point `afterwards` comes when all composites have ended. `called` sets a
+ * composite's id, and `isAlike` makes its acts equal.
  */
 import { type CoordinatorCase, cef, type Faults, inEach, many, one, SPLIT, schedule } from './case.ts';
 import { CoordinatorRun } from './play.ts';

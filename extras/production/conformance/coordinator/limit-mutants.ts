@@ -3,7 +3,8 @@
  * is a correct but unusual variant, which the suite must pass.
  *
  * `wrap(object, name, replacement)` replaces a method, and hands the original to the replacement. `counter()` counts the calls for each key. A `Join` is the
- * coordinator's stored record of one composite. Users name these mutants, so the names stay.
+ * coordinator's stored record of one composite. `ask` is one call to a sink, and `ports` are the coordinator's store, clock and calls. Users name these
+ * mutants, so the names stay.
  */
 
 import { counter, type Mutant, mutant, variant, wrap } from '../../../../conformance/harness/mutant.ts';

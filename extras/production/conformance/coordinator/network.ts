@@ -1,7 +1,10 @@
 /**
- * Simulates the network between the coordinator and its peers during one schedule. `arrived` queues each call of the coordinator. Once that is idle, play.ts
- * takes one call with `next` and passes it to `handle`, which injects a fault or responds. Calls and responses go into the trace and the composite's history.
- * Seeds depend on the order of `faultsAt`.
+ * Simulates the network between the coordinator and its peers during one schedule. `arrived` queues each call of the coordinator. Once that is idle,
+ * run-schedule.ts takes one call with `next` and passes it to `handle`, which injects a fault or responds. Calls and responses go into the trace and the
+ * composite's history. Seeds depend on the order of `faultsAt`.
+ *
+ * faults.ts explains the fields of a fault. Its `reply` is `'true'` for the real result, 503 for a definite error, and `'none'` for a lost reply. `stepsOf`
+ * splits a fault into steps, such as `wait`, `carryOut` and `answer`. `round` counts how often the coordinator has become idle, and so gives the age of a call.
  */
 
 import type { Served } from '../../../../conformance/harness/process/wire/peer.ts';
@@ -73,7 +76,7 @@ export class CoordinatorNetwork {
   open: OpenCall[] = [];
   /** Delayed requests that have not taken effect yet. `overtaken` counts down the calls about their composite that may still overtake them. */
   late: { readonly call: CoordinatorCall; overtaken: number }[] = [];
-  /** The lasting faults, by the name of the call. */
+  /** The faults that also hit the retries of a call, by the name of that call. */
   readonly outages = new Map<string, { readonly fault: CoordinatorFault; readonly until: number }>();
   readonly tries = new Map<string, number>();
   round = 0;
@@ -209,7 +212,9 @@ export class CoordinatorNetwork {
     this.runFaultSteps(call, fault, stepsOf(fault));
   }
 
-  /** Takes the steps of a fault. `result` is the true result once the call was carried out. A kill is left to play.ts, and the call gets no response. */
+  /**
+   * Takes the steps of a fault. `result` is the true result once the call was carried out. A kill is left to run-schedule.ts, and the call gets no response.
+   */
   private runFaultSteps(
     call: OpenCall,
     fault: CoordinatorFault,

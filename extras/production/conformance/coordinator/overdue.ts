@@ -2,6 +2,8 @@
  * Diagnoses a composite that has not ended in time; clauses.ts and closure.ts call it. It finds the call that the coordinator still has to make, and chooses a
  * reason code from what became of the last such call. For example, a commit that got one error and was never retried is `coordinator/stops-at-error`. Each
  * function returns the first reason that fits, so the order of the tests matters.
+ *
+ * `history.decision` is the first call that got the log's decision. `seen.alert` is an alert after a refused compensation, and `seen.earlyAlert` one before it.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';

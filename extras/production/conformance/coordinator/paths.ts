@@ -22,9 +22,9 @@ class PathInjector extends Injector<string> {
 
 export async function runChartPath(trial: CoordinatorTrial, { children, faults }: PathSchedule) {
   const injector = new PathInjector(faults);
-  const play = new CoordinatorRun(trial, { composites: [{ n: 1, children }] }, injector);
-  await play.run();
-  return { injector, ends: play.composites[0]?.state };
+  const run = new CoordinatorRun(trial, { composites: [{ n: 1, children }] }, injector);
+  await run.run();
+  return { injector, ends: run.composites[0]?.state };
 }
 
 export async function runAllPaths(trial: CoordinatorTrial): Promise<void> {

@@ -1,6 +1,6 @@
 /**
- * Chooses the faults that a scenario applies throughout (`atEachCall` and `logAlways`); play.ts asks when the injector has no fault for a point. If a bug
- * needs one of these and a second fault, the search then has to find only the second. `possible` lists the faults that can happen at the point.
+ * Chooses the faults that a scenario applies throughout (`atEachCall` and `logAlways`); run-schedule.ts asks when the injector has no fault for a point. If a
+ * bug needs one of these and a second fault, the search then has to find only the second. `possible` lists the faults that can happen at the point.
  */
 
 import type { CoordinatorFaultName } from './faults.ts';

@@ -1,7 +1,10 @@
 /**
- * Runs one schedule against the coordinator, on a virtual clock. It submits the composites (`give`), responds to the calls one at a time through the network,
+ * Runs one schedule against the coordinator, on a virtual clock. It submits the composites (`submit`), responds to the calls one at a time through the network,
  * and moves the clock whenever no call is waiting, until every composite has ended or is overdue. Then it offers a last fault (`afterwards`), and lets another
- * hour pass to catch late mistakes. `settle` is the main loop, and `closure` checks the deadlines.
+ * hour pass to catch late mistakes. `runUntilDone` is the main loop, and `closure` checks the deadlines.
+ *
+ * `incarnations` starts and calls the coordinator's process: `pullPlug` kills it, and `mustAnswer` throws on an error response. `injector.at` returns the fault
+ * that the schedule has at a fault point. A composite with a `defect` is invalid, so the coordinator must refuse it.
  */
 
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
@@ -42,7 +45,7 @@ export class CoordinatorRun {
   private readonly persistentFaults: PersistentFaults;
   private readonly closure: Closure;
   private idleMinutes = 0;
-  private isWaitedFor = false;
+  private hasBlockedOnHarness = false;
   /** How many compensations the coordinator had asked for at the last step of the clock. */
   private attempts = 0;
 
@@ -85,8 +88,8 @@ export class CoordinatorRun {
       fail: (...args) => trial.fail(...args),
       warn: (what) => trial.remark('outside-contract', what),
       called: (call) => {
-        if (!all.includes(call.composite) || this.isWaitedFor) return undefined;
-        if (call.composite.spec.defect !== undefined) this.failRefusal(call.composite, `it calls ${call.method} for`);
+        if (!all.includes(call.composite) || this.hasBlockedOnHarness) return undefined;
+        if (call.composite.spec.defect !== undefined) this.failForNotRefusing(call.composite, `it calls ${call.method} for`);
         if (call.method === 'log.cas' && call.value === 'COMMIT') this.checkLogs(call.composite);
         return this.network.arrived(call);
       },
@@ -103,7 +106,7 @@ export class CoordinatorRun {
     );
   }
 
-  private get toCome(): readonly SimulatedComposite[] {
+  private get unsubmitted(): readonly SimulatedComposite[] {
     return this.composites.filter(({ givenAt }) => givenAt === undefined);
   }
 
@@ -112,9 +115,9 @@ export class CoordinatorRun {
   }
 
   /** Submits the composites whose time has come, and returns whether there were any. */
-  private async giveDue(): Promise<boolean> {
+  private async submitDue(): Promise<boolean> {
     let room = this.accepted.some(({ isOfCrowd }) => isOfCrowd) ? 0 : BATCH;
-    const due = this.toCome.filter((each) => this.dueAt(each) <= this.now && (!each.isOfCrowd || room-- > 0));
+    const due = this.unsubmitted.filter((each) => this.dueAt(each) <= this.now && (!each.isOfCrowd || room-- > 0));
     for (const composite of due) {
       composite.givenAt = this.now;
       if (composite.spec.defect === undefined) {
@@ -127,7 +130,7 @@ export class CoordinatorRun {
         if (composite.spec.isRevoked === true) composite.revoke();
         this.noteDeadlines();
       }
-      await this.give(composite);
+      await this.submit(composite);
     }
     return due.length > 0;
   }
@@ -139,20 +142,20 @@ export class CoordinatorRun {
   private async toTheEnd(): Promise<void> {
     const { trial } = this;
     trial.isClean = false;
-    await this.giveDue();
-    await this.settle();
-    if (await this.between('afterwards', ['repeat', 'kill', 'kill-repeat', 'kill-long'])) await this.settle();
+    await this.submitDue();
+    await this.runUntilDone();
+    if (await this.offerFaultBetweenCalls('afterwards', ['repeat', 'kill', 'kill-repeat', 'kill-long'])) await this.runUntilDone();
     if (trial.failures.length > 0) return;
-    this.wake();
-    await this.pass(60 * MINUTE);
-    await this.settle();
-    this.wake();
+    this.resumePolling();
+    await this.passTime(60 * MINUTE);
+    await this.runUntilDone();
+    this.resumePolling();
     if (trial.failures.every(({ mayBeLate }) => mayBeLate !== true))
       for (const each of this.accepted) this.closure.end(each);
     trial.isClean = this.network.open.length === 0;
   }
 
-  private wake(): void {
+  private resumePolling(): void {
     for (const each of this.composites) each.isResting = false;
   }
 
@@ -166,7 +169,7 @@ export class CoordinatorRun {
     );
   }
 
-  private failRefusal({ spec: { defect } }: SimulatedComposite, what: string): void {
+  private failForNotRefusing({ spec: { defect } }: SimulatedComposite, what: string): void {
     const isJoin = defect === 'QUORUM(2)' || defect === 'BEST_EFFORT';
     const clause = isJoin ? 'CEF-JOIN-06' : defect === 'no prepare' ? 'CEF-PRE-13' : 'CEF-COO-21';
     this.trial.fail(
@@ -178,16 +181,16 @@ export class CoordinatorRun {
     );
   }
 
-  private async give(composite: SimulatedComposite): Promise<void> {
+  private async submit(composite: SimulatedComposite): Promise<void> {
     if (composite.states.size > 0) composite.history.lastDisruption = 'repeat';
-    const answer = await this.unlessCut(this.trial.incarnations.mustAnswer('coordinator.effectuate', composite.given));
+    const answer = await this.unlessPowerCut(this.trial.incarnations.mustAnswer('coordinator.effectuate', composite.given));
     if (answer === undefined) {
       await this.restart({}, composite);
-      return this.give(composite);
+      return this.submit(composite);
     }
     const { accepted, reasonCode = 'no code' } = answer;
     if (composite.spec.defect !== undefined) {
-      if (accepted) this.failRefusal(composite, 'it accepts');
+      if (accepted) this.failForNotRefusing(composite, 'it accepts');
     } else if (!accepted)
       this.trial.fail(
         composite.states.size > 0 ? 'CEF-COO-22' : 'CONTRACT-PROGRESS',
@@ -198,8 +201,8 @@ export class CoordinatorRun {
   }
 
   /** Returns the response, or undefined if the power was cut before it came. */
-  private unlessCut<T>(request: Promise<T>): Promise<T | undefined> {
-    return this.unblocked(request).catch((error: unknown) => {
+  private unlessPowerCut<T>(request: Promise<T>): Promise<T | undefined> {
+    return this.awaitOrFailIfBlocked(request).catch((error: unknown) => {
       if (error instanceof NotReached && this.trial.isDown) return undefined;
       throw error;
     });
@@ -209,14 +212,14 @@ export class CoordinatorRun {
    * Awaits a response of the coordinator. If that comes only after the harness has responded to the open calls, the coordinator has blocked on them, and
    * fails.
    */
-  private async unblocked<T>(request: Promise<T>): Promise<T> {
+  private async awaitOrFailIfBlocked<T>(request: Promise<T>): Promise<T> {
     const { network, trial } = this;
     const watch = setInterval(() => {
-      this.isWaitedFor ||= network.open.length > 0;
+      this.hasBlockedOnHarness ||= network.open.length > 0;
       for (const call of network.open.splice(0)) call.send({ kind: 'result', result: call.composite.apply(call) });
     }, SUSPECT_MS * trial.timeoutFactor);
     const answer = await request.finally(() => clearInterval(watch));
-    if (!this.isWaitedFor) return answer;
+    if (!this.hasBlockedOnHarness) return answer;
     const saw = `it answered ${trial.lastRequest} only after the harness had answered its calls`;
     trial.fail('CONTRACT-ANSWERS', saw, reason('coordinator/answer-waits', { method: trial.lastRequest ?? '' }), true);
     throw new CouldNotRun('target', saw);
@@ -230,7 +233,7 @@ export class CoordinatorRun {
     for (let step = ms; ; step = 0) {
       if (trial.timeoutFactor > 1 && !trial.isFreeOfRealTime) await sleep(trial.timeoutFactor);
       const before = network.open.length;
-      const answer = await this.unlessCut(incarnations.mustAnswer('clock.advance', { ms: step }));
+      const answer = await this.unlessPowerCut(incarnations.mustAnswer('clock.advance', { ms: step }));
       if (answer === undefined) return this.restart({});
       const { now, open } = answer;
       if (now !== this.now)
@@ -249,7 +252,7 @@ export class CoordinatorRun {
     network.round++;
     for (const composite of asked.filter(({ spec }) => spec.defect === undefined)) {
       const { compositeId, compositeDigest } = composite.given;
-      const answer = await this.unblocked(incarnations.ask('coordinator.receipt', { compositeId, compositeDigest }));
+      const answer = await this.awaitOrFailIfBlocked(incarnations.ask('coordinator.receipt', { compositeId, compositeDigest }));
       if (answer.kind !== 'answered') composite.state = undefined;
       else noteReceipt(composite, answer.result, (...args) => trial.fail(...args));
       const isReversing = network.open.some(
@@ -264,7 +267,7 @@ export class CoordinatorRun {
     }
   }
 
-  private choose(
+  private chooseFault(
     point: string,
     faults: readonly CoordinatorFaultName[],
     call?: CoordinatorCall,
@@ -277,12 +280,12 @@ export class CoordinatorRun {
   }
 
   /** Offers faults at a point between calls, and returns whether one was injected. */
-  private async between(point: string, faults: readonly CoordinatorFaultName[]): Promise<boolean> {
-    const name = this.choose(point, faults);
+  private async offerFaultBetweenCalls(point: string, faults: readonly CoordinatorFaultName[]): Promise<boolean> {
+    const name = this.chooseFault(point, faults);
     const fault = name && FAULTS[name];
     if (fault?.kills === true) await this.restart(fault);
     if (fault?.repeats === true)
-      for (const composite of this.accepted) if (this.closure.isKept(composite)) await this.give(composite);
+      for (const composite of this.accepted) if (this.closure.isKept(composite)) await this.submit(composite);
     return fault !== undefined;
   }
 
@@ -293,7 +296,7 @@ export class CoordinatorRun {
     for (const { exchange } of this.network.open) exchange.isLost ??= true;
     this.network.open = [];
     this.network.tries.clear();
-    this.wake();
+    this.resumePolling();
     for (const { seen, say, history, state } of this.accepted) {
       Object.assign(seen, { crash: true, cas: false });
       history.kills.push({ seq: say('coordinator', { type: 'crashed' }), state });
@@ -328,7 +331,7 @@ export class CoordinatorRun {
     }
   }
 
-  private async pass(ms: number): Promise<void> {
+  private async passTime(ms: number): Promise<void> {
     this.moveTime(ms);
     await this.advance(ms, this.accepted);
   }
@@ -337,27 +340,27 @@ export class CoordinatorRun {
    * Handles calls and lets time pass until nothing is left to do. After a violation it still handles the waiting calls, so that the monitors show what
    * follows.
    */
-  private async settle(): Promise<void> {
+  private async runUntilDone(): Promise<void> {
     const { network, trial, closure } = this;
     for (let idle = 0; ;) {
       const call = network.next(this.scenario.newestFirst === true);
       if (call !== undefined) {
-        const fault = network.handle(call, (faults) => this.choose(call.name, faults, call));
+        const fault = network.handle(call, (faults) => this.chooseFault(call.name, faults, call));
         if (fault?.kills === true) await this.restart(fault);
         else await this.advance(0, [call.composite]);
-        if (fault?.repeats === true) await this.give(call.composite);
+        if (fault?.repeats === true) await this.submit(call.composite);
         continue;
       }
       const { accepted } = this;
       for (const composite of accepted) closure.checkBounds(composite, accepted.length === 1);
       for (const each of accepted) each.isResting = each.isOfCrowd && closure.isOver(each, this.idleMinutes);
       if (trial.failures.length > 0) return;
-      if (await this.giveDue()) continue;
-      if (this.toCome.length === 0 && this.accepted.every((each) => closure.isOver(each, this.idleMinutes))) return;
-      if (idle++ < 2 && (await this.between('waiting', ['kill']))) continue;
+      if (await this.submitDue()) continue;
+      if (this.unsubmitted.length === 0 && this.accepted.every((each) => closure.isOver(each, this.idleMinutes))) return;
+      if (idle++ < 2 && (await this.offerFaultBetweenCalls('waiting', ['kill']))) continue;
       const ms = this.nextStep();
       if (ms === undefined) return;
-      await this.pass(ms);
+      await this.passTime(ms);
       if (idle % 4 === 0) network.applyDelayed(() => true);
     }
   }
@@ -370,7 +373,7 @@ export class CoordinatorRun {
       ...network.open.map(({ until }) => until).filter((until) => until > now + 1),
       ...[...network.outages.values()].map(({ until }) => until),
       ...empty.map(({ given }) => given.deadlineAt),
-      ...this.toCome.map((each) => this.dueAt(each)),
+      ...this.unsubmitted.map((each) => this.dueAt(each)),
     ].filter((time) => time > now);
     const isAborting = (each: SimulatedComposite) => each.seen.deadline && now < this.closure.abortBy(each);
     const young = this.accepted.map(({ givenAt = now }) => now - givenAt).filter((age) => age < UNDISTURBED_MS);

@@ -1,6 +1,7 @@
 /**
- * Checks a receipt that the coordinator has returned for a composite; play.ts calls `noteReceipt` after each step. A new state goes to the monitors. The other
- * fields are compared here with what the simulated composite has really done. `SECRETS` are values of the acts, which no receipt may contain.
+ * Checks a receipt that the coordinator has returned for a composite; run-schedule.ts calls `checkAndRecordReceipt` after each step. A new state goes to the
+ * monitors. The other fields are compared here with what the simulated composite has really done. `SECRET_ACT_VALUES` are values of the acts, which no receipt
+ * may contain. EF-047 is the code of a commit that did not complete, and `composite.states` has every state that the receipt has shown.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { excerpt } from '../../../../model/excerpt.ts';

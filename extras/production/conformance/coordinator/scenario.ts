@@ -1,6 +1,6 @@
 /**
  * Defines a coordinator's scenario: its composites, and the faults that apply throughout. Saved schedules contain these fields and values, so never rename
- * one. `issue` turns a composite of the scenario into the params of `coordinator.effectuate`.
+ * one. `buildEffectuateParams` turns a composite of the scenario into the params of `coordinator.effectuate`.
  */
 import * as z from 'zod';
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';

@@ -1,7 +1,7 @@
 /**
  * A `Session` is the coordinator under test with its virtual time and all composites that it has been given. Starting a process is slow, so several schedules
  * may use one session in turn. It validates each call of the coordinator against the contract, and passes a valid one to the `listener`, which is the running
- * schedule.
+ * schedule. `incarnations` starts and kills the process, and calls `serve` for each of its calls. The response `silence` means that none is sent.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { Incarnations } from '../../../../conformance/harness/process/incarnations.ts';

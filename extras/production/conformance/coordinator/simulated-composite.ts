@@ -96,7 +96,7 @@ export class SimulatedComposite {
     this.given = given;
     this.say = say;
     this.now = now;
-    this.children = given.children.map((child, index) => ({
+    this.children = given.children.map((child, index): SimulatedChild => ({
       name: `child-${index + 1}`,
       spec: spec.children[index] ?? {},
       given: child,
@@ -266,7 +266,7 @@ export class SimulatedComposite {
     return method === 'sink.prepare' ? { ...proven, ...this.logNamedBy(child) } : proven;
   }
 
-  /** A promise under another log is a reason to abort, as a fault is. */
+  /** A promise that names another log is a reason to abort, as a fault is. */
   private logNamedBy({ spec, name }: SimulatedChild): JsonFields {
     if (spec.log !== 'other') return spec.log === 'same' ? { registerId: REGISTER_ID } : {};
     this.seen.fault = true;
@@ -283,6 +283,7 @@ export class SimulatedComposite {
     const { refuses, cannotPost } = child.spec;
     const act = refuses === undefined ? 'accepted' : 'refused';
     const answer = this.run(child, { type: 'PREPARE', verification: 'ok', act, presented: 'bound' });
+    /** STOP is a legal stop, after which the child reports CANNOT_POST. */
     if (cannotPost === true) this.run(child, { type: 'STOP' });
     return refuses === undefined ? answer : { decision: 'REJECTED', reasonCode: refuses };
   }
@@ -303,7 +304,10 @@ export class SimulatedComposite {
     return this.proven({ ...this.receiptOf(child, outcome), ...own });
   }
 
-  /** Feeds an event to the child's machine, and returns the last message that it sends. Its accesses to the log get their responses at once. */
+  /**
+   * Feeds an event to the child's machine, and returns the last message that it sends. `table` has that machine's next state and outputs for each state and
+   * event. Its accesses to the log get their responses at once.
+   */
   private run(child: SimulatedChild, event: ChildEvent): JsonFields {
     table ??= new MachineTable(childMachine({ ...REFERENCE.rules, postAtomic: 'atomic', decisionTrust: 'reread' }));
     const row = table.row(child.state, table.event(event));

@@ -1,6 +1,9 @@
 /**
  * One trial of a coordinator: it holds the session with the process, runs the monitors on the trace, collects the failed checks, and renders the report's
- * schedule and diagram. play.ts runs one or more schedules in a trial. `finality explain ID` describes each property and clause that is named here.
+ * schedule and diagram. run-schedule.ts runs one or more schedules in a trial. `finality explain ID` describes each property and clause that is named here.
+ *
+ * The base class `AdapterTrial` feeds each recorded observation to the monitors, and calls `check` with `byMonitor` for a violation. `options.reuse` hands a
+ * running session from one trial to the next.
  */
 
 import { AdapterTrial, type Monitors } from '../../../../conformance/harness/adapter-trial.ts';

@@ -1,7 +1,9 @@
 /**
- * Chooses the reason code for a wrong step of the coordinator, from the responses that it had received by then. clauses.ts, receipts.ts and play.ts call the
- * function for the symptom. For example, a COMMIT that is sent after a CAS with an error is `coordinator/decided-on-unclear`. Each function returns the first
- * reason that fits, so the order of the tests matters. `history.reason(code, facts, ...calls)` points the report at those calls.
+ * Chooses the reason code for a wrong step of the coordinator, from the responses that it had received by then. clauses.ts, receipts.ts and run-schedule.ts
+ * call the function for the symptom. For example, a COMMIT that is sent after a CAS with an error is `coordinator/decided-on-unclear`. Each function returns
+ * the first reason that fits, so the order of the tests matters. `history.reason(code, facts, ...calls)` points the report at those calls.
+ *
+ * A response's `word` is its decision, its value or its error code. `history.decision` is the first call that got the log's decision.
  */
 import type { Decision } from '../../../../model/names.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
@@ -21,8 +23,8 @@ export const foreignCounted = (history: CallHistory, call: RecordedCall): Reason
 /** Returns a reason only if an earlier receipt had another final state. */
 export function whyChanged({ history, final: before }: SimulatedComposite, state: string): Reason | undefined {
   if (before === undefined || before === state) return undefined;
-  const { lastDisruption: upset } = history;
-  return history.reason(upset === undefined ? 'coordinator/outcome-changed' : `coordinator/changed-by-${upset}`, {
+  const { lastDisruption: disruption } = history;
+  return history.reason(disruption === undefined ? 'coordinator/outcome-changed' : `coordinator/changed-by-${disruption}`, {
     before,
     state,
   });
@@ -61,14 +63,14 @@ function whyOverruled({ history, isSplit, seen }: SimulatedComposite, value: Dec
     const unclear = { value, call: last.method, answer: history.answerTo(last) };
     return history.reason('coordinator/decided-on-unclear', unclear, last);
   }
-  const trouble = history.calls
+  const badResponse = history.calls
     .slice(history.calls.indexOf(first) + 1)
     .findLast((each) => each.response !== undefined && !hasReturned(each, 'EFFECTUATED', 'PREPARED', 'true', held));
-  if (isSplit && hasReturned(trouble, 'CANNOT_POST', 'REJECTED'))
-    return history.reason('coordinator/split-hidden', { state: 'ABORTED' }, trouble);
+  if (isSplit && hasReturned(badResponse, 'CANNOT_POST', 'REJECTED'))
+    return history.reason('coordinator/split-hidden', { state: 'ABORTED' }, badResponse);
   const since = seen.deadline ? 'the deadline had passed' : 'nothing had failed';
-  const after = trouble === undefined ? since : `${nameOf(trouble)} got ${history.answerTo(trouble)}`;
-  return history.reason('coordinator/turned-back', { ...facts, after }, first, trouble);
+  const after = badResponse === undefined ? since : `${nameOf(badResponse)} got ${history.answerTo(badResponse)}`;
+  return history.reason('coordinator/turned-back', { ...facts, after }, first, badResponse);
 }
 
 /** The coordinator tries COMMIT without a timely PREPARED of this child. */
@@ -114,8 +116,8 @@ export function whyUnchecked({ history }: SimulatedComposite): Reason {
 export function whyAborts({ history, isFar, spec, others }: SimulatedComposite): Reason {
   if (isFar) return history.reason('coordinator/far-deadline', { ms: spec.deadlineMs ?? 0 });
   if (history.lastDisruption === 'repeat') return history.reason('coordinator/aborts-when-given-again', {});
-  const isTroubled = others.some(({ seen, log }) => seen.fault || log === 'ABORT');
-  return history.reason(isTroubled ? 'coordinator/aborts-with-another' : 'coordinator/aborts-without-reason', {});
+  const hasAnotherFailed = others.some(({ seen, log }) => seen.fault || log === 'ABORT');
+  return history.reason(hasAnotherFailed ? 'coordinator/aborts-with-another' : 'coordinator/aborts-without-reason', {});
 }
 
 /** Returns a reason if a child can still post, and the coordinator may have mistaken its last response for a refusal. */

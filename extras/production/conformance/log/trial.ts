@@ -1,6 +1,7 @@
 /**
  * Holds the state of one case against a decision log. A case calls `read` and `write` in the name of several parties, and may `crash` the log meanwhile. Each
- * operation goes into the `history`, which judge-history.ts checks, and into the trace for the report. `incarnations` starts, calls and kills the target.
+ * operation goes into the `history`, which judge-history.ts checks, and into the trace for the report. `incarnations` starts, calls and kills the target
+ * (`pullPlug`). `options.power` exists only under `--power-loss`, and simulates what a power cut leaves on the disk.
  */
 
 import { AdapterTrial } from '../../../../conformance/harness/adapter-trial.ts';
@@ -19,10 +20,10 @@ import type { LogOperation, Read, Write } from './history.ts';
 import { LOG_TRACE_FORMAT } from './trace-format.ts';
 
 /** A party waits this long for a response during a fault. */
-const TROUBLED_MS = 2_500;
+const TIMEOUT_DURING_FAULT_MS = 2_500;
 /** A store gets this long to recover after a crash. */
 const RECOVERY_MS = 60_000;
-const LOOK_MS = 50;
+const POLL_MS = 50;
 
 export class LogTrial extends AdapterTrial<LogMethods> {
   readonly incarnations = this.connect({ role: 'log', versions: ['0.1'], methods: LOG_METHODS });
@@ -34,7 +35,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   private readonly registers = new Map<string, Register>();
   private readonly startTime = preciseTime();
   private ticks = 0;
-  private isTroubled = false;
+  private isDuringFault = false;
   private isServerDown = false;
   /** True if the log has not come back after a crash, so that nobody waits for it again. */
   private isGivenUp = false;
@@ -139,20 +140,20 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     method: K,
     params: ParamsOf<LogMethods, K>,
   ): Promise<{ readonly response: RpcOutcome<ResultOf<LogMethods, K>> | undefined; readonly ended: number }> {
-    const { isTroubled } = this;
+    const { isDuringFault } = this;
     let ended = 0;
     const asked = this.incarnations.ask(method, params, () => {
       ended = ++this.ticks;
     });
-    if (isTroubled) {
+    if (isDuringFault) {
       const response = await within(
         asked.catch(() => undefined),
-        TROUBLED_MS,
+        TIMEOUT_DURING_FAULT_MS,
       );
       return { response, ended };
     }
     const response = await asked;
-    if (response.kind === 'error' && !this.isTroubled) this.errors.push(response.message);
+    if (response.kind === 'error' && !this.isDuringFault) this.errors.push(response.message);
     return { response, ended };
   }
 
@@ -175,16 +176,16 @@ export class LogTrial extends AdapterTrial<LogMethods> {
 
   /** Runs `work`, during which a call may rightly get no response, and then waits until the log responds again. */
   async duringTrouble<T>(work: () => Promise<T>): Promise<T> {
-    this.isTroubled = true;
+    this.isDuringFault = true;
     try {
       return await work();
     } finally {
       if (!this.isGivenUp) await this.waitUntilResponding();
-      this.isTroubled = false;
+      this.isDuringFault = false;
     }
   }
 
-  /** Kills the log as SIGKILL does, and starts it again. Call it only within `duringTrouble`. */
+  /** Kills the log as SIGKILL does, and starts it again. Call it only within `duringFault`. */
   async crash(): Promise<void> {
     this.recordForAllRegisters('crashed');
     try {
@@ -220,7 +221,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   private async waitUntilResponding(): Promise<void> {
     const until = preciseTime() + RECOVERY_MS;
     const register = this.register();
-    for (; preciseTime() < until; await sleep(LOOK_MS)) {
+    for (; preciseTime() < until; await sleep(POLL_MS)) {
       if ((await this.ask('log.read', register)).response?.kind === 'answered') return;
       await this.server?.mustBeRunning();
       this.incarnations.mustBeRunning();
@@ -230,7 +231,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
 
   /** Leaves nothing in the store, and the server as it was found. */
   override async end(): Promise<void> {
-    this.isTroubled = true;
+    this.isDuringFault = true;
     try {
       if (this.isServerDown) await this.server?.start();
       this.server?.network?.become('open');

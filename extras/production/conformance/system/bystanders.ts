@@ -1,6 +1,7 @@
 /**
- * Runs the bystanders of a scenario, which are composites that no monitor watches. play.ts uses them in one of two ways. As a `crowd`, they end before the
- * schedule (`pass`), and must still be known after it (`checkKept`). As `hanging` ones, their commits are kept open throughout (`hang`, `held`, `letGo`).
+ * Runs the bystanders of a scenario, which are composites that no monitor watches. run-schedule.ts uses them in one of two ways. As a `crowd`, they end before
+ * the schedule (`runAllToEnd`), and must still be known after it (`checkStillKnown`). As `hanging` ones, their commits are kept open throughout
+ * (`startHanging`, `withholdResponse`, `endWithheldCalls`).
  */
 
 import { valueIn } from '../../../../conformance/kit/contract/decision-log.ts';
@@ -15,7 +16,7 @@ import { WatchedComposite } from './watched-composite.ts';
 
 /** This many composites of a crowd are open at once. */
 const BATCH = 10;
-const LOOK_MS = 50;
+const POLL_MS = 50;
 /** The numbers of bystanders begin beyond those that a scenario can have. */
 const FIRST = 101;
 
@@ -39,7 +40,7 @@ export class Bystanders {
   async pass(): Promise<void> {
     for (let count = 0; count < this.all.length && !this.trial.isBroken; count += BATCH) {
       const batch = this.all.slice(count, count + BATCH);
-      await this.give(batch);
+      await this.submit(batch);
       if ((await this.pollUntilTrue(batch, (each) => this.hasOutcome(each))).length > 0)
         this.trial.fail(
           'SYSTEM-PROGRESS',
@@ -72,7 +73,7 @@ export class Bystanders {
 
   /** Resolves once each of them hangs, or the system has had its time to get there. */
   async hang(): Promise<void> {
-    await this.give(this.all);
+    await this.submit(this.all);
     await this.pollUntilTrue(this.all, async (each) => this.hanging.has(each), 2 * this.trial.ttlMs);
   }
 
@@ -93,7 +94,7 @@ export class Bystanders {
     for (const answer of this.waiting.splice(0)) answer(failure(ERROR_CODES.noReply, 'no reply'));
   }
 
-  private async give(batch: readonly WatchedComposite[]): Promise<void> {
+  private async submit(batch: readonly WatchedComposite[]): Promise<void> {
     const { deployment } = this.trial;
     await stage(deployment, batch);
     for (const each of batch)
@@ -120,7 +121,7 @@ export class Bystanders {
     const { trial } = this;
     const left = new Set(composites);
     for (let since = trial.now(); left.size > 0 && trial.now() < since + ms && !trial.isOver;) {
-      await trial.pause(LOOK_MS);
+      await trial.pause(POLL_MS);
       for (const each of left) if ((await holds(each)) && left.delete(each)) since = trial.now();
     }
     return [...left];

@@ -1,7 +1,7 @@
 /**
  * Lists the named cases of a system, and runs a case: the Internet-Draft's demonstration, stores that die in mid-commit, long times and many composites. The
- * name of a fault point is like "c1 bank commit", "c1 coordinator writes COMMIT" or, for a store, "USER STORE TEXT". Raise `SUITE_VERSION` when a case
- * changes.
+ * name of a fault point is like "c1 bank commit", "c1 coordinator writes COMMIT" or, for a store, "USER STORE TEXT". The base class `Injector` asks `planned`
+ * for the fault at each point, and keeps the `points` so far. `NotReached` ends a case as not judged. Raise `SUITE_VERSION` when a case changes.
  */
 
 import type { CaseRow } from '../../../../conformance/harness/case-row.ts';
@@ -156,12 +156,12 @@ async function warmUp({ options: { transcript: _, ...options }, deployment }: Sy
 export async function playCase({ scenario, injector, plannedFault }: SystemCase, trial: SystemTrial): Promise<void> {
   const used = injector ?? new SingleFaultInjector(plannedFault);
   const wanted = scenario(trial.deployment.file);
-  const isHard = (wanted.isFar ?? wanted.crowd ?? wanted.hanging) !== undefined;
-  const isCold = (isHard || (injector ?? plannedFault) !== undefined) && trial.deployment.schedules === 0;
+  const isLongOrLarge = (wanted.isFar ?? wanted.crowd ?? wanted.hanging) !== undefined;
+  const isCold = (isLongOrLarge || (injector ?? plannedFault) !== undefined) && trial.deployment.schedules === 0;
   trial.showsTimeline = injector === undefined;
-  const isSound = !isCold || (await trial.after(warmUp(trial)));
+  const hasWarmUpPassed = !isCold || (await trial.after(warmUp(trial)));
   /** A failure with one plain composite must not be blamed on long times or large numbers. */
-  if (isHard && !isSound) {
+  if (isLongOrLarge && !hasWarmUpPassed) {
     await new SystemRun(trial, { ...ONE, isPatient: true }, new Injector<string>([])).run();
     throw new NotReached('the plain composite before it did not take effect');
   }

@@ -2,6 +2,9 @@
  * Starts, kills and restarts the processes of a system file: stores, log, sinks, coordinator and probes. A process is given only addresses of the harness, so
  * every call between two of them arrives in `serve`, and every request to a store at a `StoreLink`. Both pass it to the `listener`, which is the running
  * schedule and may inject a fault. Several schedules may use one deployment in turn.
+ *
+ * A `HarnessServer` is the HTTP server at which the calls of one process arrive. Its URL `log` is for the decision log, and `world` for all other calls. A
+ * member's `lastWords` is a line of its output, for an error message.
  */
 
 import { mkdirSync } from 'node:fs';

@@ -2,6 +2,9 @@
  * Relays the calls between the processes during one schedule, and injects the faults that the injector chooses. deployment.ts hands it each call (`called`)
  * and each matching request to a store (`storeCalled`). It reports requests and responses to their `WatchedComposite`, which writes the trace. Saved schedules
  * contain the names of the fault points that are built here, such as "c1 bank commit".
+ *
+ * `execute(fault, steps)` calls those of `wait`, `carryOut`, `kill` and `answer` that the fault needs. A fault's `reply` is `'true'` for the real response and
+ * `'none'` for a lost one, and with `lasts` the link stays cut for `outageMs`.
  */
 
 import { execute } from '../../../../conformance/harness/search/executor.ts';

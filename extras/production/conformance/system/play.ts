@@ -1,7 +1,10 @@
 /**
- * Runs one schedule against a system, in real time. It stages the acts, submits the composites to the coordinator, and polls receipts, log and probes until
- * all composites have closed or the time is up. Meanwhile network.ts injects the faults, and this file restarts what was killed. `network.healsAt` is when the
+ * Runs one schedule against a system, in real time. It stages the acts, submits the composites to the coordinator, and polls receipts, log and probes until all
+ * composites have closed or the time is up. Meanwhile network.ts injects the faults, and this file restarts what was killed. `network.faultsEndAt` is when the
  * last fault ends. A composite's `claimed` is its last receipt, and `outcome` that state once the probes were read after it.
+ *
+ * A child's `end` is `fresh` until it has promised or posted. The observation `run.ended` tells the monitors to check closure, with the Internet-Draft's
+ * assumptions A4 to A7 taken as true.
  */
 
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
@@ -20,7 +23,7 @@ import type { SystemTrial } from './trial.ts';
 import { WatchedComposite } from './watched-composite.ts';
 
 /** The pause between two polls grows while no call is made. */
-const LOOK_MS = { min: 15, max: 150 } as const;
+const POLL_MS = { min: 15, max: 150 } as const;
 
 const failed = (step: string, saw: string): CouldNotRun => new CouldNotRun('target', saw, { step });
 
@@ -37,7 +40,7 @@ export class SystemRun {
   /** False if the promises last longer than the schedule, so that no sink can be blamed for keeping one. */
   private readonly outlastsTimers: boolean;
   private readonly restarting = new Set<Member>();
-  private broken: CouldNotRun | undefined;
+  private restartFailure: CouldNotRun | undefined;
 
   constructor(trial: SystemTrial, scenario: SystemScenario, injector: Injector<string>) {
     this.trial = trial;
@@ -82,7 +85,7 @@ export class SystemRun {
     network.healsAt = trial.now();
     for (;;) {
       const began = trial.now();
-      const isSeen = await this.look();
+      const isSeen = await this.pollAll();
       const hasOpenPromise = composites.some((each) => each.hasOpenPromise);
       /** After a failure the run goes on while promises are open, since their ends show the damage. */
       if (trial.isBroken && !hasOpenPromise) return false;
@@ -105,13 +108,13 @@ export class SystemRun {
         if (isSeen) return false;
         throw this.probes.failure ?? failed('log.read of log', 'the log does not answer log.read with a value');
       }
-      await trial.pause(Math.min(LOOK_MS.max, LOOK_MS.min + Math.max(0, trial.now() - network.lastCallAt) / 2));
+      await trial.pause(Math.min(POLL_MS.max, POLL_MS.min + Math.max(0, trial.now() - network.lastCallAt) / 2));
       if (trial.isOver) throw new CouldNotRun('limit', 'the run is over');
     }
   }
 
   /** Polls the coordinator, then the log and the probes. It returns false if the log or a probe has not responded. */
-  private async look(): Promise<boolean> {
+  private async pollAll(): Promise<boolean> {
     const { deployment, probes, composites } = this;
     await Promise.all(composites.map((each) => this.askCoordinator(each)));
     const began = this.trial.now();
@@ -149,7 +152,7 @@ export class SystemRun {
   /** Restarts what is down, and returns whether all processes run. A process may exit by itself only after a store was killed. */
   private supervise(): boolean {
     const { deployment, network } = this;
-    if (this.broken !== undefined) throw this.broken;
+    if (this.restartFailure !== undefined) throw this.restartFailure;
     const waiting = [...deployment.members.values()].filter(({ state }) => state !== 'up');
     for (const member of waiting) {
       const { name, exit, lastWords } = member;
@@ -165,7 +168,7 @@ export class SystemRun {
           network.recordForAll(name, { type: 'restarted' });
         },
         (error: Error) => {
-          this.broken = new CouldNotRun('target', `after a kill, ${error.message}`);
+          this.restartFailure = new CouldNotRun('target', `after a kill, ${error.message}`);
         },
       );
     }

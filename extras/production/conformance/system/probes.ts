@@ -1,6 +1,6 @@
 /**
- * Reads the reservations and effects of the sinks through the user's probes, and hands each reading to its `WatchedComposite`. play.ts and network.ts call
- * `look`. The readings of one sink are queued, so that an older one never follows a newer one.
+ * Reads the reservations and effects of the sinks through the user's probes, and hands each reading to its `WatchedComposite`. run-schedule.ts and network.ts
+ * call `readSink`. The readings of one sink are queued, so that an older one never follows a newer one.
  */
 
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';

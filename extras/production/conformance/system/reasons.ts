@@ -1,7 +1,7 @@
 /**
  * Chooses the reason code when a composite of a system has not closed (`whyOpen`) or has not taken effect (`whyNoEffect`): which process stopped, and after
- * what. `steps` are the observations of that one composite. The first reason that fits is returned, and its last argument has the trace indexes that the
- * report highlights.
+ * what. `steps` are the observations of that one composite. The first reason that fits is returned, and its last argument has the trace indexes that the report
+ * highlights. The observation `dropped` is a release, and `log.effective` a decision that the log has recorded.
  */
 import type { Observation } from '../../../../model/observation.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';

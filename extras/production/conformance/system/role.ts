@@ -1,7 +1,7 @@
 /**
  * Defines the role `system` for `finality test` and `finality doctor`, which tests a coordinator, sinks and a log together. Its target is a system file.
  * `learn` returns what a trial has found out, in the form of the schema `learnt`, and the generator and the report's `summary` read that. The doctor runs the
- * case without faults (`CLOSES`).
+ * case without faults (`FAULT_FREE_CASE`).
  */
 
 import { defineRole } from '../../../../conformance/harness/role.ts';

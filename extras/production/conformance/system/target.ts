@@ -49,7 +49,9 @@ export function systemFile(name: string): TargetFile | undefined {
   return { path, kind: { name: 'system file', kind: /^system$/, read, maxBytes: LIMITS.yamlBytes, namesLines: true } };
 }
 
-/** Describes how strict the test is, so that the CI gate notices a weaker file. A larger `closeMs` is laxer, and `startMs` changes no verdict. */
+/**
+ * Describes how strict the test is (its `Effort`), so that the CI gate notices a weaker file. A larger `closeMs` is laxer, and `startMs` changes no verdict.
+ */
 function effortOf({ limits: { startMs: _, ...limits }, sinks, stores }: SystemFile): Effort {
   const kills = Object.entries(stores).flatMap(([name, { calls }]) =>
     calls.map((call) => `kills of ${name} at ${call}`),

@@ -1,6 +1,9 @@
 /**
- * One trial of a system: it holds the deployment, runs the monitors on the trace, and turns their violations into checks (`conclude`). play.ts runs the
- * schedule. `finality explain ID` describes each property and clause that is named here.
+ * One trial of a system: it holds the deployment, runs the monitors on the trace, and turns their violations into checks (`turnViolationsIntoChecks`).
+ * run-schedule.ts runs the schedule. `finality explain ID` describes each property and clause that is named here.
+ *
+ * The `recorder` feeds each observation to the monitors, and collects their `violations`. `options.reuse` hands a running deployment from one trial to the
+ * next.
  */
 
 import { setTimeout as pause } from 'node:timers/promises';

@@ -1,9 +1,10 @@
 /**
  * Builds one composite for a system, and translates what the harness sees of it into observations for the monitors (`say`). network.ts reports each call:
- * `sent`, `arrived` at a sink, `voted` or `logSaid` when the callee responds, and `answered` when the caller gets that. probes.ts reports its readings to
- * `saw`.
+ * `recordRequestSent`, `recordArrivalAtSink` at a sink, `recordVote` or `recordLogResponse` when the callee responds, and `recordResponseReceived` when the
+ * caller gets that. probes.ts reports its readings to `recordProbeReading`.
  *
- * A probe shows an effect or a release later than it happened. That is the safe side: the monitors then know of more reads of the log, never of fewer.
+ * A probe shows an effect or a release later than it happened. That is the safe side: the monitors then know of more reads of the log, never of fewer. A
+ * child's `end` is `fresh` before its promise, and `dropped` once it has released.
  */
 
 import { keyRing } from '../../../../conformance/harness/simulated/keys.ts';

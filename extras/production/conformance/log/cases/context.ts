@@ -1,6 +1,6 @@
 /**
- * Defines a named case of a decision log, and the `LogCaseContext` that its `run` gets. A typical case lets some parties write and read, calls `settle` to
- * read the final state, and then calls `judge`, which checks the whole history.
+ * Defines a named case of a decision log, and the `LogCaseContext` that its `run` gets. A typical case lets some parties write and read, calls
+ * `recordFinalState` to read the final state, and then calls `checkHistory`, which checks the whole history.
  */
 
 import type { CaseRow } from '../../../../../conformance/harness/role.ts';
@@ -18,10 +18,10 @@ export interface LogCase extends CaseRow {
   readonly notFor?: (trial: LogTrial) => string | null;
   /** The case kills the log. Where that cannot be done, it is not judged, since nothing shows that the log is durable. */
   readonly kills?: true;
-  readonly run: (scene: LogCaseContext) => Promise<void>;
+  readonly run: (context: LogCaseContext) => Promise<void>;
 }
 
-/** The clauses that `judge` checks. */
+/** The clauses that `checkHistory` checks. */
 export const HISTORY_CLAUSES = [
   'CEF-LOG-01',
   'CEF-LOG-03',

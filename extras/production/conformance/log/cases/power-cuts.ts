@@ -1,6 +1,6 @@
 /**
  * Simulates a power cut at each sync that a log makes for one write, to see whether a confirmed decision survives. The case `power-cut-at-each-sync` in
- * troubles.ts uses it. `power.holdAtSync` stops the process at its nth sync, and the `SyncFault` says how much of the data survives the crash that follows.
+ * fault-cases.ts uses it. `power.holdAtSync` stops the process at its nth sync, and the `SyncFault` says how much of the data survives the crash that follows.
  */
 
 import { SYNC_FAULTS, type SyncFault } from '../../../../../conformance/harness/search/faults.ts';

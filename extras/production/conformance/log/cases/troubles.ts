@@ -1,7 +1,8 @@
 /**
  * These cases crash the log, or disturb the network between the log's client and its store, and then check that no decision was lost or changed. The `network`
  * is a TCP proxy: `cut` ends its connections, `become('still')` pauses them, and `lead` sends new ones to the primary or the standby. Within
- * `trial.duringTrouble` a call may get no response. `context.settle` reads the final state, and `context.judge` checks the history.
+ * `trial.duringFault` a call may get no response. `context.recordFinalState` reads the final state, and `context.checkHistory` checks the history. A case is
+ * skipped if its `notFor` returns a reason. A setting with `unread` is one that the store did not show.
  */
 
 import type { ServerNetwork } from '../../../../../conformance/harness/process/targets/target.ts';
@@ -21,10 +22,10 @@ const PAUSE_MS = 600;
 const WRITE_ARRIVES_MS = 250;
 /** A standby gets this long to find its primary again after a crash, and to catch up. */
 const REPLICATED_MS = 15_000;
-const LOOK_MS = 100;
+const POLL_MS = 100;
 
-/** Lets parties race on several registers while `trouble` runs. */
-async function amidRaces(context: LogCaseContext, trouble: () => Promise<void>): Promise<void> {
+/** Lets parties race on several registers while `injectFault` runs. */
+async function amidRaces(context: LogCaseContext, injectFault: () => Promise<void>): Promise<void> {
   const { trial } = context;
   const who = parties(8);
   const registers = Array.from({ length: 8 }, () => trial.register());
@@ -33,7 +34,7 @@ async function amidRaces(context: LogCaseContext, trouble: () => Promise<void>):
       await sleep(index * 15);
       await Promise.all([context.write(who, register), context.read(who.slice(0, 4), register)]);
     });
-    await Promise.all([trouble(), ...races]);
+    await Promise.all([injectFault(), ...races]);
   });
   await context.settle(parties(3), registers);
 }
@@ -85,14 +86,14 @@ function standbyCommand({ server }: LogTrial, command: 'cut' | 'failover'): () =
   return run;
 }
 
-/** Waits until the standby shows a decision of the primary. It returns null then, or else the standby's last response. Call it only within `duringTrouble`. */
+/** Waits until the standby shows a decision of the primary. It returns null then, or else the standby's last response. Call it only within `duringFault`. */
 async function standbyLags(trial: LogTrial): Promise<string | null> {
   const register = trial.register();
   const until = preciseTime() + REPLICATED_MS;
   await trial.write(COORDINATOR, register, 'COMMIT');
   networkOf(trial).lead('standby');
   try {
-    for (; ; await sleep(LOOK_MS)) {
+    for (; ; await sleep(POLL_MS)) {
       const { response } = await trial.ask('log.read', register);
       const shown =
         response?.kind === 'answered'

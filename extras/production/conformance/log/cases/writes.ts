@@ -1,6 +1,6 @@
 /**
- * These cases let parties write and read a log without any fault. `parties(n)` returns coordinators, which write COMMIT, and children, which write ABORT.
- * `context.settle` reads and writes each register once more, and `context.judge` checks the whole history.
+ * These cases let parties write and read a log without any fault. `coordinatorsAndChildren(n)` returns coordinators, which write COMMIT, and children, which
+ * write ABORT. `context.recordFinalState` reads and writes each register once more, and `context.checkHistory` checks the whole history.
  */
 import type { Decision } from '../../../../../model/names.ts';
 import { COORDINATOR, HISTORY_CLAUSES, type LogCase, parties } from './context.ts';

@@ -1,6 +1,7 @@
 /**
  * Tracks what a run creates in the user's store. Each case gets a table, a bucket or a prefix of keys with a random name, so it touches none of the user's
- * data. store-target.ts removes all of them at the end, also after a case that failed or was interrupted.
+ * data. store-target.ts removes all of them at the end, also after a case that failed or was interrupted. `within(work, ms)` resolves with undefined if `work`
+ * takes longer.
  */
 import { randomBytes } from 'node:crypto';
 import { preciseTime, sleep, within } from '../../../../../conformance/io/clock.ts';

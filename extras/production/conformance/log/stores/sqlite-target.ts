@@ -1,6 +1,8 @@
 /**
  * Builds the target for `sqlite:FILE`: sqlite-process.ts as a child process, which is killed like any other. FILE is never opened, because it may hold the
  * user's data. It only names the disk, on which a temporary folder is made beside it.
+ *
+ * `refused` and `parsed` build a usage error and a success. `ownProgram` gives the command that runs a program of this package.
  */
 import { existsSync, mkdtempSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';

@@ -1,6 +1,9 @@
 /**
  * Builds the target for a store's URL, such as `postgresql://…` or `redis://…`. Our own adapter for that store runs in this process as the decision log, and
  * reaches the user's server through a TCP proxy, at which cases inject network faults. Each case gets a namespace of its own, and `end` removes them all.
+ *
+ * `CommandedServer` starts and kills the store by the user's commands. `refused` and `parsed` build a usage error and a success. `severalAtOnce: false` makes
+ * the cases run in turn.
  */
 
 import { CommandedServer } from '../../../../../conformance/harness/process/targets/commanded-server.ts';
@@ -22,8 +25,8 @@ import { Namespaces } from './namespaces.ts';
 import { sqliteTarget } from './sqlite-target.ts';
 
 /** A server that was just started gets this long to respond. */
-const WAKING_MS = 30_000;
-const LOOK_MS = 200;
+const STARTUP_MS = 30_000;
+const POLL_MS = 200;
 /** Other clients put these words after a plus in their URLs. They do not name a mistake. */
 const DRIVER = /^(unix|socket|tls|ssl|psycopg2?|asyncpg|pg8000|pymysql|mysqldb|mysqlconnector|aiomysql|asyncmy)$/;
 
@@ -128,8 +131,8 @@ function targetOf(
 
 /** Retries `open` while the server may be starting, since a store accepts connections before it can respond. */
 async function openWhenReady<T>(open: () => Promise<T>, mayBeStarting: () => boolean): Promise<T> {
-  const until = preciseTime() + WAKING_MS;
-  for (; ; await sleep(LOOK_MS)) {
+  const until = preciseTime() + STARTUP_MS;
+  for (; ; await sleep(POLL_MS)) {
     try {
       return await open();
     } catch (error) {
