@@ -3,8 +3,6 @@
  * of checks, from which the exit code and all formats follow.
  *
  * Records store checks by these strict schemas. So never rename a field, and make a new field optional, or older records cannot be read.
- *
- * record may come from => A record may come from another machine, so the length of its strings is limited.
  */
 import * as z from 'zod';
 import type { Plain } from '../properties/results/plain.ts';
@@ -12,7 +10,10 @@ import { reasonsSchema } from '../properties/results/reasons/index.ts';
 import { propertyResultSchema, type ScheduleStep } from '../properties/results/result.ts';
 import { timelineSchema } from '../properties/results/timeline.ts';
 
-/** The groups of checks, in the order in which JUnit lists them. `run` has the checks about the run itself, such as its warnings. */
+/**
+ * The groups of checks, in the order in which JUnit lists them. `schedules` has the random search of a test, and `run` the checks about the run itself,
+ * such as its warnings.
+ */
 export const SUITES = [
   'lint',
   'properties',
@@ -28,10 +29,11 @@ export const SUITES = [
 export const CONCLUSIONS = ['held', 'violated', 'inconclusive'] as const;
 export type Conclusion = (typeof CONCLUSIONS)[number];
 
-/** A record may come from another machine: nothing in it is longer than this. */
+/** A record may come from another machine, so the length of its strings is limited. */
 export const recordText = z.string().max(65_536);
 const text = recordText;
 
+/** `seen` has what was observed, as sentences. `reasons` has the diagnoses, each a code with facts. `schedule` has the printed steps. */
 const evidenceSchema = z.strictObject({
   id: text.nullable().describe('Also the name of its file under `.finality/failures`; null if there is none.'),
   label: text.describe('The property or clause that fails.'),

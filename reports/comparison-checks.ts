@@ -4,6 +4,9 @@
  *
  * The baseline is the first of the two drafts. In the result, `falls` says which draft a schedule violates, and `parting` where the two drafts
  * diverge.
+ *
+ * A *claim* is a guarantee that a draft promises, such as Theorem 1. A *setting* is one search. A property's `change` is `sooner` or `later` if both
+ * drafts violate it, and the changed draft needs fewer or more steps.
  */
 
 import { stepCountOf } from '../properties/results/failure.ts';

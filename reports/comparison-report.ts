@@ -3,7 +3,7 @@
  * and the plain text then lay out. The sections are the change, the claims, a run that breaks a claim, the *departures*
  * (other rules that the change violates), the clauses to rewrite, and any test vectors for the change.
  *
- * The input is a record: its checks, and its *facts*, which are named strings. `rowsOf` reads a table from the facts.
+ * The input is a record: its checks, and its *facts*, which are named strings. Here "the baseline" is the first draft, and "the text" is the Internet-Draft.
  */
 
 import { numbersOf, stepCountOf } from '../properties/results/failure.ts';
@@ -56,7 +56,7 @@ interface Claim {
   readonly verdict: string;
   /**
    * These remarks say how far the verdict reaches, such as `found in the search "…"`. They include the phrase
-   * `IN_BASELINE` if the baseline breaks the claim too, and the record has no other mark of that.
+   * `ALSO_BROKEN_STORED_TEXT` if the baseline breaks the claim too, and the record has no other mark of that.
    */
   readonly scope: string;
   /**
@@ -265,7 +265,7 @@ export function comparisonReport(facts: readonly Named[], checks: readonly Check
   const passes = conclusionOf(checks) === 'held';
   const preventsCommits = rowsOf(facts, 'note').some(([, note]) => note === NO_COMMIT);
   const breaksClaim = ofClaims.some(({ required }) => required);
-  // `SINK_CHECK` says whether a real sink passes the test vectors. That is no rule of the text, so the outcome tells it.
+  // `VECTORS_CHECK_NAME` says whether a real sink passes the test vectors. That is no rule of the text, so the outcome tells it.
   const open = openChecks(checks).filter((check) => !hasRun(check) && check.name !== SINK_CHECK);
   return {
     headline: `${preventsCommits ? 'No composite can commit any more. ' : ''}${headlineOf(claims, departures, passes)}`,

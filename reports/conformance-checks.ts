@@ -1,6 +1,9 @@
 /**
  * Turns the result of `finality test` into checks: one for each clause, one for each case, and one for the search over
  * random schedules. A case that could not run never counts as passed.
+ *
+ * Of a case, `failed` lists the broken clauses, each with what the harness `saw`, and `violated` the broken properties. Of the search, `found` lists the
+ * failing schedules.
  */
 import type {
   CaseResult,

@@ -129,7 +129,7 @@ export function evidenceOfCase(each: CaseResult, tested: Tested, clause: string 
   };
 }
 
-/** A test that was started from code is repeated by code. `test effects` cannot select one case, so all of it runs. */
+/** A test that was started from code has `inCode`, and is repeated by a line of code. `test effects` cannot select one case, so all of it runs. */
 function caseCommand(id: string, tested: Tested): string {
   const selection = tested.role === 'effects' ? '' : ` --case ${id}`;
   return regressionTest(tested, { cases: [id] }) ?? `${testCommand(tested)}${selection}`;

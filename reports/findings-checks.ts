@@ -7,7 +7,10 @@ import type { FindingsResult, ReviewEvidence } from '../properties/results/findi
 import { counted } from './characters.ts';
 import type { Check } from './check.ts';
 
-/** `findings` are the unsafe readings that were searched, and `issues` are the sections of the review. */
+/**
+ * `findings` are the unsafe interpretations of the text that were searched, and `issues` the sections of the review. Each has an `ambiguity`, an id such
+ * as AMB-03.
+ */
 export function findingsChecks({ findings, issues = [] }: FindingsResult): readonly Check[] {
   // An issue that proposes a time bound has a second run, `bound`, of a timed model just below that bound.
   const ofIssues = issues.flatMap(({ ambiguity, evidence, bound }) => [

@@ -1,6 +1,6 @@
 /**
  * Writes what a command prints with `--json`: the fields of its result, after a conclusion and the checks. Other tools read this document, so
- * its fields are released, and `inOrder` keeps their order stable.
+ * its fields are released, and `inSchemaOrder` keeps their order stable.
  */
 import * as z from 'zod';
 import { CONCLUSIONS, checkSchema } from './check.ts';

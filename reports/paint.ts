@@ -1,23 +1,23 @@
 /**
- * Declares `Paint`, the colours of a report as functions that wrap a text. `bin/` passes in the terminal's colours or `PLAIN`, so that a
+ * Declares `TextColours`, the colours of a report as functions that wrap a text. `bin/` passes in the terminal's colours or `NO_COLOURS`, so that a
  * report depends only on its arguments.
  */
 import type { PropertyVerdict } from '../properties/results/verdict.ts';
 
-type Brush = (text: string) => string;
+type ColourFunction = (text: string) => string;
 
 export interface Paint {
-  readonly bold: Brush;
-  readonly dim: Brush;
-  readonly red: Brush;
-  readonly green: Brush;
-  readonly yellow: Brush;
-  readonly cyan: Brush;
+  readonly bold: ColourFunction;
+  readonly dim: ColourFunction;
+  readonly red: ColourFunction;
+  readonly green: ColourFunction;
+  readonly yellow: ColourFunction;
+  readonly cyan: ColourFunction;
   /** The width of the terminal, which would break a longer line inside a word. */
   readonly columns?: number | undefined;
 }
 
-const same: Brush = (text) => text;
+const same: ColourFunction = (text) => text;
 
 export const PLAIN: Paint = { bold: same, dim: same, red: same, green: same, yellow: same, cyan: same };
 
@@ -34,8 +34,8 @@ const COLOUR: Readonly<Record<PropertyVerdict, 'green' | 'red' | 'yellow'>> = {
   'not judged': 'yellow',
 };
 
-export function verdictBrush(verdict: PropertyVerdict, paint: Paint): Brush {
-  return paint[COLOUR[verdict]];
+export function verdictBrush(verdict: PropertyVerdict, colours: Paint): ColourFunction {
+  return colours[COLOUR[verdict]];
 }
 
 /** Prints the verdict `held` as "passed", because in prose "held" means reserved. Only JSON and the last line, which scripts read, keep `held`. */

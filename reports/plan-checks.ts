@@ -2,14 +2,12 @@
  * Turns the fast-check part of `finality main` into checks. fast-check draws *fault plans*, which are lists of crashes, timeouts and
  * partitions, and runs a model under each. A correct model (`references`) must keep its properties, and a model with a planted bug must
  * violate them.
- *
- * planted bug must => Inverts the verdict of a search, since the check of a planted bug passes if the bug violates its property.
  */
 import type { MainResult, PlanSearch } from '../properties/results/main-result.ts';
 import { counted } from './characters.ts';
 import type { Check } from './check.ts';
 
-/** A planted bug must break its claim. */
+/** Inverts the verdict of a search, since the check of a planted bug passes if the bug violates its property. */
 const VERDICT_ON_BUG = { violated: 'held', held: 'violated', 'not judged': 'not judged' } as const;
 
 export function planChecks(fastCheck: MainResult['fastCheck']): readonly Check[] {

@@ -1,6 +1,7 @@
 /**
- * Turns the result of `finality prove` into one check for each property, and words the caveats that reports print beside a proof. A property
- * that is neither proved nor violated is `not judged`. Its `view` is the state of the invariant at which the proof has failed.
+ * Turns the result of `finality prove` into one check for each property, and words the caveats that reports print beside a proof. A property that is
+ * neither proved nor violated is `not judged`. Its `view` is the state of the invariant at which the proof has failed. The verdict `left to verify`
+ * marks a property that the prover does not attempt, and that `finality verify` can search.
  */
 import type { ComparisonResult, ProofResult, ProvedProperty } from '../properties/results/result.ts';
 import type { Check } from './check.ts';

@@ -47,7 +47,7 @@ export function mutantVerdict(mutant: MutantResult): Judged {
   }
 }
 
-/** Whether one expected check noticed the mutation, and only because of it. */
+/** Passes if the expected check (`by`) has caught the mutation, and passes without it. `acceptedDifference` explains a miss that is known and allowed. */
 export function killVerdict(kill: KillResult, { runs, judgedBy }: MutationRowResult): Judged {
   const { by, outcome, cases, failure, run, cleanWithoutMutation, acceptedDifference } = kill;
   const searched = judgedBy === 'simulator' ? ` in ${counted(runs, 'run')}` : '';

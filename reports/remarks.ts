@@ -3,6 +3,8 @@
  * warning that the user has not accepted also becomes a check without a verdict.
  *
  * A remark is a warning, a gap (`not tested`) or a note. Policies and baselines store the names of checks, so `WARNING_CHECK` must not change.
+ *
+ * The `warningRules` of a result are the user's options: the ids of the warnings that are `accepted`, and whether any other warning `fails` the run.
  */
 import {
   canBeAccepted,

@@ -15,8 +15,8 @@ const GAP = '  ';
 const MAX_WIDTH = 90;
 
 /** A header line and one line per row, without trailing blanks. */
-export function table(columns: readonly Column[], rows: readonly (readonly Cell[])[], paint: Paint): readonly string[] {
-  const header = columns.map(({ title }): Cell => ({ text: title, brush: paint.bold }));
+export function table(columns: readonly Column[], rows: readonly (readonly Cell[])[], colours: Paint): readonly string[] {
+  const header = columns.map(({ title }): Cell => ({ text: title, brush: colours.bold }));
   const lines = [header, ...rows].map((row) => columns.map((_, index) => fitted(row[index] ?? '')));
   const widths = columns.map((_, index) =>
     lines

@@ -47,7 +47,7 @@ export function causesOf(checks: readonly Check[]): readonly Cause[] {
 const vagueness = ({ check, explanation }: ExplainedFailure): number =>
   Number((check.suite === 'cases' || check.suite === 'schedules') && explanation.code === undefined);
 
-/** A failure that names a line of the user's code comes before one that does not. */
+/** A failure that names a line of the user's code (`codeFrame`) comes before one that does not. */
 const lackOfLine = ({ explanation }: ExplainedFailure): number => Number(explanation.codeFrame === undefined);
 
 /** A schedule whose beginning is missing, or that has no steps, comes after all others. */
@@ -82,7 +82,7 @@ function hasSameReason(known: Explanation, other: Explanation): boolean {
   return known.fix === other.fix || known.roots.some((rule) => other.roots.includes(rule));
 }
 
-/** Whether the other failure also breaks a rule that the known advice follows from, and shows no mistake of its own. */
+/** Whether the other failure also breaks a rule that the known advice follows from (one of its `roots`), and shows no mistake of its own. */
 function isSymptomOf(known: Explanation, other: Explanation): boolean {
   /** In a test of a vendor's payment hooks, almost every bug ends in a wrong balance, so that code tells nothing. */
   const hasOwnReason = other.code !== undefined && other.code !== 'hooks/wrong-balance';
@@ -91,8 +91,8 @@ function isSymptomOf(known: Explanation, other: Explanation): boolean {
 }
 
 /**
- * The step at which a faulty draft first behaves otherwise than a correct draft under the same schedule. The key leaves
- * the party out, because all parties of a role have the same bug.
+ * Returns a key for the step at which a faulty draft first behaves otherwise than a correct draft under the same schedule (the timeline's `parting`).
+ * The key leaves the party out, because all parties of a role have the same bug.
  */
 function firstWrongStep({ timeline }: Evidence): string | undefined {
   if (timeline?.parting === undefined) return undefined;

@@ -1,4 +1,9 @@
-/** Finds the rules that a failure breaks, and the rows of the tables in `rules/` that give its harm and its advice. */
+/**
+ * Finds the rules that a failure breaks, and the rows of the tables in `rules/` that give its harm and its advice.
+ *
+ * A *reason* is a code with facts, by which a check says what it has seen, such as `sink/act-changed`. A row may ask for one of its `codes`, and by
+ * `when` for values of the facts. The `witnesses` of a timeline are the indexes of the events that show the violation.
+ */
 import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import type { Evidence } from '../check.ts';
 import { isOfModel, isOfUsersModel, isOfWholeCase } from './origin.ts';

@@ -1,4 +1,9 @@
-/** Turns the evidence of one failure into an explanation: harm, steps, cause, fix, and the command that replays it. */
+/**
+ * Turns the evidence of one failure into an explanation: harm, steps, cause, fix, and the command that replays it.
+ *
+ * A *reason* is a code with facts, by which a check says what it has seen. A *timeline* has all events of the failing schedule, and the steps are
+ * printed from it.
+ */
 import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import { stepText } from '../../properties/results/step-grammar.ts';
 import type { SourceLine, Timeline } from '../../properties/results/timeline.ts';

@@ -1,7 +1,7 @@
 /**
- * Shows the transitions that a changed draft adds, removes or redirects, for the Markdown report of `finality compare`. It prints a table, and
- * for each machine a Mermaid diagram of only the states concerned. A transition whose `to` is empty stays in its state. `literal` escapes text
- * for Markdown.
+ * Shows the transitions that a changed draft adds, removes or redirects, for the Markdown report of `finality compare`. It prints a table, and for each
+ * machine a Mermaid diagram of only the states concerned. A transition whose `to` is empty stays in its state. A `redirected` transition led to
+ * `formerTo` in the first draft.
  */
 import type { TransitionChange } from '../../properties/results/result.ts';
 import { newActions, TRANSITION_HEADINGS, transitionRow, triggerText } from '../text/change-notes.ts';

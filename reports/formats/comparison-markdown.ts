@@ -1,6 +1,6 @@
 /**
  * Lays out the report of `finality compare` as Markdown for a pull request. `../comparison-report.ts` has built its sections. The limits keep
- * the text small enough for GitHub, and `literal` escapes every text that a user may have written. A run with `foldedAs` is collapsed under
+ * the text small enough for GitHub, and every text that a user may have written is escaped. A run with `foldedAs` is collapsed under
  * that title.
  */
 import type { Evidence } from '../check.ts';

@@ -3,7 +3,7 @@
  * required check that does not hold is `failed`; `rawStatus` has the exact verdict.
  *
  * The check of a clause only sums up the cases that test the clause. So that a bug is not counted twice, those checks
- * (`summedClauses`) are listed under `extra`, and only the others (`countedChecks`) are tests.
+ * (`summaryClauseChecks`) are listed under `extra`, and only the others (`withoutSummaryClauses`) are tests.
  */
 import type { Check } from '../check.ts';
 import { countedChecks, inCauseOrder, summedClauses } from '../explanation/index.ts';
@@ -19,7 +19,7 @@ type Status = 'passed' | 'failed' | 'skipped';
 
 export const ctrf = (record: RunRecord, envelope: RunEnvelope | null): string => ctrfOfRuns([{ record, envelope }]);
 
-/** Ends with a line break. The format requires times; without an envelope they are 0. */
+/** Ends with a line break. The format requires times, which are 0 if the run has no `envelope` with its timings. */
 export function ctrfOfRuns(runs: readonly TimedRun[]): string {
   const release = runs[0]?.record.header.release;
   const tests = runs.flatMap(({ record, envelope }) =>

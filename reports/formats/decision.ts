@@ -1,9 +1,6 @@
 /**
  * Shows the decision of `finality gate` in a CI system: as GitHub annotations, and as Markdown for the job's summary. A decision is a list of
  * reasons, each with the answer `yes`, `no` or `missing`. A reason with `repeatedCheck` only shows a bug again, and gets no annotation.
- *
- * failure that the baseline => Returns the runs that have not passed and to which the gate objects. A run whose failures the baseline accepts
- * is not among them.
  */
 import { PLAIN } from '../paint.ts';
 import type { Decision } from '../policy/reason.ts';
@@ -16,7 +13,7 @@ import { markdownOfRuns } from './several.ts';
 const MAX_REASONS = 10;
 const MAX_LINE = 2_000;
 
-/** A failure that the baseline accepts is not among them. */
+/** Returns the runs that have not passed and to which the gate objects. A run whose failures the baseline accepts is not among them. */
 const failedRuns = ({ reasons }: Decision, runs: readonly NamedRecord[]): readonly NamedRecord[] =>
   runs.filter(
     ({ path, record }) =>

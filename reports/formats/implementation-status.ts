@@ -42,17 +42,17 @@ export function implementationStatus(run: RunRecord): string {
     const value = run.about.find((each) => each.name === name)?.value;
     return value === undefined || value === '' ? undefined : String(value);
   };
-  /** This is true for the test of any real program. Its facts `sink` and `sink version` name the program, whatever its role is. */
-  const isSink = header.kind === 'conformance';
-  const name = isSink
+  /** The kind `conformance` is the test of a real program. Its facts `sink` and `sink version` name the program, whatever its role is. */
+  const isRealProgram = header.kind === 'conformance';
+  const name = isRealProgram
     ? [fact('sink') ?? '(no name)', fact('sink version') ?? ''].join(' ').trim()
     : `The model of composite-finality ${header.release}`;
-  const description = isSink
+  const description = isRealProgram
     ? `${ROLES.get(fact('role') ?? 'sink') ?? 'An implementation'}, tested from outside by composite-finality ${header.release}, suite ${fact('suite') ?? '(unknown)'}.`
     : 'An executable model of the protocol, not a product.';
   const revision =
-    fact('requirements') ?? (isSink ? UNKNOWN : `this draft, read as ${fact('draft') ?? 'its reference'}`);
-  const cases = isSink ? ` Judged by ${fact('cases judged') ?? 0} of ${fact('cases') ?? 0} cases.` : '';
+    fact('requirements') ?? (isRealProgram ? UNKNOWN : `this draft, read as ${fact('draft') ?? 'its reference'}`);
+  const cases = isRealProgram ? ` Judged by ${fact('cases judged') ?? 0} of ${fact('cases') ?? 0} cases.` : '';
   return `${[
     'Implementation Status',
     ...paragraph(NOTE),
@@ -60,7 +60,7 @@ export function implementationStatus(run: RunRecord): string {
     ...paragraph(name),
     ...item('Organization', UNKNOWN),
     ...item('Description', description),
-    ...item('Level of maturity', isSink ? UNKNOWN : 'research'),
+    ...item('Level of maturity', isRealProgram ? UNKNOWN : 'research'),
     ...item('Coverage', `${coverage(checks, rulesInDoubt(remarksOfRun(run)))}${cases}`),
     ...item('Version compatibility', revision),
     ...item('Result', `${conclusionText(checks, remarksOfRun(run), shortRunCaveat([run]))}.`),

@@ -29,8 +29,9 @@ export type RunFormat = (typeof RUN_FORMATS)[number];
 
 /** What the formats need besides the record. The caller passes these in, because this folder reads no file and imports no registry. */
 export interface FormatContext {
+  /** The colours of the format `text`. */
   readonly paint: Paint;
-  /** For text: every step and fact. */
+  /** If true, the format `text` shows every step and fact. */
   readonly isVerbose?: boolean;
   readonly clauseText: ClauseText;
   /** The clauses that a property judges. */

@@ -1,5 +1,5 @@
 /**
- * Prints the record of a run as one JSON document, for tools that do not read the record's NDJSON. The fields are released. `inOrder` sorts
+ * Prints the record of a run as one JSON document, for tools that do not read the record's NDJSON. The fields are released. `inSchemaOrder` sorts
  * fields by their schema, so that equal runs give equal bytes, apart from the `envelope` with the times and the host.
  */
 

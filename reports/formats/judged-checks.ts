@@ -39,7 +39,7 @@ export function worstFirst(checks: readonly Check[]): readonly Check[] {
 }
 
 /**
- * The checks that a report lists as not passed. Unlike `worstFirst`, this leaves out the clauses that only sum up
+ * The checks that a report lists as not passed. Unlike `unpassedChecks`, this leaves out the clauses that only sum up
  * cases, and keeps the failures of one cause together.
  */
 export const openChecks = (checks: readonly Check[]): readonly Check[] =>

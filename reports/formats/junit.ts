@@ -4,7 +4,7 @@
  * and GitLab the text, so both contain the reason. Failures come first, in the same order as in the terminal.
  *
  * The check of a clause only sums up the cases that test the clause. So that a bug is not counted twice, those checks
- * (`summedClauses`) become `<property>` elements, and only the others (`countedChecks`) become `<testcase>` elements.
+ * (`summaryClauseChecks`) become `<property>` elements, and only the others (`withoutSummaryClauses`) become `<testcase>` elements.
  */
 
 import { isWarning } from '../../properties/results/remarks/index.ts';
@@ -79,7 +79,7 @@ function statusOf({ required, verdict }: Check): Status {
   }
 }
 
-/** In ms; undefined for checks that were judged together. */
+/** Returns the duration in ms. Only cases are timed one by one, so it is undefined for any other check. */
 export const durationOf = ({ suite, name }: Check, envelope: RunEnvelope | null): number | undefined =>
   suite === 'cases' ? envelope?.durations?.[name] : undefined;
 

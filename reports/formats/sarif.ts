@@ -183,7 +183,7 @@ function invocationOf(run: RunRecord, checks: readonly Check[], left: number): o
   };
 }
 
-/** Lint findings describe one document, so the rule is described by its clauses instead. */
+/** Returns the SARIF entry of a rule. Lint findings describe one document, so the rule is described by its clauses instead. */
 function ruleOf({ rule, check, evidence }: Finding, clauseText: ClauseText) {
   const clauses = [...new Set(evidence?.clauses ?? [])];
   const statements = clauses.map((id) => ({ id, statement: clauseText(id) }));

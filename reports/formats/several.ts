@@ -1,6 +1,6 @@
 /**
  * Prints one report of several runs, such as all runs of a CI job. The report fails if any run has failed. Formats with one root, such as
- * JUnit, have their own function for several runs, and the others are concatenated. A `TimedRun` is a record with its times, and `means` has
+ * JUnit, have their own function for several runs, and the others are concatenated. `context` has
  * the colours and look-ups that formats need.
  */
 
@@ -19,24 +19,24 @@ import { junitOfRuns } from './junit.ts';
 import { markdown } from './markdown.ts';
 import { sarifOfRuns } from './sarif.ts';
 
-export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], means: FormatContext): string {
+export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], context: FormatContext): string {
   const records = runs.map(({ record }) => record);
-  const each = () => runs.map(({ record, envelope }) => formatted(format, record, envelope, means).trimEnd());
+  const each = () => runs.map(({ record, envelope }) => formatted(format, record, envelope, context).trimEnd());
   switch (format) {
     case 'junit':
       return junitOfRuns(runs);
     case 'ctrf':
       return ctrfOfRuns(runs);
     case 'sarif':
-      return sarifOfRuns(records, means.clauseText);
+      return sarifOfRuns(records, context.clauseText);
     case 'annotations':
       return annotations(...records);
     case 'html':
-      return runsPage(records, { ...means, assets: means.pageAssets() });
+      return runsPage(records, { ...context, assets: context.pageAssets() });
     case 'json':
       return `[\n${each().join(',\n')}\n]\n`;
     case 'text':
-      return [...each(), means.paint.bold(summary(records))].join('\n\n');
+      return [...each(), context.paint.bold(summary(records))].join('\n\n');
     case 'markdown':
       return markdownOfRuns(runs);
     case 'implementation-status':

@@ -1,5 +1,5 @@
 /**
- * Prints a stored run for the terminal, for `finality report`. `framed` gives the text the same layout as that of the command: the causes of
+ * Prints a stored run for the terminal, for `finality report`. `terminalReport` gives the text the same layout as that of the command: the causes of
  * failures, labelled lines (*facts*), and the conclusion. A comparison has its own layout.
  */
 
@@ -14,14 +14,14 @@ import { conclusionLines, type Fact, framed } from '../text/conclusion.ts';
 import { storedComparisonLines } from '../text/stored-comparison.ts';
 import { judgedChecks } from './judged-checks.ts';
 
-export function runText(run: RunRecord, envelope: RunEnvelope | null, paint: Paint = PLAIN, isVerbose = false): string {
+export function runText(run: RunRecord, envelope: RunEnvelope | null, colours: Paint = PLAIN, isVerbose = false): string {
   const { kind, release, artifact } = run.header;
   const checks = judgedChecks(run);
   const remarks = remarksOfRun(run);
   const comparison = comparisonReport(run.about, checks);
   if (comparison !== undefined)
     return [
-      ...storedComparisonLines(comparison, paint, isVerbose),
+      ...storedComparisonLines(comparison, colours, isVerbose),
       '',
       ...conclusionLines(checks, PLAIN, undefined, remarks),
     ].join('\n');
@@ -34,7 +34,7 @@ export function runText(run: RunRecord, envelope: RunEnvelope | null, paint: Pai
       .filter((fact) => !isWarningFact(fact))
       .map(({ name, value }): Fact => [name, typeof value === 'number' ? grouped(value) : value]),
   ];
-  return framed({ checks, facts, remarks, beside: shortRunCaveat([run]) }, paint, isVerbose);
+  return framed({ checks, facts, remarks, beside: shortRunCaveat([run]) }, colours, isVerbose);
 }
 
 function durationSuffix(envelope: RunEnvelope | null): string {

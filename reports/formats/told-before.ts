@@ -1,6 +1,6 @@
 /**
  * Keeps a report of several runs from explaining one bug twice. Two runs may test the same program, for example once as a function and once as
- * a module. A *cause* is a group of failures that one fix repairs. The Markdown and the SARIF call `newCauses` for each run.
+ * a module. A *cause* is a group of failures that one fix repairs. The Markdown and the SARIF call `causesNotInEarlierRuns` for each run.
  */
 import { type Cause, causesOf, isSameCause } from '../explanation/causes.ts';
 import type { RunRecord } from '../run/record.ts';

@@ -2,7 +2,7 @@
  * A baseline: checks that are known to fail, each with a reason, a responsible person and an expiry date. It excuses
  * violations only; a check that could not be judged is not a known failure.
  *
- * An entry (`Accepted`) may be limited to a *place*: the folder of a run, and perhaps one suite in that folder.
+ * An entry (`BaselineEntry`) may be limited to a *place*: the folder of a run, and perhaps one suite in that folder.
  */
 
 import * as z from 'zod';

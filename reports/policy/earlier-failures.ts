@@ -13,8 +13,8 @@ import { repeatsTest } from './same-test.ts';
 import type { GivenRun } from './standing.ts';
 
 /**
- * A run that was set aside proves no pass, but its failures may count until it has a successor. A successor is a
- * counting run of the same subject. After a failure, it must also repeat the test that failed.
+ * A run that was set aside proves no pass, but its failures may count until it has a successor. A successor is a valid run of the same subject. After a
+ * failure, it must also repeat the test that failed.
  */
 export function reasonsForRunSetAside({ run, standing }: SetAsideRun, gate: Gate): readonly Reason[] {
   const entry = gate.entries.find((each) => matchesEntry(each, run.record));
@@ -42,7 +42,10 @@ export function reasonsForRunSetAside({ run, standing }: SetAsideRun, gate: Gate
     case 'foreign':
     case 'unidentified':
     case 'first look':
-      /** The run may have tested the present code, so even a later pass does not cancel its failures. */
+      /**
+       * The run is of another CI job, of an unknown program, or has ignored its warnings. It may have tested the present code, so no later pass cancels
+       * its failures.
+       */
       return failures;
   }
 }
@@ -53,7 +56,10 @@ function unexcusedFailures(run: GivenRun, about: string, excuses: Excuses): read
   return hasFailed ? reasonsForRun(entryWithoutDemands(run, about), run, excuses).filter(isObjection) : [];
 }
 
-/** Whether both runs began on the same code. A file that a job writes after the second run has repaired nothing. */
+/**
+ * Whether both runs began on the same code. A file that a job writes after the second run has repaired nothing. `digestOfChanged` covers what the files
+ * that have changed since held during a run.
+ */
 function isRetryOnSameCode(first: GivenRun, second: GivenRun): boolean {
   const { code, release } = first.record.header;
   const later = second.record.header;

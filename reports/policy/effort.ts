@@ -16,7 +16,7 @@ import { SHARE_PLAYED } from './member-efforts.ts';
 import { scriptsLeftOpen } from './migration.ts';
 import { PLAN_MEMBERS, type PlanFieldTable } from './plan-members.ts';
 
-/** Each field of the run's plan may add to the effort, as the table `PLAN_MEMBERS` says. */
+/** Each field of the run's plan may add to the effort, as the table `PLAN_FIELDS` says. `test` is the normal form of the file that describes the test. */
 export function effortOf(record: RunRecord): Effort {
   const { kind, plan, test } = record.header;
   const ofPlan = effortsOfMembers(PLAN_MEMBERS[kind], plan, record).reduce(combinedEffort, {});

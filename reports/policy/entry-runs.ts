@@ -1,6 +1,6 @@
 /**
  * Checks the runs against the entries of a policy, for `decision.ts`. Each entry needs enough runs of the required size, and all of its runs
- * must pass. A run that no entry asks for must pass too. `gate.counting` has the runs that can prove a pass of the present code.
+ * must pass. A run that no entry asks for must pass too. A run is *valid* if it can prove a pass of the present code.
  */
 
 import { nearestText } from '../../properties/results/unknown-name.ts';

@@ -1,5 +1,5 @@
 /**
- * Declares `Gate`, the input of every step of the decision, and sorts the given runs into those that count and those that are set aside. It
+ * Declares `GateInput`, the input of every step of the decision, and sorts the given runs into those that count and those that are set aside. It
  * also drops the records that a complete run has replaced: those of merged shards (`part`), and of killed runs.
  */
 

@@ -49,7 +49,7 @@ export function withPastOrdersAsSeen(effort: Effort, { checks }: RunRecord): Eff
   return { ...effort, atLeast: { ...effort.atLeast, [PAST_ORDERS_AMOUNT]: 0 } };
 }
 
-/** Whether the run is one of `finality test effects`. No other plan has the member `isPruned`. */
+/** Whether the run is one of `finality test effects`. No other plan has the field `isPruned`. */
 export const isOfEffects = ({ header }: RunRecord): boolean => Object(header.plan).isPruned !== undefined;
 
 /** `test effects` either searches for failures, or only replays the saved ones that its plan lists under `only`. */
@@ -67,7 +67,7 @@ export function effortOfDepth(depth: number, record: RunRecord): Effort {
     return hasSearch ? { atLeast: { depth, [SHARE_PLAYED]: percentRun(record, RANDOM_FACT) } } : {};
   }
   if (!isSearchOfEffects(record)) return {};
-  /** The plan of an early release has no member `effort`, and its record does not say how much was planned. */
+  /** The plan of an early release has no field `effort`, and its record does not say how much was planned. */
   const levels = Array.from({ length: effort === undefined ? 0 : depth }, (_, index) => index + 1);
   const shares = levels.map((level) => [
     `${SHARE_PLAYED} at depth ${level}`,

@@ -50,7 +50,7 @@ export function acceptsVacuousChecks({ kind, effort, facts, atLeast }: Demands):
 }
 
 /**
- * The paths of a test's normal form that a policy may lack: one of 0.4.0 has no digest of a condition's dependencies,
+ * Matches, by their endings, the paths of a test's normal form that a policy may lack: one of 0.4.0 has no digest of a condition's dependencies,
  * and one of 0.8.0 has none of a ledger's script. The command that runs the script has its own path.
  */
 export const LATER_DIGESTS: RegExp = new RegExp(`(${IN_DEPTH}|${OR_ITS_SOURCE})(\\.|$)|${ITS_SCRIPT}$`);

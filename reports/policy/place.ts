@@ -19,7 +19,7 @@ export const folderOf = ({ folder }: RunHeader): string => folder ?? '.';
 
 const planSchema = z.object({ role: z.string(), target: z.string(), testSuite: z.string() }).partial();
 
-/** Only a test of a real program has these members. */
+/** Only a test of a real program has these fields. */
 const planOf = ({ kind, plan }: RunHeader): z.infer<typeof planSchema> =>
   (kind === 'conformance' && planSchema.safeParse(plan).data) || {};
 

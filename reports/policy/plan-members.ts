@@ -1,13 +1,13 @@
 /**
  * The plan of a run holds every option that the result depends on. This table says, for each kind of run, how a policy
- * notices that someone has weakened an option (a member of the plan), or why the option cannot weaken a run.
+ * notices that someone has weakened an option (a field of the plan), or why the option cannot weaken a run.
  *
- * A record can be begun only with a plan whose members all stand here. So the compiler refuses a new option until
+ * A record can be begun only with a plan whose fields all stand here. So the compiler refuses a new option until
  * someone has decided whether the option can make a run easier.
  *
  * `runs/library/suite-options.ts` says how the options of a suite reach its plan.
  *
- * An older policy must keep its answers. So let a new member add to `atLeast`, `atMost` or `with` of the effort, since
+ * An older policy must keep its answers. So let a new field add to `atLeast`, `atMost` or `with` of the effort, since
  * a policy does not constrain what it does not name there.
  */
 
@@ -36,14 +36,14 @@ import {
 
 export type PlanFieldTable = Readonly<Record<string, Treatment>>;
 
-/** A member adds to the effort, or is compared in another way, or is harmless, or has members of its own. */
+/** A field adds to the effort, or is compared in another way, or is harmless, or has fields of its own. */
 type Treatment =
   | { readonly effortOf: (value: unknown, record: RunRecord) => Effort }
   | { readonly comparedThrough: 'facts' | 'checks' | 'the normal form of the test' | 'the member effort' }
   | { readonly harmlessBecause: string }
   | { readonly members: PlanFieldTable };
 
-/** The member adds to the effort of a run. A value of another shape, as from an earlier release, adds nothing. */
+/** The field adds to the effort of a run. A value of another shape, as from an earlier release, adds nothing. */
 const compared = <Value>(schema: z.ZodType<Value>, effortOf: (value: Value, record: RunRecord) => Effort) => ({
   effortOf(value: unknown, record: RunRecord): Effort {
     const read = schema.safeParse(value);
@@ -53,13 +53,13 @@ const compared = <Value>(schema: z.ZodType<Value>, effortOf: (value: Value, reco
 
 const harmless = (reason: string) => ({ harmlessBecause: reason });
 
-/** The record also has the member as a fact, which `POLICY_FACTS` in `policy.ts` lets a policy demand. */
+/** The record also has the field as a fact, which `POLICY_FACTS` in `policy.ts` lets a policy demand. */
 const AS_FACT = { comparedThrough: 'facts' } as const;
-/** The member selects checks, and a policy lists the checks that it requires. */
+/** The field selects checks, and a policy lists the checks that it requires. */
 const AS_CHECKS = { comparedThrough: 'checks' } as const;
-/** The member comes from the file that describes the test, and `test-changes.ts` notices every edit of that file. */
+/** The field comes from the file that describes the test, and `test-changes.ts` notices every edit of that file. */
 const AS_TEST = { comparedThrough: 'the normal form of the test' } as const;
-/** The plan has a member `effort`, which already includes this one. */
+/** The plan has a field `effort`, which already includes this one. */
 const IN_EFFORT = { comparedThrough: 'the member effort' } as const;
 
 const UNDER_TEST = harmless('it is the code or the design under test, which a pull request may change');
@@ -77,7 +77,7 @@ const EFFORT = compared(effortSchema, (effort, record) =>
 /** The corpus is the list of schedules that once failed, and that each run replays first. */
 const CORPUS = compared(list, (saved) => atLeast('saved schedules', saved.length));
 
-/** A run that warnings do not fail never counts (`standing.ts`). */
+/** Only the accepted warnings count here, since `standing.ts` disqualifies a run that was told to pass in spite of warnings. */
 const WARNING_RULES = compared(warningRulesSchema, ({ accepted }) => ({ acceptedWarnings: accepted }));
 
 /** The plan of `sim` and `main`. */
@@ -91,6 +91,7 @@ const CAMPAIGN = {
   scenarios: compared(scenariosSchema, effortOfScenarios),
   seed: SEED,
   runs: AS_FACT,
+  /** How often each property must be exercised. */
   minimum: AS_FACT,
   corpus: CORPUS,
   blockRuns: harmless('it only divides the work'),
@@ -118,12 +119,14 @@ const CONFORMANCE = {
   only: compared(list, (saved, record) => atLeast('saved schedules', isOfEffects(record) ? saved.length : 0)),
   corpus: CORPUS,
   probe: compared(z.string(), () => ({ with: ['--probe'] })),
+  /** `test effects` leaves some schedules out, unless it has `--all`. */
   isPruned: compared(z.boolean(), (isPruned, record) => withIf(!isPruned && isSearchOfEffects(record), '--all')),
   effort: EFFORT,
   powerLoss: IN_EFFORT,
   realTime: compared(flag, (isReal, record) =>
     withIf(!isReal && isOfEffects(record), 'skipped time (see --real-time)'),
   ),
+  /** `--contain` cuts the tested program off from the network. */
   isContained: compared(flag, (isContained) => withIf(isContained, '--contain')),
   cases: AS_CHECKS,
   /** The effects file states nothing to check, so the checks of the run are not judged. */
@@ -241,7 +244,7 @@ export const PLAN_MEMBERS = {
 
 export type PlanKind = keyof typeof PLAN_MEMBERS;
 
-/** The names of the members of `Plan` that `Table` lacks. */
+/** The names of the fields of `Plan` that `Table` lacks. */
 type Unclassified<Table, Plan> = Plan extends object
   ? {
       [Name in keyof Plan]-?: Name extends keyof Table
@@ -257,13 +260,13 @@ type Demand<Names> = [Names] extends [never]
   ? unknown
   : { readonly 'classify this member in reports/policy/plan-members.ts': Names };
 
-/** `Plan`, if all its members are classified. Unlike the compiler's check of excess properties, this sees through a spread. */
+/** `Plan`, if all its fields are classified. Unlike the compiler's check of excess properties, this sees through a spread. */
 export type Classified<Kind extends PlanKind, Plan> = Plan &
   NoInfer<Demand<Unclassified<(typeof PLAN_MEMBERS)[Kind], Plan>>>;
 
 declare const CLASSIFIED: unique symbol;
 
-/** A plan, or a part of one, whose members were checked before their names were forgotten. Only `classified` makes one. */
+/** A plan, or a part of one, whose fields were checked before their names were forgotten. Only `classified` makes one. */
 export type PlanOf<Kind extends PlanKind> = { readonly [CLASSIFIED]: Kind };
 
 export const classified = <Kind extends PlanKind, Plan extends object>(_kind: Kind, plan: Classified<Kind, Plan>) =>

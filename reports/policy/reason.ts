@@ -1,5 +1,5 @@
 /**
- * Declares the decision of the CI gate. Each `Reason` is one row of the table that `finality gate` prints, and the worst answer among them is
+ * Declares the decision of the CI gate. Each `GateReason` is one row of the table that `finality gate` prints, and the worst answer among them is
  * the decision.
  */
 export interface Reason {

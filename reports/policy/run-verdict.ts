@@ -56,7 +56,7 @@ export function reasonsForRun(entry: PolicyEntry, run: GivenRun, excuses: Excuse
   return [reason('yes', [summary, warningCount(remarksOfRun(record)) ?? [], caveatsOf(run)].flat().join('; '))];
 }
 
-/** Outside CI, a run notes some warnings only as gaps. The gate counts them wherever the run was made. */
+/** Outside CI, a run lists some warnings only as gaps, which are remarks of the kind `not tested`. The gate counts them wherever the run was made. */
 function gapsThatAreWarnings(record: RunRecord): readonly string[] {
   const { acceptedWarnings = [] } = effortOf(record);
   return remarksOfRun(record)
@@ -91,7 +91,7 @@ function nearExcuseText(check: Check, { accepted }: Baseline): string {
   return renamed === undefined ? '' : ` by ${check.subject} (the baseline accepts it only of ${renamed.subject})`;
 }
 
-/** The conclusion of a run follows from its checks. If the stored conclusion does not, the record was edited. */
+/** The conclusion of a run follows from its checks. If the stored conclusion does not, the record was edited. A shard has the conclusion `part`. */
 function signsOfEditing({ checks, end }: RunRecord): readonly string[] {
   if (end === null || end.conclusion === 'part') return [];
   const conclusion = conclusionOf(checks);

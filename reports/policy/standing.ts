@@ -1,6 +1,7 @@
 /**
- * The standing of a run says whether its record can prove a pass of the present code, and if not, why not. This file
- * reads no disk: `runs/store/given-runs.ts` has compared each record with the files that are there now.
+ * The standing of a run says whether its record can prove a pass of the present code, and if not, why not. The *named files* of a run are those that its
+ * command has named, such as the tested program. This file reads no disk: `runs/store/given-runs.ts` has compared each record with the files that are
+ * there now.
  */
 import * as z from 'zod';
 import { isSameJob, type Job, jobText, type NamedRecord } from '../run/index.ts';

@@ -45,7 +45,7 @@ const HARMLESS_EDITS: readonly (readonly [paths: RegExp, isHarmless: Edit])[] = 
 ];
 
 /**
- * A wholly new item of these sections only adds a check, or a fault (`mishaps`, `faults`). A new action, role or party
+ * A wholly new item of these sections only adds a check, or a fault (`mishaps` in a user's model, and `faults` of a role). A new action, role or party
  * is doubtful, because it may hide what another one does.
  */
 const ADDABLE_ITEM = pathsLike(

@@ -16,8 +16,8 @@ const NAMED = 12;
 const continues = (longer: Reason, shorter: Reason): boolean =>
   longer.answer === shorter.answer && longer.about === shorter.about && longer.why.startsWith(`${shorter.why}. `);
 
-export function decisionText({ answer, reasons }: Decision, paint: Paint): string {
-  const brushes = { yes: paint.green, no: paint.red, missing: paint.yellow } as const;
+export function decisionText({ answer, reasons }: Decision, colours: Paint): string {
+  const colourByVerdict = { yes: colours.green, no: colours.red, missing: colours.yellow } as const;
   const withOwnRow = reasons.filter(
     (reason) => reason.repeatedCheck === undefined && !reasons.some((other) => continues(other, reason)),
   );
@@ -25,14 +25,14 @@ export function decisionText({ answer, reasons }: Decision, paint: Paint): strin
   const repeated = [...new Set(reasons.flatMap(({ repeatedCheck }) => repeatedCheck ?? []))];
   const rows = sorted
     .slice(0, SHOWN)
-    .map((each): readonly Cell[] => [{ text: each.answer, brush: brushes[each.answer] }, each.about, each.why]);
+    .map((each): readonly Cell[] => [{ text: each.answer, brush: colourByVerdict[each.answer] }, each.about, each.why]);
   const columns = [{ title: 'answer' }, { title: 'about' }, { title: 'why' }];
   return [
-    ...table(columns, rows, paint),
+    ...table(columns, rows, colours),
     ...(sorted.length > SHOWN ? [`and ${sorted.length - SHOWN} more; --json has all of them`] : []),
     ...(repeated.length === 0 ? [] : [repeatedText(repeated)]),
     '',
-    paint.bold(brushes[answer](SENTENCES[answer])),
+    colours.bold(colourByVerdict[answer](SENTENCES[answer])),
   ].join('\n');
 }
 

@@ -2,6 +2,9 @@
  * Extracts the *facts* of a run from its result: named values, such as the seed or the number of runs, which the record stores under `about`.
  * Reports print them, and policies select and measure runs by their names. So a released name must not change, even where its wording is odd
  * (`struck: …` counts an injected fault).
+ *
+ * A fact `seen: …` counts a noteworthy situation of a simulation. Of a test, `sink` is the tested program in any role, `oddities` has the texts of its
+ * remarks, and `unseen` what it does not cover. Of a proof, `views` counts the states of its invariant.
  */
 
 import type { Remark } from '../../properties/results/remarks/index.ts';

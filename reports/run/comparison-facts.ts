@@ -2,6 +2,9 @@
  * Stores the tables of a comparison in its record, and reads them back. A record has only checks and named facts, so each row becomes one
  * fact: its name is the table, and its value has the cells, joined by `SEPARATOR`. `../comparison-report.ts` reads the cells by position, so
  * add a new cell only at the end of a row.
+ *
+ * A *claim* is a guarantee that a draft promises, and its `excuse` says why the draft need not keep it. A *vector* is a script of steps that tells the
+ * two drafts apart.
  */
 
 import type { ComparisonResult, TransitionChange } from '../../properties/results/result.ts';
@@ -28,7 +31,7 @@ const TABLES = [
 ] as const;
 type Table = (typeof TABLES)[number];
 
-/** The mark of a claim in a stored record. Reports show `IN_FIRST_DRAFT` in its place, since a *baseline* is a file of the CI gate. */
+/** The mark of a claim in a stored record. Reports show `ALSO_BROKEN_SHOWN_TEXT` in its place, since a *baseline* is a file of the CI gate. */
 export const IN_BASELINE = 'the baseline breaks it too';
 export const IN_FIRST_DRAFT = 'the first draft breaks it too';
 

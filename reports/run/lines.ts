@@ -12,7 +12,7 @@ import { inOrder } from '../in-order.ts';
 import { EVENTS_FORMAT, EVENTS_VERSION, type Named, type RunHeader, type RunRecord, type RunUnit } from './record.ts';
 import { Chain, Seal } from './seal.ts';
 
-/** Returns the first line of a record, without its line break. */
+/** Returns the first line of a record, without its line break. `RunHeader` in `record.ts` explains the fields. */
 export function headerLine({
   kind,
   release,
@@ -28,11 +28,11 @@ export function headerLine({
   test,
   shard,
 }: RunHeader): string {
-  const asked = files.map(({ path, digest }) => ({ path, digest }));
+  const namedFiles = files.map(({ path, digest }) => ({ path, digest }));
   const part = shard === null ? null : { index: shard.index, of: shard.of };
   const of = job === null ? null : { pipeline: job.pipeline, name: job.name };
-  const question = { kind, release, job: of, folder, artifact, files: asked, build, plan, test, shard: part };
-  return JSON.stringify({ format: EVENTS_FORMAT, version: EVENTS_VERSION, ...question, program, code, isGated });
+  const fields = { kind, release, job: of, folder, artifact, files: namedFiles, build, plan, test, shard: part };
+  return JSON.stringify({ format: EVENTS_FORMAT, version: EVENTS_VERSION, ...fields, program, code, isGated });
 }
 
 /**

@@ -1,6 +1,8 @@
 /**
  * Joins the records of shards (*parts*) for `finality runs merge`. It refuses them unless they are all the shards of one run, with the same
  * release, plan and code. It returns their units of work, from which the caller computes the result.
+ *
+ * A header's `shard` is number `index` out of `of`, or null for a whole run. A problem's `pointer` is empty, since it concerns the whole file.
  */
 
 import type { InputProblem } from '../../model/input.ts';
@@ -15,7 +17,7 @@ export interface NamedRecord {
 }
 
 export type Joined =
-  /** `header` is the header of the whole run; units are in the order of the shards. */
+  /** `header` is that of the whole run. The units of work, such as cases or blocks of runs, are in the order of the shards. */
   | { readonly ok: true; readonly header: RunHeader; readonly units: readonly RunUnit[] }
   | { readonly ok: false; readonly problems: readonly (InputProblem & { readonly path: string })[] };
 

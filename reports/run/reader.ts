@@ -2,8 +2,9 @@
  * Parses and verifies the record of a run, one line at a time to limit memory. The caller passes the JSON value of each line to `read`, and
  * then calls `end`. The file may come from another machine, or from a process that was killed, so every error is reported with its line.
  *
- * A record is a header, then lines of `lineSchema`. `chain` verifies the digest of each unit, and `seal` the digest over all lines. Both must
- * see the same bytes that `lines.ts` has written.
+ * A record is a header, then lines of `lineSchema`: a `unit` is finished work such as one case, and `about` is a fact of the run. A shard ends with the
+ * conclusion `part`. `chain` verifies the digest of each unit, and `seal` the digest over all lines. Both must see the same bytes that `lines.ts` has
+ * written.
  */
 
 import * as z from 'zod';

@@ -14,21 +14,21 @@ import { type Fact, framed } from './conclusion.ts';
 import { excusedLines } from './excused.ts';
 import { indented } from './layout.ts';
 
-export function campaignText(result: CampaignResult, paint: Paint, isVerbose = false): string {
+export function campaignText(result: CampaignResult, colours: Paint, isVerbose = false): string {
   const checks = checksOf({ kind: 'campaign', result });
-  const excused = excusedLines(checks, () => null, paint, isVerbose);
+  const excused = excusedLines(checks, () => null, colours, isVerbose);
   const cutRuns = countOfCutRuns(result);
-  const beside = cutRuns === 0 ? undefined : `${counted(cutRuns, 'run was', 'runs were')} cut by within`;
+  const caveat = cutRuns === 0 ? undefined : `${counted(cutRuns, 'run was', 'runs were')} cut by within`;
   return framed(
     {
       checks,
       facts: campaignFacts(result),
       remarks: remarksOf({ kind: 'campaign', result }),
       excused,
-      details: campaignLines(result, paint),
-      beside,
+      details: campaignLines(result, colours),
+      beside: caveat,
     },
-    paint,
+    colours,
     isVerbose,
   );
 }
@@ -37,15 +37,15 @@ export function campaignText(result: CampaignResult, paint: Paint, isVerbose = f
 const countOfCutRuns = ({ witnesses }: CampaignResult): number =>
   witnesses.find(({ id }) => id === CUT_BY_WITHIN)?.count ?? 0;
 
-export function campaignLines(result: CampaignResult, paint: Paint): readonly string[] {
+export function campaignLines(result: CampaignResult, colours: Paint): readonly string[] {
   const { properties, witnesses, faults = [], minimum } = result;
   return [
-    `${paint.bold('Properties')} ${paint.dim(`(passed: never violated, and exercised at least ${counted(Math.max(1, minimum), 'time')})`)}`,
-    ...indented(propertyTable(properties, paint)),
+    `${colours.bold('Properties')} ${colours.dim(`(passed: never violated, and exercised at least ${counted(Math.max(1, minimum), 'time')})`)}`,
+    ...indented(propertyTable(properties, colours)),
     ...(witnesses.length === 0
       ? []
-      : ['', paint.bold('What really happened'), ...indented(witnessTable(witnesses, paint))]),
-    ...(faults.length === 0 ? [] : ['', paint.bold('Faults that occurred'), ...indented(faultTable(faults, paint))]),
+      : ['', colours.bold('What really happened'), ...indented(witnessTable(witnesses, colours))]),
+    ...(faults.length === 0 ? [] : ['', colours.bold('Faults that occurred'), ...indented(faultTable(faults, colours))]),
   ];
 }
 
@@ -70,8 +70,8 @@ export function unclaimedFacts(
   return ids.length === 0 ? [] : [['Note', `violated, but not required here: ${[...new Set(ids)].join(', ')}`]];
 }
 
-export function verdictCell(verdict: PropertyResult['verdict'], paint: Paint): Cell {
-  return { text: verdictText(verdict), brush: verdictBrush(verdict, paint) };
+export function verdictCell(verdict: PropertyResult['verdict'], colours: Paint): Cell {
+  return { text: verdictText(verdict), brush: verdictBrush(verdict, colours) };
 }
 
 /**
@@ -82,7 +82,7 @@ const isNotClaimed = ({ required, verdict, unjudged }: PropertyResult): boolean 
   !required && verdict === 'not judged' && unjudged === 0;
 
 /** The columns for violations and doubtful cases appear only if there are any. */
-export function propertyTable(properties: readonly PropertyResult[], paint: Paint): readonly string[] {
+export function propertyTable(properties: readonly PropertyResult[], colours: Paint): readonly string[] {
   const violations = properties.some((each) => each.violations !== 0);
   const unjudged = properties.some((each) => each.unjudged !== 0);
   const columns: readonly Column[] = [
@@ -95,31 +95,31 @@ export function propertyTable(properties: readonly PropertyResult[], paint: Pain
   ];
   const rows = properties.map((each): readonly Cell[] => [
     each.property,
-    isNotClaimed(each) ? 'not claimed' : verdictCell(each.verdict, paint),
+    isNotClaimed(each) ? 'not claimed' : verdictCell(each.verdict, colours),
     each.required ? 'yes' : 'no',
     grouped(each.exercised),
     ...(violations ? [each.violations === 0 ? '' : grouped(each.violations)] : []),
     ...(unjudged ? [each.unjudged === 0 ? '' : grouped(each.unjudged)] : []),
   ]);
-  return table(columns, rows, paint);
+  return table(columns, rows, colours);
 }
 
-function faultTable(faults: NonNullable<CampaignResult['faults']>, paint: Paint): readonly string[] {
+function faultTable(faults: NonNullable<CampaignResult['faults']>, colours: Paint): readonly string[] {
   const columns: readonly Column[] = [{ title: 'fault' }, { title: 'required' }, { title: 'times', align: 'right' }];
   const rows = faults.map(({ name, required, count }): readonly Cell[] => [
     oneLine(name),
     required ? 'yes' : 'no',
-    count === 0 ? { text: 'never', brush: paint.yellow } : grouped(count),
+    count === 0 ? { text: 'never', brush: colours.yellow } : grouped(count),
   ]);
-  return table(columns, rows, paint);
+  return table(columns, rows, colours);
 }
 
-function witnessTable(witnesses: readonly WitnessCount[], paint: Paint): readonly string[] {
+function witnessTable(witnesses: readonly WitnessCount[], colours: Paint): readonly string[] {
   const columns: readonly Column[] = [{ title: 'witness' }, { title: 'times', align: 'right' }, { title: 'about' }];
   const rows = witnesses.map(({ id, about, count }): readonly Cell[] => [
     id,
-    count === 0 ? { text: 'never', brush: paint.yellow } : grouped(count),
+    count === 0 ? { text: 'never', brush: colours.yellow } : grouped(count),
     about,
   ]);
-  return table(columns, rows, paint);
+  return table(columns, rows, colours);
 }

@@ -1,6 +1,9 @@
 /**
  * The sentences and table cells of a comparison that the terminal, the Markdown and the HTML share: a changed
  * transition, and the notes that qualify the answers on the claims.
+ *
+ * A *claim* is a guarantee that a draft promises. "The baseline" is the first draft. A *repair* is a switch by which our draft `reference` corrects the
+ * Internet-Draft.
  */
 import {
   BASELINE,

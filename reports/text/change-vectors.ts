@@ -16,10 +16,10 @@ type VectorVerdict = SinkOnVectors['vectors'][number];
 const entry = (label: string, text: string): readonly string[] =>
   labelled(label, LABEL_WIDTH, wrapped(text, TEXT_WIDTH));
 
-function verdictLines({ follows, text }: VectorVerdict, paint: Paint): readonly string[] {
-  if (follows === 'not judged') return entry('  the sink', `is not judged: ${text}`).map(paint.yellow);
+function verdictLines({ follows, text }: VectorVerdict, colours: Paint): readonly string[] {
+  if (follows === 'not judged') return entry('  the sink', `is not judged: ${text}`).map(colours.yellow);
   return entry('  the sink', `follows ${follows}: ${text}`).map(
-    follows === 'B' || follows === 'both' ? paint.green : paint.red,
+    follows === 'B' || follows === 'both' ? colours.green : colours.red,
   );
 }
 
@@ -27,14 +27,14 @@ function vectorLines(
   { text }: ChangeVector,
   index: number,
   ofSink: VectorVerdict | undefined,
-  paint: Paint,
+  colours: Paint,
 ): readonly string[] {
   return [
     '',
     ...labelled(`Vector ${index + 1}`, LABEL_WIDTH, packed(text.steps, '; ', TEXT_WIDTH)),
     ...entry('  A allows', text.allowed[0]),
     ...entry('  B allows', text.allowed[1]),
-    ...(ofSink === undefined ? [] : verdictLines(ofSink, paint)),
+    ...(ofSink === undefined ? [] : verdictLines(ofSink, colours)),
   ];
 }
 
@@ -42,19 +42,19 @@ function vectorLines(
 export function changeVectorLines(
   vectors: ChangeVectors,
   sink: SinkOnVectors | undefined,
-  paint: Paint,
+  colours: Paint,
 ): readonly string[] {
-  const brushes = { follows: paint.green, 'does not follow': paint.red, 'not judged': paint.yellow };
+  const colourByVerdict = { follows: colours.green, 'does not follow': colours.red, 'not judged': colours.yellow };
   const notes = [
     ...vectors.notes.flatMap(({ label, text }) => entry(label, text)),
-    ...(sink === undefined ? [] : entry('Sink', sink.summary).map(brushes[sink.verdict])),
+    ...(sink === undefined ? [] : entry('Sink', sink.summary).map(colourByVerdict[sink.verdict])),
   ];
   return [
     '',
-    paint.bold(`${VECTORS_TITLE}:`),
+    colours.bold(`${VECTORS_TITLE}:`),
     ...indented([
       ...wrapped(vectors.summary),
-      ...vectors.list.flatMap((vector, index) => vectorLines(vector, index, sink?.vectors[index], paint)),
+      ...vectors.list.flatMap((vector, index) => vectorLines(vector, index, sink?.vectors[index], colours)),
       ...(notes.length === 0 ? [] : ['', ...notes]),
     ]),
   ];

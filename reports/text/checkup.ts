@@ -19,28 +19,28 @@ export function statusAfterCheckup({ steps, oddities }: CheckupResult): 'well' |
 }
 
 /** `command` tests the same target. There is none for a target that only the user's code has. */
-export function checkupText(result: CheckupResult, paint: Paint, command?: string): string {
+export function checkupText(result: CheckupResult, colours: Paint, command?: string): string {
   const { target, steps, oddities } = result;
   const lines = steps.flatMap(({ step, ok, saw, fix }) => [
     ...(saw.trim() === '' ? [''] : wrapped(saw, WIDTH)).map((line, index) =>
       index === 0
-        ? `${ok ? paint.green('ok  ') : paint.red('BAD ')} ${oneLine(step).padEnd(STEP)} ${line}`
+        ? `${ok ? colours.green('ok  ') : colours.red('BAD ')} ${oneLine(step).padEnd(STEP)} ${line}`
         : `${' '.repeat(STEP + 6)}${line}`,
     ),
-    ...(fix === null ? [] : labelled('', STEP + 6, wrapped(`fix: ${fix}`, WIDTH).map(paint.cyan))),
+    ...(fix === null ? [] : labelled('', STEP + 6, wrapped(`fix: ${fix}`, WIDTH).map(colours.cyan))),
   ]);
   const next = command === undefined ? '' : `: ${oneLine(command)}`;
   return [
-    paint.bold(`Checkup of ${oneLine(target)}`),
+    colours.bold(`Checkup of ${oneLine(target)}`),
     ...indented(lines),
     ...(oddities.length === 0
       ? []
-      : ['', paint.bold('Not in the contract'), ...indented(oddities.flatMap((each) => wrapped(each, WIDTH)))]),
+      : ['', colours.bold('Not in the contract'), ...indented(oddities.flatMap((each) => wrapped(each, WIDTH)))]),
     '',
     {
-      well: paint.green(`it can be tested${next}`),
-      fails: paint.red(`it can be tested, and what is BAD above fails there too${next}`),
-      unusable: paint.red('it cannot be tested yet'),
+      well: colours.green(`it can be tested${next}`),
+      fails: colours.red(`it can be tested, and what is BAD above fails there too${next}`),
+      unusable: colours.red('it cannot be tested yet'),
     }[statusAfterCheckup(result)],
   ].join('\n');
 }

@@ -7,8 +7,8 @@
  *     >  5  child 1 RELEASES its reservation                   claimRunLines
  *     Rules of the text that this departs from: …              departuresText, which ends with the clauses to rewrite
  *
- * Claims and "rules of the text" are both checked by properties. The difference is that `--accept` can allow a
- * departure from a rule, whereas a draft must give a claim up in its file.
+ * A *claim* is a guarantee that a draft promises, and "the text" is the Internet-Draft. Claims and "rules of the text" are both checked by properties.
+ * The difference is that `--accept` can allow a departure from a rule, whereas a draft must give a claim up in its file.
  */
 
 import { stepCountOf } from '../../properties/results/failure.ts';
@@ -67,33 +67,33 @@ export function changeLines(
   return all.length === 0 ? [] : [...labelled('change', VERDICT_WIDTH + 2, shown.map(oneLine)), ''];
 }
 
-export const noCommitLines = (paint: Paint): readonly string[] => [
-  ...labelled('no commit', VERDICT_WIDTH + 2, wrapped(NO_COMMIT)).map(paint.yellow),
+export const noCommitLines = (colours: Paint): readonly string[] => [
+  ...labelled('no commit', VERDICT_WIDTH + 2, wrapped(NO_COMMIT)).map(colours.yellow),
   '',
 ];
 
 /** `theorems` has all claims of the model, since this line must be aligned before the other answers are known. */
-export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], paint: Paint): string {
+export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], colours: Paint): string {
   const { claim, property, verdict, detail, run, excuse, inBaseline, lostProof } = answer;
   const width = Math.max(...theorems.map((each) => titleOf(each.name, each.property).length));
   const title = titleOf(claim, property).padEnd(width);
   // The record and the Markdown also have the scope of the searches.
   if (lostProof !== undefined)
-    return `${paint.yellow('proof lost')} ${title}  ${oneLine(`${lostProof}; no search has broken the claim`)}`;
+    return `${colours.yellow('proof lost')} ${title}  ${oneLine(`${lostProof}; no search has broken the claim`)}`;
   const isBroken = verdict === 'broken';
   const isExcused = excuse !== undefined || inBaseline === true;
-  const brush = {
-    proved: paint.green,
-    passed: paint.green,
-    undecided: paint.yellow,
-    broken: isExcused ? paint.yellow : paint.red,
+  const inColour = {
+    proved: colours.green,
+    passed: colours.green,
+    undecided: colours.yellow,
+    broken: isExcused ? colours.yellow : colours.red,
   }[verdict];
   const remarks = [
     run === undefined ? detail : `in ${counted(stepCountOf(run.schedule), 'step')} (${detail})`,
     ...(inBaseline === true ? [IN_FIRST_DRAFT] : []),
     ...(isBroken && excuse !== undefined ? [excuse] : []),
   ];
-  return `${brush(verdict.padEnd(VERDICT_WIDTH))}  ${title}  ${oneLine(remarks.join('; '))}`;
+  return `${inColour(verdict.padEnd(VERDICT_WIDTH))}  ${title}  ${oneLine(remarks.join('; '))}`;
 }
 
 /**
@@ -103,21 +103,21 @@ export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], pai
  */
 export function claimNoteLines(
   { neverTaken = [], repairs }: Pick<ComparisonResult, 'neverTaken' | 'repairs'>,
-  paint: Paint,
+  colours: Paint,
   isVerbose: boolean,
 ): readonly string[] {
   const note = (label: string, text: string): readonly string[] => labelled(label, VERDICT_WIDTH + 2, wrapped(text));
-  const untaken = neverTaken.flatMap((transition) => note('not taken', neverTakenText(transition))).map(paint.yellow);
+  const untaken = neverTaken.flatMap((transition) => note('not taken', neverTakenText(transition))).map(colours.yellow);
   if (repairs === undefined) return untaken;
   const { run, needs } = repairs;
   if (run === undefined || needs === undefined) return [...untaken, ...note('repairs', repairsText(repairs))];
   const lines = note('repairs', `${repairsText(repairs)}${isVerbose ? '' : ' --verbose has the run.'}`).map(
-    paint.yellow,
+    colours.yellow,
   );
   const columns = [`with ${needs.repair}`, 'the change without that repair'] as const;
   const runLines = [
     '',
-    ...scheduleLines([run], columns, paint),
+    ...scheduleLines([run], columns, colours),
     `  The draft of this run is ${oneLine(needs.breaksIn)}`,
   ];
   return [...untaken, ...lines, ...(isVerbose ? runLines : [])];
@@ -126,64 +126,64 @@ export function claimNoteLines(
 /** A run that the change is not to blame for is shown only with --verbose. */
 export function claimRunLines(
   { drafts, claims = [] }: Pick<ComparisonResult, 'drafts' | 'claims'>,
-  paint: Paint,
+  colours: Paint,
   isVerbose: boolean,
 ): readonly string[] {
   const { run } =
     claims.find(({ isRunShown }) => isRunShown) ?? claims.find((each) => isVerbose && each.run !== undefined) ?? {};
-  return run === undefined ? [] : ['', ...scheduleLines([run], drafts, paint)];
+  return run === undefined ? [] : ['', ...scheduleLines([run], drafts, colours)];
 }
 
-function passageLines({ affectedClauses = [] }: ComparisonResult, paint: Paint): readonly string[] {
+function passageLines({ affectedClauses = [] }: ComparisonResult, colours: Paint): readonly string[] {
   const width = Math.max(0, ...affectedClauses.map(({ clause }) => clause.length)) + 2;
   const lines = affectedClauses.flatMap(({ clause, statement, because }) =>
     labelled(clause, width, wrapped(`${statement.replaceAll('**', '')} (because of ${because.join(', ')})`)),
   );
-  return ['', paint.bold(`${PASSAGES_TITLE}:`), ...indented(lines.length === 0 ? [NO_PASSAGE] : lines)];
+  return ['', colours.bold(`${PASSAGES_TITLE}:`), ...indented(lines.length === 0 ? [NO_PASSAGE] : lines)];
 }
 
-export function departuresText(result: ComparisonResult, paint: Paint, isVerbose: boolean): string {
+export function departuresText(result: ComparisonResult, colours: Paint, isVerbose: boolean): string {
   if (hasOnlyClaims(result)) return 'interrupted: the answers above stand, and the other rules were not compared';
   const { claims = [], properties } = result;
   const isClaim = ({ property }: ComparedProperty): boolean => claims.some((claim) => claim.property === property);
   const departures = properties.filter((each) => isWorse(each) && !isClaim(each));
   const lines = [
-    ...furtherClaimLines(result, paint),
-    ...departureLines(departures, result, paint),
-    ...(isVerbose ? [] : departureRunLines(departures, result, paint)),
+    ...furtherClaimLines(result, colours),
+    ...departureLines(departures, result, colours),
+    ...(isVerbose ? [] : departureRunLines(departures, result, colours)),
     ...adviceLines(departures, result),
     '',
   ];
-  const rest = isVerbose ? [comparisonText(result, paint)] : [...limitLines(result), ...lastLines(result)];
-  return [...lines, ...rest, ...passageLines(result, paint)].join('\n');
+  const rest = isVerbose ? [comparisonText(result, colours)] : [...limitLines(result), ...lastLines(result)];
+  return [...lines, ...rest, ...passageLines(result, colours)].join('\n');
 }
 
-/** These claims are answered only with the other properties, so their lines follow the notes. */
-function furtherClaimLines({ drafts, claims = [] }: ComparisonResult, paint: Paint): readonly string[] {
+/** A claim with `isFurther` is answered only with the other properties, and is listed only if it is broken. So its line follows the notes. */
+function furtherClaimLines({ drafts, claims = [] }: ComparisonResult, colours: Paint): readonly string[] {
   const further = claims.filter(({ isFurther }) => isFurther);
   if (further.length === 0) return [];
   const theorems = claims.map(({ claim: name, property }) => ({ name, property }));
-  const lines = further.map((answer) => claimLine(answer, theorems, paint));
-  return [...lines, ...claimRunLines({ drafts, claims: further }, paint, false), ''];
+  const lines = further.map((answer) => claimLine(answer, theorems, colours));
+  return [...lines, ...claimRunLines({ drafts, claims: further }, colours, false), ''];
 }
 
 /** Every comparison that fails shows one run. If no claim has had it, the first departure that fails does. */
 function departureRunLines(
   departures: readonly ComparedProperty[],
   { drafts, schedules, claims = [], accepted = [] }: ComparisonResult,
-  paint: Paint,
+  colours: Paint,
 ): readonly string[] {
   if (claims.some(({ isRunShown }) => isRunShown)) return [];
   const [run] = departures
     .filter(({ property, verdicts }) => verdicts[CHANGED].claimed && !accepted.includes(property))
     .flatMap(({ property }) => schedules.filter((each) => each.property === property));
-  return run === undefined ? [] : ['', ...scheduleLines([run], drafts, paint), ''];
+  return run === undefined ? [] : ['', ...scheduleLines([run], drafts, colours), ''];
 }
 
 function departureLines(
   departures: readonly ComparedProperty[],
   { schedules, accepted = [] }: ComparisonResult,
-  paint: Paint,
+  colours: Paint,
 ): readonly string[] {
   if (departures.length === 0) return ['No departure from the other rules of the text was found.'];
   const width = Math.max(...departures.map(({ property }) => property.length));
@@ -197,7 +197,7 @@ function departureLines(
     return `  ${oneLine(property).padEnd(width)}  ${oneLine([...marks, rule].join(' '))}`;
   };
   return [
-    paint.bold('Rules of the text that this departs from (--verbose has a run for each):'),
+    colours.bold('Rules of the text that this departs from (--verbose has a run for each):'),
     ...departures.map(lineOf),
   ];
 }

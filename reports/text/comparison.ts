@@ -56,7 +56,7 @@ const mayBeRepaired = (each: ComparedProperty): boolean =>
   isUndecided(each) && each.verdicts[BASELINE].verdict === 'violated';
 
 /** What differs comes first; the properties with one verdict in both drafts follow in a few lines. */
-export function comparisonText(result: ComparisonResult, paint: Paint): string {
+export function comparisonText(result: ComparisonResult, colours: Paint): string {
   const { drafts, children, settings, properties, schedules } = result;
   const [first, second] = drafts.map(oneLine) as [string, string];
   const changed = properties.filter((each) => each.change !== 'same' || isJudgedInOneOnly(each) || mayBeRepaired(each));
@@ -64,16 +64,16 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
     each.property,
     verdictCell(each.verdicts[0]),
     verdictCell(each.verdicts[1]),
-    isUndecided(each) ? 'undecided' : { text: CHANGES[each.change], brush: isWorse(each) ? paint.red : paint.green },
+    isUndecided(each) ? 'undecided' : { text: CHANGES[each.change], brush: isWorse(each) ? colours.red : colours.green },
   ]);
   const columns = [{ title: 'property' }, { title: first }, { title: second }, { title: 'change' }];
   const states = ([BASELINE, CHANGED] as const).map((side) =>
     grouped(settings.reduce((sum, each) => sum + each.states[side], 0)),
   );
   return [
-    `${paint.bold(first)} and ${paint.bold(second)}: ${children === 0 ? '' : `${counted(children, 'child', 'children')}, `}${counted(settings.length, 'setting', 'settings')}`,
-    ...(rows.length === 0 ? [] : ['', ...table(columns, rows, paint), paint.dim(LENGTHS)]),
-    ...groupedBySchedule(schedules).flatMap((group) => ['', ...scheduleLines(group, drafts, paint)]),
+    `${colours.bold(first)} and ${colours.bold(second)}: ${children === 0 ? '' : `${counted(children, 'child', 'children')}, `}${counted(settings.length, 'setting', 'settings')}`,
+    ...(rows.length === 0 ? [] : ['', ...table(columns, rows, colours), colours.dim(LENGTHS)]),
+    ...groupedBySchedule(schedules).flatMap((group) => ['', ...scheduleLines(group, drafts, colours)]),
     '',
     ...labelled(
       'Unchanged',
@@ -95,10 +95,10 @@ export function comparisonText(result: ComparisonResult, paint: Paint): string {
 }
 
 /** Ends the text of a comparison with its remarks, if it has any. */
-export function withRemarkLines(text: string, result: ComparisonResult, paint: Paint): string {
+export function withRemarkLines(text: string, result: ComparisonResult, colours: Paint): string {
   const report = { kind: 'comparison', result } as const;
   const remarks = remarksOf(report);
-  return remarks.length === 0 ? text : [text, '', ...remarkLines(checksOf(report), remarks, paint)].join('\n');
+  return remarks.length === 0 ? text : [text, '', ...remarkLines(checksOf(report), remarks, colours)].join('\n');
 }
 
 /** What the comparison could not show. */
@@ -224,7 +224,7 @@ export function otherColumn(steps: number, parting: SeparatingSchedule['parting'
 }
 
 /** The steps that show the violation are marked, as in the report of `sim`. */
-export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], paint: Paint): readonly string[] {
+export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], colours: Paint): readonly string[] {
   const [run] = group;
   const { falls: failingSide, schedule, parting, marked = [] } = run;
   const breaking = oneLine(drafts[failingSide]);
@@ -233,7 +233,7 @@ export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], 
   const steps = schedule.map(({ text }, index) => ({ number: numbers[index], text, isMarked: marked.includes(index) }));
   const titles = group.map(
     ({ property, rule }) =>
-      `${paint.bold(paint.red(`${breaking} violates ${oneLine(property)}.`))} The rule: ${oneLine(rule)}`,
+      `${colours.bold(colours.red(`${breaking} violates ${oneLine(property)}.`))} The rule: ${oneLine(rule)}`,
   );
   const clauses = [...new Set(group.flatMap((each) => each.clauses))];
   return [
@@ -243,6 +243,6 @@ export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], 
       ...labelled('setting', SCHEDULE_LABEL_WIDTH, [oneLine(settingText(run))]),
       ...labelled('replay', SCHEDULE_LABEL_WIDTH, run.replay === undefined ? [] : [oneLine(run.replay)]),
     ]),
-    ...stepLines(steps, paint, { titles: [breaking, other], texts: otherColumn(steps.length, parting) }),
+    ...stepLines(steps, colours, { titles: [breaking, other], texts: otherColumn(steps.length, parting) }),
   ];
 }

@@ -1,8 +1,6 @@
 /**
- * Lays out the terminal report that most commands share (`framed`). From top to bottom it has the causes of failures, the checks without a
+ * Lays out the terminal report that most commands share (`terminalReport`). From top to bottom it has the causes of failures, the checks without a
  * verdict, labelled lines (*facts*), the remarks, and the conclusion with its counts. Scripts read that last line.
- *
- * label and a sentence. => One labelled line. Without `shown`, the line is printed if there is room for it.
  */
 
 import { isWarning, type Remark } from '../../properties/results/remarks/index.ts';
@@ -24,7 +22,7 @@ const LABEL = 12;
 /** These limits apply without --verbose. */
 const MAX = { reasons: 8, names: 4, factLines: 10 };
 
-/** A label and a sentence. `shown`: in place of wherever it fits. */
+/** One labelled line. Without `shown`, the line is printed if there is room for it. */
 export type Fact = readonly [label: string, text: string, shown?: 'always' | 'if verbose'];
 
 export interface Frame {
@@ -39,29 +37,29 @@ export interface Frame {
   readonly excused?: readonly string[];
   /** Checks without a verdict that are listed only under --verbose. */
   readonly unlisted?: readonly Check[];
-  /** Only under --verbose. */
+  /** These lines follow the failures, and are printed only under --verbose. */
   readonly details?: readonly string[];
   /** What the verdict does not cover, added to its line. */
   readonly beside?: string | undefined;
 }
 
 export function framed(
-  { checks, facts, remarks = [], hasAllFacts = false, excused = [], unlisted = [], details = [], beside }: Frame,
-  paint: Paint,
+  { checks, facts, remarks = [], hasAllFacts = false, excused = [], unlisted = [], details = [], beside: caveat }: Frame,
+  colours: Paint,
   isVerbose: boolean,
 ): string {
   return [
-    ...causeLines(causesOf(checks), paint, isVerbose),
+    ...causeLines(causesOf(checks), colours, isVerbose),
     ...excused,
     ...(isVerbose && details.length > 0 ? [...details, ''] : []),
-    ...openLines(
+    ...unpassedCheckLines(
       checks.filter((check) => !isExplained(check) && (isVerbose || !unlisted.includes(check))),
       checks,
-      paint,
+      colours,
       isVerbose,
     ),
-    ...factLines([...facts, ...remarkFacts(remarks, checks)], paint, isVerbose || hasAllFacts),
-    lastLine(checks, remarks, paint, beside),
+    ...factLines([...facts, ...remarkFacts(remarks, checks)], colours, isVerbose || hasAllFacts),
+    lastLine(checks, remarks, colours, caveat),
   ].join('\n');
 }
 
@@ -86,45 +84,45 @@ function warningFacts(remarks: readonly Remark[], checks: readonly Check[]): rea
 const countsText = (checks: readonly Check[], remarks: readonly Remark[]): string =>
   [tallyText(checks), warningCount(remarks) ?? []].flat().join('; ');
 
-/** `violated: 2 failed, 3 passed (5)`. `beside` says what the verdict does not cover. */
-export const conclusionText = (checks: readonly Check[], remarks: readonly Remark[] = [], beside?: string): string =>
-  [`${conclusionOf(checks)}: ${countsText(checks, remarks)}`, beside ?? []].flat().join('; ');
+/** `violated: 2 failed, 3 passed (5)`. `caveat` says what the verdict does not cover. */
+export const conclusionText = (checks: readonly Check[], remarks: readonly Remark[] = [], caveat?: string): string =>
+  [`${conclusionOf(checks)}: ${countsText(checks, remarks)}`, caveat ?? []].flat().join('; ');
 
-/** For a text that has shown its failures itself. */
+/** Returns the end of a report, for a text that has shown its failures itself. */
 export const conclusionLines = (
   checks: readonly Check[],
-  paint: Paint,
-  beside?: string,
+  colours: Paint,
+  caveat?: string,
   remarks: readonly Remark[] = [],
-): readonly string[] => [...openLines(checks, checks, paint, false), ...remarkLines(checks, remarks, paint, beside)];
+): readonly string[] => [...unpassedCheckLines(checks, checks, colours, false), ...remarkLines(checks, remarks, colours, caveat)];
 
 /** The remarks, and the last line, which counts the warnings. */
 export const remarkLines = (
   checks: readonly Check[],
   remarks: readonly Remark[],
-  paint: Paint,
-  beside?: string,
+  colours: Paint,
+  caveat?: string,
 ): readonly string[] => [
-  ...factLines(remarkFacts(remarks, checks), paint, true),
-  lastLine(checks, remarks, paint, beside),
+  ...factLines(remarkFacts(remarks, checks), colours, true),
+  lastLine(checks, remarks, colours, caveat),
 ];
 
 function lastLine(
   checks: readonly Check[],
   remarks: readonly Remark[],
-  paint: Paint,
-  beside: string | undefined,
+  colours: Paint,
+  caveat: string | undefined,
 ): string {
   const conclusion = conclusionOf(checks);
-  const word = paint.bold(paint[COLOUR[conclusion]](conclusion));
-  return `${word}: ${countsText(checks, remarks)}${beside === undefined ? '' : `; ${oneLine(beside)}`}`;
+  const word = colours.bold(colours[COLOUR[conclusion]](conclusion));
+  return `${word}: ${countsText(checks, remarks)}${caveat === undefined ? '' : `; ${oneLine(caveat)}`}`;
 }
 
 /**
  * Lists the required checks among `some` that have not passed, with one entry for each reason. Failures come first, and warnings have their
  * own lines.
  */
-function openLines(some: readonly Check[], all: readonly Check[], paint: Paint, isVerbose: boolean): readonly string[] {
+function unpassedCheckLines(some: readonly Check[], all: readonly Check[], colours: Paint, isVerbose: boolean): readonly string[] {
   const counts = new Set(countedChecks(all).filter(({ required, verdict }) => required && verdict !== 'held'));
   const groups = (['failed', 'error', 'not judged'] as const).flatMap((outcome) => {
     const names = new Map<string, string[]>();
@@ -137,16 +135,16 @@ function openLines(some: readonly Check[], all: readonly Check[], paint: Paint, 
   const lines = shown.flatMap(({ outcome, why, names }) => {
     const first = isVerbose ? names : names.slice(0, MAX.names);
     const more = first.length < names.length ? ` and ${grouped(names.length - first.length)} more` : '';
-    const word = paint.bold((outcome === 'failed' ? paint.red : paint.yellow)(WORDS[outcome].padEnd(LABEL)));
+    const word = colours.bold((outcome === 'failed' ? colours.red : colours.yellow)(WORDS[outcome].padEnd(LABEL)));
     const text = `${first.join(', ')}${more}: ${why.replace(/^not judged: /, '')}`;
-    return wrapped(text, roomIn(paint, LABEL)).map((line, index) => `${index === 0 ? word : ' '.repeat(LABEL)}${line}`);
+    return wrapped(text, roomIn(colours, LABEL)).map((line, index) => `${index === 0 ? word : ' '.repeat(LABEL)}${line}`);
   });
   const hidden = groups.length - shown.length;
   if (hidden > 0) lines.push(`${' '.repeat(LABEL)}--verbose shows ${counted(hidden, 'more reason')}`);
   return lines.length === 0 ? [] : [...lines, ''];
 }
 
-function factLines(facts: readonly Fact[], paint: Paint, isVerbose: boolean): readonly string[] {
+function factLines(facts: readonly Fact[], colours: Paint, isVerbose: boolean): readonly string[] {
   const lines: string[] = [];
   const hidden: string[] = [];
   let last = '';
@@ -155,7 +153,7 @@ function factLines(facts: readonly Fact[], paint: Paint, isVerbose: boolean): re
     const own = labelled(
       label === last ? '' : oneLine(label),
       Math.max(width, label.length + 2),
-      wrapped(text, roomIn(paint, width)),
+      wrapped(text, roomIn(colours, width)),
     );
     if (isVerbose || (shown === undefined ? lines.length + own.length <= MAX.factLines : shown === 'always')) {
       lines.push(...own);
@@ -166,6 +164,6 @@ function factLines(facts: readonly Fact[], paint: Paint, isVerbose: boolean): re
   const kinds = [...new Set(hidden)].slice(0, MAX.names).join(', ');
   return [
     ...lines,
-    paint.dim(`${'More'.padEnd(width)}--verbose shows ${counted(hidden.length, 'more note')}: ${kinds}`),
+    colours.dim(`${'More'.padEnd(width)}--verbose shows ${counted(hidden.length, 'more note')}: ${kinds}`),
   ];
 }

@@ -25,7 +25,7 @@ const REPLAYED = { held: 'FIXED', violated: 'STILL FAILS', inconclusive: 'DIVERG
 /** The width of the wrapped text beside a label. */
 const TEXT_WIDTH = 100;
 
-export function conformanceText(result: ConformanceResult, paint: Paint, isVerbose = false): string {
+export function conformanceText(result: ConformanceResult, colours: Paint, isVerbose = false): string {
   const { cases, search, unseen, party } = result;
   const checks = checksOf({ kind: 'conformance', result });
   const remarks = remarksOf({ kind: 'conformance', result });
@@ -35,6 +35,7 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
   const facts = [
     ...(search === undefined ? brokenClauseFacts(checks) : []),
     ...factsOfShape(result),
+    /** For a tested agent, `posture` says what a delegator has to do about its behaviour. */
     ...factsWithLabel('Delegators', result.posture ?? []),
     /** `unseen` says what a pass does not cover. */
     ...(search === undefined
@@ -47,15 +48,15 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
     ),
   ];
   const details = [
-    ...(search === undefined ? [] : cases.flatMap((each) => unconfirmedRunLines(each, paint))),
-    paint.bold('Clauses'),
+    ...(search === undefined ? [] : cases.flatMap((each) => unconfirmedRunLines(each, colours))),
+    colours.bold('Clauses'),
     ...indented(clauseLines(result, rulesInDoubt(remarks))),
-    ...(skipped.length === 0 ? [] : ['', paint.bold('Skipped')]),
+    ...(skipped.length === 0 ? [] : ['', colours.bold('Skipped')]),
     ...indented(skipped.flatMap(({ name, why }) => wrapped(`${name}: ${why}`))),
   ];
-  const beside = isReplay(result) ? REPLAYED[conclusion] : caveatOf(result, conclusion === 'held');
+  const caveat = isReplay(result) ? REPLAYED[conclusion] : caveatOf(result, conclusion === 'held');
   const unlisted = hasFailed ? checksLeftByEarlyEnd(result, checks) : [];
-  return framed({ checks, facts, remarks, unlisted, hasAllFacts: isLogFile(party), details, beside }, paint, isVerbose);
+  return framed({ checks, facts, remarks, unlisted, hasAllFacts: isLogFile(party), details, beside: caveat }, colours, isVerbose);
 }
 
 function factsWithLabel(label: string, texts: readonly string[]): readonly Fact[] {
@@ -85,10 +86,10 @@ function caveatOf({ party, isShortRun }: ConformanceResult, hasPassed: boolean):
 }
 
 /** Under `test effects`, a case that has not failed has a schedule only if that schedule failed once, and not again. */
-function unconfirmedRunLines({ id, verdict, schedule }: CaseResult, paint: Paint): readonly string[] {
+function unconfirmedRunLines({ id, verdict, schedule }: CaseResult, colours: Paint): readonly string[] {
   if (verdict.verdict === 'failed' || schedule.length === 0) return [];
   const steps = schedule.flatMap(({ text }, index) => labelled(`${index + 1}`, 5, wrapped(text, TEXT_WIDTH)));
-  return [paint.bold(`The run that failed ${oneLine(id)} once`), ...indented(steps), ''];
+  return [colours.bold(`The run that failed ${oneLine(id)} once`), ...indented(steps), ''];
 }
 
 /** Lists each clause that has not passed with its reason, and then the ids of those that have. */

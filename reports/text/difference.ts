@@ -6,8 +6,8 @@ import type { Paint } from '../paint.ts';
 import { CHANGES, type Difference } from '../run/index.ts';
 import { type Cell, table } from '../table.ts';
 
-export function differenceText(differences: readonly Difference[], paint: Paint): string {
-  const brushes = { new: paint.red, 'not run': paint.yellow, ongoing: paint.red, resolved: paint.green } as const;
+export function differenceText(differences: readonly Difference[], colours: Paint): string {
+  const brushes = { new: colours.red, 'not run': colours.yellow, ongoing: colours.red, resolved: colours.green } as const;
   const rows = differences.map(({ change, subject, check, why }): readonly Cell[] => [
     { text: change, brush: brushes[change] },
     check,
@@ -16,7 +16,7 @@ export function differenceText(differences: readonly Difference[], paint: Paint)
   ]);
   const counts = CHANGES.map((change) => `${differences.filter((each) => each.change === change).length} ${change}`);
   const columns = [{ title: 'change' }, { title: 'check' }, { title: 'subject' }, { title: 'why' }];
-  return [...(rows.length === 0 ? [] : [...table(columns, rows, paint), '']), paint.bold(counts.join(', '))].join('\n');
+  return [...(rows.length === 0 ? [] : [...table(columns, rows, colours), '']), colours.bold(counts.join(', '))].join('\n');
 }
 
 /** Ends with a line break. */

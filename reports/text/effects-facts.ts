@@ -1,6 +1,7 @@
 /**
- * The facts about a search of `finality test effects`, which injects faults at the calls of an application. The search
- * goes in levels: first no fault, then each single fault, then pairs of faults, and then triples.
+ * The facts about a search of `finality test effects`, which injects faults at the calls of an application. The search goes in levels: first no fault,
+ * then each single fault, then pairs of faults, and then triples. Each level counts its schedules: those that are `possible`, those that were `planned`,
+ * and those that `ran`.
  */
 import { type ConformanceResult, type FaultSearchResult, LEVEL_IDS } from '../../properties/results/result.ts';
 import { counted, grouped } from '../characters.ts';

@@ -19,7 +19,7 @@ const MAX_RUNS = 3;
 export function excusedLines(
   checks: readonly Check[],
   excuseOf: (property: string) => string | null | undefined,
-  paint: Paint,
+  colours: Paint,
   isVerbose: boolean,
 ): readonly string[] {
   const worstFirst = checks
@@ -31,7 +31,7 @@ export function excusedLines(
   const shown = isVerbose ? worstFirst : worstFirst.slice(0, MAX_RUNS);
   const hidden = worstFirst.slice(shown.length).map(({ label }) => label);
   return [
-    ...shown.flatMap((evidence) => [...noteLines(headline(evidence), explain(evidence), paint, isVerbose), '']),
+    ...shown.flatMap((evidence) => [...noteLines(headline(evidence), explain(evidence), colours, isVerbose), '']),
     ...(hidden.length === 0 ? [] : [`         --verbose also shows the runs of ${hidden.join(', ')}`, '']),
   ];
 }

@@ -16,35 +16,35 @@ import { indented, labelled, wrapped } from './layout.ts';
 const LABEL = 8;
 /** A longer step overflows its column, and does not widen the other lines. */
 const WIDEST_COLUMN = 100;
-const widthOf = (paint: Paint): number => roomIn(paint, 0, 120);
+const widthOf = (colours: Paint): number => roomIn(colours, 0, 120);
 /** These limits apply without --verbose. */
 const MAX = { causes: 3, headlines: 10, seen: 3, rules: 8, names: 6 };
 
-const field = (paint: Paint, label: string, text: string | null): readonly string[] =>
+const field = (colours: Paint, label: string, text: string | null): readonly string[] =>
   text === null
     ? []
-    : labelled(oneLine(label), Math.max(LABEL, label.length + 1), wrapped(text, widthOf(paint) - LABEL - 2));
+    : labelled(oneLine(label), Math.max(LABEL, label.length + 1), wrapped(text, widthOf(colours) - LABEL - 2));
 
 const some = (items: readonly string[], max: number, isVerbose: boolean): string =>
   isVerbose || items.length <= max
     ? items.join(', ')
     : `${items.slice(0, max).join(', ')} and ${grouped(items.length - max)} more`;
 
-function headline({ harm, rules }: Explanation, paint: Paint, isVerbose: boolean): readonly string[] {
+function headline({ harm, rules }: Explanation, colours: Paint, isVerbose: boolean): readonly string[] {
   const ids = oneLine(`(${some(rules, MAX.rules, isVerbose)})`);
-  const words = wrapped(harm, widthOf(paint) - 6);
-  const lines = words.map(paint.bold);
-  const isBeside = words.length > 0 && (words.at(-1)?.length ?? 0) + ids.length + 8 <= widthOf(paint);
+  const words = wrapped(harm, widthOf(colours) - 6);
+  const lines = words.map(colours.bold);
+  const isBeside = words.length > 0 && (words.at(-1)?.length ?? 0) + ids.length + 8 <= widthOf(colours);
   const all = isBeside
-    ? [...lines.slice(0, -1), `${lines.at(-1)}  ${paint.dim(ids)}`]
-    : [...lines, ...wrapped(ids, widthOf(paint) - 6).map(paint.dim)];
-  return all.map((line, index) => `${index === 0 ? paint.bold(paint.red('FAIL')) : '    '}  ${line}`);
+    ? [...lines.slice(0, -1), `${lines.at(-1)}  ${colours.dim(ids)}`]
+    : [...lines, ...wrapped(ids, widthOf(colours) - 6).map(colours.dim)];
+  return all.map((line, index) => `${index === 0 ? colours.bold(colours.red('FAIL')) : '    '}  ${line}`);
 }
 
 /** `beside`: a second column, with one text for each step. No line is wrapped then, so that the columns stay apart. */
 export function stepLines(
   steps: readonly (Pick<PrintedStep, 'text' | 'isMarked' | 'statement'> & { readonly number: number | undefined })[],
-  paint: Paint,
+  colours: Paint,
   beside?: SecondColumn,
 ): readonly string[] {
   const margin = String(steps.findLast(({ number }) => number !== undefined)?.number).length + 4;
@@ -55,17 +55,17 @@ export function stepLines(
   const leftWidth = Math.max(0, ...leftWidths.filter((width) => width <= WIDEST_COLUMN));
   const inColumns = (left: string, right = ''): string =>
     `${oneLine(left).padEnd(leftWidth)}  ${oneLine(right)}`.trimEnd();
-  const statementLines = statementLayout(steps, widthOf(paint) - margin);
+  const statementLines = statementLayout(steps, widthOf(colours) - margin);
   const wrappedStep = ({ text, statement }: Pick<PrintedStep, 'text' | 'statement'>): readonly string[] =>
-    statement === undefined ? wrapped(text, widthOf(paint) - margin) : statementLines(statement);
+    statement === undefined ? wrapped(text, widthOf(colours) - margin) : statementLines(statement);
   const lines = steps.flatMap(({ number, isMarked, ...step }, index) =>
     labelled(
       `${isMarked ? '>' : ' '} ${String(number ?? '').padStart(margin - 4)}`,
       margin,
       beside === undefined ? wrappedStep(step) : [inColumns(step.text, beside.texts[index])],
-    ).map((line) => (isMarked ? paint.bold(line) : line)),
+    ).map((line) => (isMarked ? colours.bold(line) : line)),
   );
-  return beside === undefined ? lines : [...labelled('', margin, [paint.dim(inColumns(...beside.titles))]), ...lines];
+  return beside === undefined ? lines : [...labelled('', margin, [colours.dim(inColumns(...beside.titles))]), ...lines];
 }
 
 type Statement = NonNullable<PrintedStep['statement']>;
@@ -76,7 +76,10 @@ const LONGEST_PLACE = 30;
 
 const shortPlace = (place: string): string => (place.length > LONGEST_PLACE ? place.replace(/^.*\//, '…/') : place);
 
-/** Returns the function that puts a statement into three columns: its sender, its line of code, and its text. */
+/**
+ * A statement is an SQL statement or a request of the tested program. Returns the function that puts one into three columns: its sender, its line of
+ * code, and its text.
+ */
 function statementLayout(steps: readonly Pick<PrintedStep, 'statement'>[], width: number) {
   const statements = steps.flatMap(({ statement }) => statement ?? []);
   const widthOfColumn = (texts: readonly string[]): number =>
@@ -98,21 +101,21 @@ interface SecondColumn {
 }
 
 /** Every step of a failure, and nothing else. */
-export const runLines = (failure: FailureSummary, paint: Paint): readonly string[] =>
-  stepLines(explain(evidenceOfFailure(failure)).steps, paint);
+export const runLines = (failure: FailureSummary, colours: Paint): readonly string[] =>
+  stepLines(explain(evidenceOfFailure(failure)).steps, colours);
 
 /** A run that is no failure, and so has no cause and no fix. */
 export function noteLines(
   title: string,
   explanation: Explanation,
-  paint: Paint,
+  colours: Paint,
   isVerbose: boolean,
 ): readonly string[] {
   const { harm, steps, keySteps, seen } = explanation;
   return [
-    ...labelled('Note', LABEL + 1, wrapped(title, widthOf(paint) - LABEL - 1)).map(paint.yellow),
-    ...stepLines(isVerbose ? steps : keySteps, paint),
-    ...indented([...seen.flatMap((text) => field(paint, 'Seen', text)), ...field(paint, 'Harm', harm)]),
+    ...labelled('Note', LABEL + 1, wrapped(title, widthOf(colours) - LABEL - 1)).map(colours.yellow),
+    ...stepLines(isVerbose ? steps : keySteps, colours),
+    ...indented([...seen.flatMap((text) => field(colours, 'Seen', text)), ...field(colours, 'Harm', harm)]),
   ];
 }
 
@@ -129,18 +132,18 @@ export function codeFrameLines(frame: NonNullable<Explanation['codeFrame']>): re
 }
 
 /** Prints the body of a failure: its steps, its code, the cause, the fix and the notes. The headline and the replay are left to the caller. */
-export function findingLines(explanation: Explanation, paint: Paint, isVerbose: boolean): readonly string[] {
+export function findingLines(explanation: Explanation, colours: Paint, isVerbose: boolean): readonly string[] {
   const { steps, keySteps, cause, fix, seen, notes, codeFrame } = explanation;
   return [
-    ...stepLines(isVerbose ? steps : keySteps, paint),
+    ...stepLines(isVerbose ? steps : keySteps, colours),
     ...indented([
       ...(codeFrame === undefined ? [] : labelled('Code', LABEL, codeFrameLines(codeFrame))),
-      ...field(paint, 'Cause', cause),
-      ...field(paint, 'Fix', fix),
+      ...field(colours, 'Cause', cause),
+      ...field(colours, 'Fix', fix),
       ...seen
         .slice(0, isVerbose ? undefined : MAX.seen)
-        .flatMap((text, at) => field(paint, at === 0 ? 'Seen' : '', text)),
-      ...notes.flatMap(({ label, text }) => field(paint, label, text)),
+        .flatMap((text, at) => field(colours, at === 0 ? 'Seen' : '', text)),
+      ...notes.flatMap(({ label, text }) => field(colours, label, text)),
     ]),
   ];
 }
@@ -148,7 +151,7 @@ export function findingLines(explanation: Explanation, paint: Paint, isVerbose: 
 /** `more`: lines about the other failures of the same cause. */
 export function explanationLines(
   explanation: Explanation,
-  paint: Paint,
+  colours: Paint,
   isVerbose = false,
   more: readonly string[] = [],
 ): readonly string[] {
@@ -158,35 +161,35 @@ export function explanationLines(
     ...(!isVerbose && seen.length > MAX.seen ? [counted(seen.length - MAX.seen, 'more observation')] : []),
   ];
   return [
-    ...headline(explanation, paint, isVerbose),
-    ...findingLines(explanation, paint, isVerbose),
+    ...headline(explanation, colours, isVerbose),
+    ...findingLines(explanation, colours, isVerbose),
     ...indented([
       ...more,
-      ...(hidden.length === 0 ? [] : field(paint, 'More', `--verbose shows ${hidden.join(' and ')}`)),
-      ...labelled('Replay', LABEL, [paint.cyan(oneLine(replay))]),
+      ...(hidden.length === 0 ? [] : field(colours, 'More', `--verbose shows ${hidden.join(' and ')}`)),
+      ...labelled('Replay', LABEL, [colours.cyan(oneLine(replay))]),
     ]),
   ];
 }
 
-export const evidenceLines = (evidence: Evidence, paint: Paint): readonly string[] =>
-  explanationLines(explain(evidence), paint);
+export const evidenceLines = (evidence: Evidence, colours: Paint): readonly string[] =>
+  explanationLines(explain(evidence), colours);
 
 /** Prints each cause, followed by an empty line. Without --verbose, the later causes get only their headlines. */
-export function causeLines(causes: readonly Cause[], paint: Paint, isVerbose: boolean): readonly string[] {
+export function causeLines(causes: readonly Cause[], colours: Paint, isVerbose: boolean): readonly string[] {
   const whole = isVerbose ? causes : causes.slice(0, MAX.causes);
   const rest = causes.slice(whole.length);
   const blocks = whole.map((cause) => [
     ...explanationLines(
       cause.example.explanation,
-      paint,
+      colours,
       isVerbose,
-      field(paint, 'Also', otherFailuresText(cause, isVerbose)),
+      field(colours, 'Also', otherFailuresText(cause, isVerbose)),
     ),
     '',
   ]);
   return [
     ...blocks.flat(),
-    ...rest.slice(0, MAX.headlines).flatMap(({ example }) => headline(example.explanation, paint, false)),
+    ...rest.slice(0, MAX.headlines).flatMap(({ example }) => headline(example.explanation, colours, false)),
     ...(rest.length === 0 ? [] : [`      --verbose explains ${counted(rest.length, 'more cause')}`, '']),
   ];
 }
@@ -207,8 +210,8 @@ function otherFailuresText({ example, others }: Cause, isVerbose: boolean): stri
 }
 
 /** The harm of a counterexample that is found during the run. The result has the shortest schedule. */
-export function earlyFailureText(failure: FailureSummary, paint: Paint): string {
+export function earlyFailureText(failure: FailureSummary, colours: Paint): string {
   const { harm } = explain(evidenceOfFailure(failure));
-  const found = paint.bold(paint.red(`${failure.property} violated`));
+  const found = colours.bold(colours.red(`${failure.property} violated`));
   return `${found} in run ${grouped(failure.run ?? 0)}: ${oneLine(harm)}; looking for a shorter schedule`;
 }

@@ -2,6 +2,9 @@
  * Prints the result of `finality findings`, which is our review of the Internet-Draft, as Markdown: a summary, then major issues, minor
  * issues, questions and nits. Each issue has a failing run that the command has just found, and a check of its repair. `review-notes.ts` has
  * the fixed texts.
+ *
+ * An `ambiguity` is an id such as AMB-03. A *reading* is one interpretation of an ambiguous clause, and `neighbours` is the result of searching pairs of
+ * readings.
  */
 import type {
   FindingResult,

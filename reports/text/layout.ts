@@ -1,6 +1,6 @@
 /**
- * Has the helpers that indent, wrap, label and shorten the lines of all terminal reports. They work on lists of lines. `packed` and `wrapped`
- * also escape control characters (`oneLine`), since a text may come from a tested program.
+ * Has the helpers that indent, wrap, label and shorten the lines of all terminal reports. They work on lists of lines. `joinedIntoLines` and `wrapped`
+ * also escape control characters (`sanitizedLine`), since a text may come from a tested program.
  */
 import { oneLine } from '../characters.ts';
 

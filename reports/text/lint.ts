@@ -12,28 +12,28 @@ import { indented, labelled } from './layout.ts';
 /** The width of the column with the levels. */
 const LABEL = 8;
 
-export function lintText(result: LintResult, paint: Paint): string {
-  return lintLines(result, paint).join('\n');
+export function lintText(result: LintResult, colours: Paint): string {
+  return lintLines(result, colours).join('\n');
 }
 
-export function lintLines(result: LintResult, paint: Paint): readonly string[] {
+export function lintLines(result: LintResult, colours: Paint): readonly string[] {
   const { file, findings } = result;
-  const verdict = isRefused(result) ? paint.red('refused') : paint.green('accepted');
+  const verdict = isRefused(result) ? colours.red('refused') : colours.green('accepted');
   const musts = findings.filter(({ level }) => level === 'MUST').length;
   const counts =
     findings.length === 0 ? 'no findings' : `${grouped(musts)} MUST, ${grouped(findings.length - musts)} SHOULD`;
   return [
-    `${paint.bold(oneLine(file))}: ${verdict} ${paint.dim(`(${counts})`)}`,
-    ...findings.flatMap((finding) => indented(findingLines(finding, paint))),
+    `${colours.bold(oneLine(file))}: ${verdict} ${colours.dim(`(${counts})`)}`,
+    ...findings.flatMap((finding) => indented(findingLines(finding, colours))),
   ];
 }
 
-function findingLines(finding: LintFinding, paint: Paint): readonly string[] {
+function findingLines(finding: LintFinding, colours: Paint): readonly string[] {
   const { rule, clauses, level, pointer, message, remedy } = finding;
-  const brush = level === 'MUST' ? paint.red : paint.yellow;
+  const brush = level === 'MUST' ? colours.red : colours.yellow;
   const place = pointer === '' ? 'the whole document' : oneLine(pointer);
   return [
-    `${brush(level.padEnd(LABEL))}${paint.bold(oneLine(rule))} at ${place} ${paint.dim(`(${oneLine(clauses.join(', '))})`)}`,
+    `${brush(level.padEnd(LABEL))}${colours.bold(oneLine(rule))} at ${place} ${colours.dim(`(${oneLine(clauses.join(', '))})`)}`,
     ...labelled('', LABEL, [oneLine(message), oneLine(remedy)]),
   ];
 }

@@ -23,30 +23,30 @@ const COLUMNS: readonly Column[] = [
 /** The width of the column of labels. */
 const LABEL = 8;
 
-export function mutantLines(mutants: readonly MutantResult[], paint: Paint): readonly string[] {
+export function mutantLines(mutants: readonly MutantResult[], colours: Paint): readonly string[] {
   const rows = mutants.map((mutant): readonly Cell[] => [
     mutant.mutation,
     mutant.title,
     mutant.property,
     mutant.outcome,
-    verdictCell(mutantVerdict(mutant).verdict, paint),
+    verdictCell(mutantVerdict(mutant).verdict, colours),
     grouped(mutant.runs),
     mutant.failure === null ? '' : `${grouped(mutant.failure.steps)} (${grouped(mutant.atMost)})`,
     mutant.failure === null ? '' : mutant.cleanWithoutMutation ? 'yes' : 'no',
   ]);
   return [
-    `${paint.bold('Mutations')} ${paint.dim('(a caught one counts as passed, a surviving one as violated)')}`,
-    ...indented(table(COLUMNS, rows, paint)),
-    ...mutants.flatMap((mutant) => detailLines(mutant, paint)),
+    `${colours.bold('Mutations')} ${colours.dim('(a caught one counts as passed, a surviving one as violated)')}`,
+    ...indented(table(COLUMNS, rows, colours)),
+    ...mutants.flatMap((mutant) => detailLines(mutant, colours)),
   ];
 }
 
-function detailLines(mutant: MutantResult, paint: Paint): readonly string[] {
+function detailLines(mutant: MutantResult, colours: Paint): readonly string[] {
   const { mutation, failure } = mutant;
   const { verdict, why } = mutantVerdict(mutant);
-  const reason = verdict === 'held' ? [] : [paint.yellow(`${verdict}: ${oneLine(why)}`)];
+  const reason = verdict === 'held' ? [] : [colours.yellow(`${verdict}: ${oneLine(why)}`)];
   const schedule = failure?.schedule.map(({ text }) => text) ?? [];
-  const repeat = failure === null ? [] : [paint.cyan(oneLine(failure.replay))];
+  const repeat = failure === null ? [] : [colours.cyan(oneLine(failure.replay))];
   const lines = [...reason, ...packed(schedule, ' → '), ...repeat];
   return lines.length === 0 ? [] : ['', ...indented(labelled(oneLine(mutation), LABEL, lines))];
 }

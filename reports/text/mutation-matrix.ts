@@ -3,7 +3,8 @@
  * mutation and a column for each property, and a cell has the length of the shortest schedule that violates the
  * property. Further sections say which mutations nothing has caught, and what each rule and property is needed for.
  *
- * In the result, a `Fall` is one check that fails because of a mutation, and `by` is the name of that check.
+ * In the result, a `Fall` is one check that fails because of a mutation, and `by` is the name of that check. A row's `judgedBy` names the engine, where
+ * `explorer` is the model checker. A mutation is `killed` if it is caught.
  */
 import type { Fall, MatrixRow, MutationMatrixResult, Necessity } from '../../properties/results/matrix-result.ts';
 import { counted, oneLine } from '../characters.ts';
@@ -23,7 +24,7 @@ const hasTakenEffect = ({ outcome }: MatrixRow): boolean => outcome !== 'did not
 /** No property fails, and `why` says what has noticed the mutation instead. */
 const isKilledWithoutViolation = ({ outcome, why }: MatrixRow): boolean => outcome === 'killed' && why !== null;
 
-export function mutationMatrixText(result: MutationMatrixResult, paint: Paint): string {
+export function mutationMatrixText(result: MutationMatrixResult, colours: Paint): string {
   const { draft, properties, rows, controls, necessity } = result;
   const withOutcome = (wanted: MatrixRow['outcome']) => rows.filter(({ outcome }) => outcome === wanted);
   const inMatrix = rows.filter((row) => needsSchedule(row) && hasTakenEffect(row));
@@ -37,26 +38,26 @@ export function mutationMatrixText(result: MutationMatrixResult, paint: Paint): 
   });
   const passedControls = controls.filter(({ verdict }) => verdict === 'held').length;
   return [
-    `${paint.bold(`Mutations of ${oneLine(draft)}`)} ${paint.dim('(registry steps of the shortest schedule; ~ a search that was shrunk; x no steps to count)')}`,
-    ...indented(grid(inMatrix, properties, paint)),
-    ...section('Judged without a schedule', caughtWithoutSchedule.map(failedChecksLine), paint),
-    ...section('SURVIVED', withOutcome('survived').map(survivorLine), paint),
-    ...section('Noticed, though nothing falls', killedWithoutViolation, paint),
-    ...section('Equivalent, and why', excuses, paint),
-    ...section('Did nothing: no run takes a transition that it changes', packed(withoutEffect, ', ', WIDTH), paint),
-    ...section('Not whole', rows.flatMap(incompleteSearchLines), paint),
-    ...section('Correct schedules', controlLines(controls), paint),
-    ...(necessity === null ? [] : necessityLines(necessity, paint)),
+    `${colours.bold(`Mutations of ${oneLine(draft)}`)} ${colours.dim('(registry steps of the shortest schedule; ~ a search that was shrunk; x no steps to count)')}`,
+    ...indented(grid(inMatrix, properties, colours)),
+    ...section('Judged without a schedule', caughtWithoutSchedule.map(failedChecksLine), colours),
+    ...section('SURVIVED', withOutcome('survived').map(survivorLine), colours),
+    ...section('Noticed, though nothing falls', killedWithoutViolation, colours),
+    ...section('Equivalent, and why', excuses, colours),
+    ...section('Did nothing: no run takes a transition that it changes', packed(withoutEffect, ', ', WIDTH), colours),
+    ...section('Not whole', rows.flatMap(incompleteSearchLines), colours),
+    ...section('Correct schedules', controlLines(controls), colours),
+    ...(necessity === null ? [] : necessityLines(necessity, colours)),
     '',
     `${counts.join(', ')}; ${passedControls} of ${counted(controls.length, 'control')} silent`,
   ].join('\n');
 }
 
-function section(title: string, lines: readonly string[], paint: Paint): readonly string[] {
-  return lines.length === 0 ? [] : ['', paint.bold(title), ...indented(lines)];
+function section(title: string, lines: readonly string[], colours: Paint): readonly string[] {
+  return lines.length === 0 ? [] : ['', colours.bold(title), ...indented(lines)];
 }
 
-function grid(rows: readonly MatrixRow[], properties: readonly string[], paint: Paint): readonly string[] {
+function grid(rows: readonly MatrixRow[], properties: readonly string[], colours: Paint): readonly string[] {
   const upright = properties.map((id) => (id.length > TALLEST ? `${id.slice(0, TALLEST - 1)}.` : id));
   const height = Math.max(0, ...upright.map((id) => id.length));
   const heading = Array.from({ length: height }, (_, line) => [
@@ -70,7 +71,7 @@ function grid(rows: readonly MatrixRow[], properties: readonly string[], paint: 
     align: index === 0 || index > properties.length ? ('left' as const) : ('right' as const),
   }));
   /** The vertical heading replaces the table's own line of titles. */
-  return table(columns, [...heading, ...cells], paint).slice(1);
+  return table(columns, [...heading, ...cells], colours).slice(1);
 }
 
 /** The model checker finds the shortest schedule. The simulator may miss it, so its number gets a `~`. */
@@ -120,7 +121,7 @@ const violationText = ({ by, steps }: Fall): string => (steps === null ? by : `$
  * A rule of the protocol is needed if a property fails without it. A property is needed if it alone catches some
  * mutation. For that question the liveness property T2 is ignored, and `*` says that T2 fails too (`neverCloses`).
  */
-function necessityLines({ rules, unremoved, properties }: Necessity, paint: Paint): readonly string[] {
+function necessityLines({ rules, unremoved, properties }: Necessity, colours: Paint): readonly string[] {
   const needlessRules = rules.filter(({ falls }) => falls.length === 0).map(({ rule }) => rule);
   const needlessProperties = properties.filter(({ alone }) => alone.length === 0).map(({ property }) => property);
   const ruleColumns = [{ title: 'rule' }, { title: 'without it' }, { title: 'falls' }];
@@ -136,11 +137,11 @@ function necessityLines({ rules, unremoved, properties }: Necessity, paint: Pain
       alone.map(({ mutation, neverCloses }) => `${mutation}${neverCloses ? '*' : ''}`).join(' '),
     ]);
   return [
-    ...section('What each rule is needed for', table(ruleColumns, ruleRows, paint), paint),
+    ...section('What each rule is needed for', table(ruleColumns, ruleRows, colours), colours),
     ...section(
       'What only one property notices (* and T2: the composite never closes)',
-      table([{ title: 'property' }, { title: 'alone' }], propertyRows, paint),
-      paint,
+      table([{ title: 'property' }, { title: 'alone' }], propertyRows, colours),
+      colours,
     ),
     '',
     ...listLines('rules that nothing needs', needlessRules.length === 0 ? ['none'] : needlessRules),

@@ -31,31 +31,31 @@ const COLUMNS: readonly Column[] = [
 const isExcusedMiss = ({ outcome, acceptedDifference }: KillResult): boolean =>
   outcome !== 'killed' && acceptedDifference !== null;
 
-export function mutationTableText(result: MutationTableResult, paint: Paint): string {
+export function mutationTableText(result: MutationTableResult, colours: Paint): string {
   const { composite, seed, scenarios, limit, rows } = result;
   const excuses = rows.flatMap(({ mutation, kills }) =>
     kills.filter(isExcusedMiss).map((kill) => oneLine(`${mutation}, ${kill.by}: ${kill.acceptedDifference}`)),
   );
   const lines = [
-    `${paint.bold('Mutations')} ${paint.dim('(a caught one counts as passed, a surviving one as violated)')}`,
+    `${colours.bold('Mutations')} ${colours.dim('(a caught one counts as passed, a surviving one as violated)')}`,
     ...indented([
       oneLine(`${composite}, seed ${seed}, at most ${counted(limit, 'run')} each over ${scenarios.join(', ')}`),
     ]),
     ...indented(
       table(
         COLUMNS,
-        rows.flatMap((row) => row.kills.map((kill, index) => cells(row, kill, index, paint))),
-        paint,
+        rows.flatMap((row) => row.kills.map((kill, index) => cells(row, kill, index, colours))),
+        colours,
       ),
     ),
-    ...(excuses.length === 0 ? [] : ['', paint.bold('Accepted differences'), ...indented(excuses)]),
+    ...(excuses.length === 0 ? [] : ['', colours.bold('Accepted differences'), ...indented(excuses)]),
     '',
-    ...conclusionLines(checksOf({ kind: 'mutations', result }), paint),
+    ...conclusionLines(checksOf({ kind: 'mutations', result }), colours),
   ];
   return lines.join('\n');
 }
 
-function cells(row: MutationRowResult, kill: KillResult, index: number, paint: Paint): readonly Cell[] {
+function cells(row: MutationRowResult, kill: KillResult, index: number, colours: Paint): readonly Cell[] {
   const number = (value: number | null): string => (value === null ? '' : grouped(value));
   return [
     index === 0 ? row.mutation : '',
@@ -63,7 +63,7 @@ function cells(row: MutationRowResult, kill: KillResult, index: number, paint: P
     index === 0 ? row.judgedBy : '',
     kill.by,
     kill.outcome,
-    isExcusedMiss(kill) ? 'accepted' : verdictCell(killVerdict(kill, row).verdict, paint),
+    isExcusedMiss(kill) ? 'accepted' : verdictCell(killVerdict(kill, row).verdict, colours),
     number(kill.steps),
     number(kill.registrySteps),
     number(kill.run),

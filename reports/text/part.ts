@@ -26,18 +26,18 @@ export interface ShardSummary {
 const LABEL = 10;
 
 /** `failing` are the warnings that keep the run from passing. */
-export function partText(part: ShardSummary, paint: Paint, failing: readonly Remark[] = []): string {
+export function partText(part: ShardSummary, colours: Paint, failing: readonly Remark[] = []): string {
   const { shard, did, violated, warnings = [], path } = part;
   const { index, of } = shard;
   const failingIds = [...new Set(failing.map(({ id }) => id))];
   const remedy = failingIds.length === 0 ? [] : [howToAccept(failingIds)];
   return [
-    `${paint.bold(`Part ${index} of ${of}`)}: ${oneLine(did)}`,
+    `${colours.bold(`Part ${index} of ${of}`)}: ${oneLine(did)}`,
     ...indented([
       ...labelled(
         'violated',
         LABEL,
-        violated.map(({ name, why }) => paint.red(oneLine(`${name}: ${why}`))),
+        violated.map(({ name, why }) => colours.red(oneLine(`${name}: ${why}`))),
       ),
       ...labelled(
         'warning',
@@ -45,7 +45,7 @@ export function partText(part: ShardSummary, paint: Paint, failing: readonly Rem
         [...warnings.map(warningText), ...remedy].map((line) => oneLine(line)),
       ),
       ...labelled('record', LABEL, [oneLine(path)]),
-      ...labelled('next', LABEL, [paint.cyan(`finality runs merge, with the records of all ${of} parts`)]),
+      ...labelled('next', LABEL, [colours.cyan(`finality runs merge, with the records of all ${of} parts`)]),
     ]),
   ].join('\n');
 }

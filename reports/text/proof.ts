@@ -11,7 +11,7 @@ import { indented, wrapped } from './layout.ts';
 
 const LONG_NAMES: Readonly<Record<string, string>> = { T1: 'T1 (Theorem 1)', T2: 'T2 (Theorem 2, closure)' };
 
-export function proofText(result: ProofResult, paint: Paint, isVerbose = false): string {
+export function proofText(result: ProofResult, colours: Paint, isVerbose = false): string {
   const { draft, subject, assumptions, properties, seededRuns = 0 } = result;
   const facts: readonly Fact[] = [
     ['Subject', `the draft ${draft}, for ${subject}`],
@@ -28,12 +28,12 @@ export function proofText(result: ProofResult, paint: Paint, isVerbose = false):
     ...listOf('Left to verify', 'left to verify', result),
   ];
   const details = [
-    paint.bold('Properties'),
+    colours.bold('Properties'),
     ...indented(properties.flatMap(({ property, verdict, rule }) => wrapped(`${property}, ${verdict}: ${rule}`))),
   ];
   const checks = checksOf({ kind: 'proof', result });
   const remarks = remarksOf({ kind: 'proof', result });
-  return framed({ checks, facts, remarks, hasAllFacts: true, details, beside: proofCaveat(result) }, paint, isVerbose);
+  return framed({ checks, facts, remarks, hasAllFacts: true, details, beside: proofCaveat(result) }, colours, isVerbose);
 }
 
 /**

@@ -58,28 +58,28 @@ const errorText = ({ from, attempts, error }: QueuedCampaign['errors'][number]):
 /** The width of the column of labels. */
 const LABEL = 10;
 
-export function queueText({ campaigns, workers }: Queue, paint: Paint): string {
+export function queueText({ campaigns, workers }: Queue, colours: Paint): string {
   const workerLines = workers.map(({ host, process, threads, release }) =>
     oneLine(`${host}, process ${process}, ${threads} ${threads === 1 ? 'thread' : 'threads'}, release ${release}`),
   );
   return [
-    ...(campaigns.length === 0 ? ['no campaign is in this database'] : campaigns.flatMap((each) => lines(each, paint))),
+    ...(campaigns.length === 0 ? ['no campaign is in this database'] : campaigns.flatMap((each) => lines(each, colours))),
     '',
     ...labelled('workers', LABEL, workerLines.length === 0 ? ['none is at work'] : workerLines),
   ].join('\n');
 }
 
-function lines(campaign: QueuedCampaign, paint: Paint): readonly string[] {
+function lines(campaign: QueuedCampaign, colours: Paint): readonly string[] {
   const { name, release, blocks, done, again } = campaign;
   const [missing = '', ...why] = missingText(campaign);
   const isStuck = campaign.failed > 0 || lostOf(campaign) > 0;
-  const brush = isStuck ? paint.red : paint.yellow;
+  const inColour = isStuck ? colours.red : colours.yellow;
   return [
-    `${paint.bold(oneLine(name))}: ${done} of ${blocks} blocks done, release ${oneLine(release)}`,
+    `${colours.bold(oneLine(name))}: ${done} of ${blocks} blocks done, release ${oneLine(release)}`,
     ...indented([
-      ...(missing === '' ? [] : labelled('missing', LABEL, [brush(missing.replace(/^.*?: /, '')), ...why])),
+      ...(missing === '' ? [] : labelled('missing', LABEL, [inColour(missing.replace(/^.*?: /, '')), ...why])),
       ...(again === 0 ? [] : labelled('twice', LABEL, [`${again} blocks: a worker that was cut off went on`])),
-      ...(done < blocks ? [] : labelled('next', LABEL, [paint.cyan(`finality campaign collect ${name}`)])),
+      ...(done < blocks ? [] : labelled('next', LABEL, [colours.cyan(`finality campaign collect ${name}`)])),
     ]),
   ];
 }

@@ -18,38 +18,38 @@ import { indented, labelled } from './layout.ts';
 const LABEL = 10;
 
 /** `full`: show every stimulus and its observations, not only registry steps. */
-export function replayText(result: ReplayResult, paint: Paint, full: boolean, isVerbose = false): string {
+export function replayText(result: ReplayResult, colours: Paint, full: boolean, isVerbose = false): string {
   const { verdict, id, property, rule, alsoViolated } = result;
   const also = verdict === 'DIVERGED' ? '' : alsoViolated.map(oneLine).join(', ');
   const lines = [
     ...labelled('rule', LABEL, [`${oneLine(property)}: ${oneLine(rule)}`]),
     ...labelled('draft', LABEL, [draftLine(result)]),
-    ...endLines(result, paint),
-    ...(also === '' ? [] : labelled('also', LABEL, [`${also} ${paint.red('violated')} by the same schedule`])),
+    ...endLines(result, colours),
+    ...(also === '' ? [] : labelled('also', LABEL, [`${also} ${colours.red('violated')} by the same schedule`])),
   ];
   const everything = full
-    ? ['', paint.bold('Every stimulus and its observations'), ...indented(fullLines(result.full))]
+    ? ['', colours.bold('Every stimulus and its observations'), ...indented(fullLines(result.full))]
     : [];
-  const recorded = result.recorded === undefined ? [] : ['', recordedText(result.recorded, paint)];
+  const recorded = result.recorded === undefined ? [] : ['', recordedText(result.recorded, colours)];
   const failure =
-    verdict === 'STILL FAILS' ? ['', ...explanationLines(explain(evidenceOfReplay(result)), paint, isVerbose)] : [];
-  const head = `${verdictWord(result, paint)} ${oneLine(id)}`;
+    verdict === 'STILL FAILS' ? ['', ...explanationLines(explain(evidenceOfReplay(result)), colours, isVerbose)] : [];
+  const head = `${verdictWord(result, colours)} ${oneLine(id)}`;
   return [head, ...indented(lines), ...failure, ...recorded, ...everything].join('\n');
 }
 
 /** Prints the steps as the failure file has them. They are shown if the replay has diverged, or could not even start. */
-export function recordedText(recorded: ReplayResult['full'], paint: Paint): string {
-  return [paint.bold('The failure as it was recorded'), ...indented(fullLines(recorded))].join('\n');
+export function recordedText(recorded: ReplayResult['full'], colours: Paint): string {
+  return [colours.bold('The failure as it was recorded'), ...indented(fullLines(recorded))].join('\n');
 }
 
-function verdictWord({ verdict }: ReplayResult, paint: Paint): string {
+function verdictWord({ verdict }: ReplayResult, colours: Paint): string {
   switch (verdict) {
     case 'FIXED':
-      return paint.bold(paint.green(verdict));
+      return colours.bold(colours.green(verdict));
     case 'STILL FAILS':
-      return paint.bold(paint.red(verdict));
+      return colours.bold(colours.red(verdict));
     case 'DIVERGED':
-      return paint.bold(paint.yellow(verdict));
+      return colours.bold(colours.yellow(verdict));
   }
 }
 
@@ -61,7 +61,7 @@ function draftLine({ draft, recordedDraft }: ReplayResult): string {
  * `steps` and `recordedSteps` count the registry steps up to the violation, in the replay and in the failure file.
  * `steps` is null if the replay has no violation, so `schedule.length`, the number of printed steps, is only a fallback.
  */
-function endLines(result: ReplayResult, paint: Paint): readonly string[] {
+function endLines(result: ReplayResult, colours: Paint): readonly string[] {
   const { verdict, diverged, schedule, steps, recordedSteps } = result;
   switch (verdict) {
     case 'FIXED':
@@ -80,7 +80,7 @@ function endLines(result: ReplayResult, paint: Paint): readonly string[] {
               `got ${oneLine(diverged.got)}`,
             ])),
         ...labelled('', LABEL, [
-          paint.dim('The harness itself took another way, so nothing can be said about the property.'),
+          colours.dim('The harness itself took another way, so nothing can be said about the property.'),
         ]),
       ];
   }

@@ -9,36 +9,36 @@ import { table } from '../table.ts';
 import { TRANSITION_HEADINGS, transitionRow } from './change-notes.ts';
 import { indented, wrapped } from './layout.ts';
 
-const tableLines = ({ headings, rows }: Omit<TableBlock, 'kind'>, paint: Paint): readonly string[] =>
+const tableLines = ({ headings, rows }: Omit<TableBlock, 'kind'>, colours: Paint): readonly string[] =>
   table(
     headings.map((title) => ({ title })),
     rows,
-    paint,
+    colours,
   );
 
-function blockLines(block: Block, paint: Paint, isVerbose: boolean): readonly string[] {
+function blockLines(block: Block, colours: Paint, isVerbose: boolean): readonly string[] {
   switch (block.kind) {
     case 'text':
       return wrapped(block.label === undefined ? block.text : `${block.label}: ${block.text}`);
     case 'table':
-      return tableLines(block, paint);
+      return tableLines(block, colours);
     case 'transitions':
-      return tableLines({ headings: TRANSITION_HEADINGS, rows: block.transitions.map(transitionRow) }, paint);
+      return tableLines({ headings: TRANSITION_HEADINGS, rows: block.transitions.map(transitionRow) }, colours);
     case 'run':
       if (block.foldedAs !== undefined && !isVerbose) return [];
-      return [...wrapped(runLead(block.evidence)), ...tableLines(runTable(block.evidence), paint)];
+      return [...wrapped(runLead(block.evidence)), ...tableLines(runTable(block.evidence), colours)];
   }
 }
 
 export const storedComparisonLines = (
   { headline, sections }: ComparisonReport,
-  paint: Paint,
+  colours: Paint,
   isVerbose: boolean,
 ): readonly string[] => [
-  paint.bold(oneLine(headline)),
+  colours.bold(oneLine(headline)),
   ...sections.flatMap(({ title, blocks }) => [
     '',
-    paint.bold(oneLine(title)),
-    ...indented(blocks.flatMap((block) => blockLines(block, paint, isVerbose))),
+    colours.bold(oneLine(title)),
+    ...indented(blocks.flatMap((block) => blockLines(block, colours, isVerbose))),
   ]),
 ];

@@ -59,6 +59,7 @@ export function openMessages(checks: readonly Check[]): readonly string[] {
  * expect(failureMessage(result)).toBe('');
  */
 export function failureMessage(result: ConformanceResult, style: FailureStyle = {}): string {
+  /** With `inCode`, each failure is repeated by a line of code, and not by a command. */
   const checks = conformanceChecks({ inCode: { options: {} }, ...result });
   const causes = causesOf(checks).map((cause) => causeMessage(cause, style));
   const ofWarnings = checksOfWarnings(failingWarnings({ kind: 'conformance', result }));

@@ -1,6 +1,8 @@
 /**
  * Prints the result of `finality check`, which checks a recorded trace. With --verbose it adds the verdict on each property, or for several
  * composites how many of them got each verdict. The result lists only some composites, and has just the counts of the `others`.
+ *
+ * `unknownNames` are names in the trace that the checker does not know. One that `mayChangeVerdict` is a check of its own, and so gets no note here.
  */
 import type { TraceResult } from '../../properties/results/trace-result.ts';
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
@@ -14,7 +16,7 @@ import { indented } from './layout.ts';
 
 const VERDICTS: readonly PropertyVerdict[] = ['held', 'violated', 'not exercised', 'not judged'];
 
-export function traceText(result: TraceResult, paint: Paint, isVerbose = false): string {
+export function traceText(result: TraceResult, colours: Paint, isVerbose = false): string {
   const { file, lines, ignoredFields, composites, others, unknownNames = [] } = result;
   const all = composites.length + others.composites;
   const ignored = ignoredFields === 0 ? '' : `, ${counted(ignoredFields, 'unknown field')} ignored`;
@@ -27,23 +29,23 @@ export function traceText(result: TraceResult, paint: Paint, isVerbose = false):
     ),
     ...unclaimedFacts([...composites.flatMap(({ properties }) => properties), ...others.verdicts]),
   ];
-  /** `framed` prints this sentence beside the conclusion. */
-  const beside =
+  /** `terminalReport` prints this sentence beside the conclusion. */
+  const caveat =
     others.composites === 0
       ? undefined
       : `all ${counted(all, 'composite')} were judged, and ${grouped(others.composites)} of them are counted together`;
   const details = () => [
-    paint.bold(only === undefined ? 'Properties, and how many composites got which verdict' : 'Properties'),
-    ...indented(only === undefined ? countTable(result, paint) : propertyTable(only.properties, paint)),
+    colours.bold(only === undefined ? 'Properties, and how many composites got which verdict' : 'Properties'),
+    ...indented(only === undefined ? countTable(result, colours) : propertyTable(only.properties, colours)),
   ];
   return framed(
-    { checks: checksOf({ kind: 'trace', result }), facts, details: isVerbose ? details() : [], beside },
-    paint,
+    { checks: checksOf({ kind: 'trace', result }), facts, details: isVerbose ? details() : [], beside: caveat },
+    colours,
     isVerbose,
   );
 }
 
-function countTable({ composites, others }: TraceResult, paint: Paint): readonly string[] {
+function countTable({ composites, others }: TraceResult, colours: Paint): readonly string[] {
   const counts = new Map<string, Map<PropertyVerdict, number>>();
   const single = composites.flatMap((each) => each.properties).map((each) => ({ ...each, composites: 1 }));
   for (const { property, required, verdict, composites: count } of [...single, ...others.verdicts]) {
@@ -60,8 +62,8 @@ function countTable({ composites, others }: TraceResult, paint: Paint): readonly
     row,
     ...VERDICTS.map((verdict): Cell => {
       const count = verdicts.get(verdict) ?? 0;
-      return count === 0 ? '' : { text: grouped(count), brush: verdictBrush(verdict, paint) };
+      return count === 0 ? '' : { text: grouped(count), brush: verdictBrush(verdict, colours) };
     }),
   ]);
-  return table(columns, rows, paint);
+  return table(columns, rows, colours);
 }

@@ -15,22 +15,22 @@ import { type Fact, framed } from './conclusion.ts';
 import { excusedLines } from './excused.ts';
 import { indented } from './layout.ts';
 
-export function verificationText(result: VerificationResult, paint: Paint, isVerbose = false): string {
+export function verificationText(result: VerificationResult, colours: Paint, isVerbose = false): string {
   const details = [
-    `${paint.bold('Properties')} ${paint.dim('(passed: no schedule violates it, and some schedule could have)')}`,
-    ...indented(propertyTable(result, paint)),
+    `${colours.bold('Properties')} ${colours.dim('(passed: no schedule violates it, and some schedule could have)')}`,
+    ...indented(propertyTable(result, colours)),
     '',
-    `${paint.bold('Machines')} ${paint.dim('(how much of each these bounds reach)')}`,
-    ...indented(coverageTable(result.coverage, paint)),
+    `${colours.bold('Machines')} ${colours.dim('(how much of each these bounds reach)')}`,
+    ...indented(coverageTable(result.coverage, colours)),
   ];
   const checks = checksOf({ kind: 'verification', result });
   const remarks = remarksOf({ kind: 'verification', result });
-  const beside = caveatsOf(result).join('; ') || undefined;
+  const caveat = caveatsOf(result).join('; ') || undefined;
   const excuseOf = (id: string) => result.properties.find(({ property }) => property === id)?.excuse;
-  const excused = excusedLines(checks, excuseOf, paint, isVerbose);
+  const excused = excusedLines(checks, excuseOf, colours, isVerbose);
   return framed(
-    { checks, facts: factsOf(result), remarks, hasAllFacts: result.warnings !== undefined, excused, details, beside },
-    paint,
+    { checks, facts: factsOf(result), remarks, hasAllFacts: result.warnings !== undefined, excused, details, beside: caveat },
+    colours,
     isVerbose,
   );
 }
@@ -46,6 +46,7 @@ function caveatsOf({ closure, deadlock, failures, cutBy, beyondWithin = [] }: Ve
   ];
 }
 
+/** `bounded` says why the search did not finish, and is null if it did. `order` is the order in which the states were searched. */
 function factsOf(result: VerificationResult): readonly Fact[] {
   const { draft, composite, children, bounds, reductions, order, bounded, states, edges, changingEdges } = result;
   const subject = children === undefined ? composite : `${composite}, ${counted(children, 'child', 'children')}`;
@@ -91,6 +92,7 @@ function proofFacts({ proved, properties }: VerificationResult): readonly Fact[]
   ];
 }
 
+/** For a changed draft, `provedBeyondBounds` says which properties are also proved, and under which faults. */
 const changeFacts = ({ provedBeyondBounds: proved }: VerificationResult): readonly Fact[] =>
   proved === undefined ? [] : [['Change', `${proved.properties.join(', ')}: proved ${proved.scope}`, 'always']];
 
@@ -100,14 +102,14 @@ function deadlockFacts({ deadlock, failures }: VerificationResult): readonly Fac
   return deadlock.schedule.map((step, index): Fact => ['Deadlock', `${index + 1}. ${step}`]);
 }
 
-function propertyTable(result: VerificationResult, paint: Paint): readonly string[] {
+function propertyTable(result: VerificationResult, colours: Paint): readonly string[] {
   const rows = result.properties.map((each): readonly Cell[] => [
     each.property,
-    isNotClaimed(each) ? 'not claimed' : verdictCell(each.verdict, paint),
+    isNotClaimed(each) ? 'not claimed' : verdictCell(each.verdict, colours),
     each.required ? 'yes' : 'no',
     remark(each, result),
   ]);
-  return table([{ title: 'property' }, { title: 'verdict' }, { title: 'required' }, { title: 'remark' }], rows, paint);
+  return table([{ title: 'property' }, { title: 'verdict' }, { title: 'required' }, { title: 'remark' }], rows, colours);
 }
 
 /** A draft file may list the guarantees that it claims, and the properties of all other guarantees are then not run. */
@@ -121,7 +123,7 @@ function remark(each: ExploredProperty, result: VerificationResult): string {
   return result.proved?.includes(each.property) === true ? 'proved' : '';
 }
 
-function coverageTable(coverage: readonly MachineCoverage[], paint: Paint): readonly string[] {
+function coverageTable(coverage: readonly MachineCoverage[], colours: Paint): readonly string[] {
   const rows = coverage.map(({ role, states, statesReached, transitions, transitionsTaken }): readonly Cell[] => [
     role,
     `${grouped(statesReached)} of ${grouped(states)}`,
@@ -132,5 +134,5 @@ function coverageTable(coverage: readonly MachineCoverage[], paint: Paint): read
     { title: 'states reached', align: 'right' as const },
     { title: 'transitions taken', align: 'right' as const },
   ];
-  return table(columns, rows, paint);
+  return table(columns, rows, colours);
 }

@@ -10,7 +10,7 @@ type Symptom = NameOf<keyof typeof HOOKS_REASONS>;
 /** Each fact that is named must have one of the listed values. */
 type When = { readonly [Name in keyof Circumstances]?: readonly NonNullable<Circumstances[Name]>[] };
 
-/** These codes say that the books are wrong, and not what to change. */
+/** These codes say that the books are wrong, and not what to change. `properties/results/reasons/hooks.ts` explains each code. */
 const WRONG_BOOKS: readonly Symptom[] = ['wrong-balance', 'twice', 'half-done', 'hold-left', 'revived', 'look-up-lags'];
 /** These say that a call has not done its work. */
 const STUCK: readonly Symptom[] = ['never-clear', 'throws', 'refused-without-reason'];
@@ -21,6 +21,7 @@ const RIVALS = ['concurrent copy', 'rival of its key', 'rival of another key', '
 const FAULTS = ['lost request', 'late request', 'lost reply', 'error'] as const;
 const FAULTS_AND_KILLS = [...FAULTS, 'kill'] as const;
 const NO_FAULT_OR_RACE = ['plain call', 'repeat', 'late reserve', 'release without reservation', 'wait'] as const;
+/** A background job either finishes a call, or runs as time passes. */
 const JOBS = ['of the call', 'timed'] as const;
 
 const ONE_STEP = 'one atomic step, such as a transaction, a script or a single update';

@@ -1,6 +1,6 @@
 /**
  * Builds the bar above a diagram: buttons for the previous and the next event, a search, and a choice of the events and the parties to show.
- * `steppable.ts` reads the reader's choice by `chosen`, and draws again. The helper `name` wraps a party's name in `<bdi>`, so that a
+ * `steppable.ts` reads the reader's choice by `chosen`, and draws again. `isolatedName` wraps a party's name in `<bdi>`, so that a
  * right-to-left name does not reorder the text around it.
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';

@@ -28,7 +28,7 @@ const STEPS: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 };
 
-/** `figure` has what `figureContent` makes of this timeline. */
+/** `figure` must already hold the static diagram of this timeline, in an element of the class `view`. Each row names its event in `data-event`. */
 export function steppable(figure: HTMLElement, timeline: Timeline, meaningOf: MeaningOf): void {
   const view = figure.querySelector<HTMLElement>('.view');
   if (view === null) return;
@@ -58,8 +58,8 @@ export function steppable(figure: HTMLElement, timeline: Timeline, meaningOf: Me
   });
   figure.addEventListener('keydown', (event) => {
     const by = STEPS[event.key];
-    const isTaken = event.target instanceof Element && event.target.matches('input, select');
-    if (by === undefined || isTaken || event.ctrlKey || event.altKey || event.metaKey) return;
+    const isTyping = event.target instanceof Element && event.target.matches('input, select');
+    if (by === undefined || isTyping || event.ctrlKey || event.altKey || event.metaKey) return;
     event.preventDefault();
     step(by);
   });
@@ -105,12 +105,12 @@ export function steppable(figure: HTMLElement, timeline: Timeline, meaningOf: Me
     if (to !== undefined) select(to, true);
   }
 
-  function select(event: number, isFollowed = false): void {
+  function select(event: number, scrollsIntoView = false): void {
     selected = event;
     view?.querySelector('[aria-current]')?.removeAttribute('aria-current');
     const row = view?.querySelector(`[data-event="${event}"]`);
     row?.setAttribute('aria-current', 'step');
-    if (isFollowed) row?.scrollIntoView({ block: 'nearest' });
+    if (scrollsIntoView) row?.scrollIntoView({ block: 'nearest' });
     /** What a reader has opened stays open from event to event. */
     const open = [...panel.querySelectorAll('details[open] > summary')].map(headingOf);
     panel.innerHTML = momentPanel(timeline, event, meaningOf).markup;

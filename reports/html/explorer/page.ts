@@ -20,7 +20,7 @@ type ViolationAhead =
   | { readonly kind: 'unknown'; readonly depth: number; readonly canGoFurther: boolean };
 
 export interface ExplorerPageContext {
-  /** The number of what is explored: the first is what the command was given, others were opened later. */
+  /** The index of the model or failure that is explored: the first is what the command was given, and the others were opened later. */
   readonly of: number;
   /** Where it comes from, if a failure was opened. */
   readonly origin: string | undefined;
@@ -34,19 +34,19 @@ export interface ExplorerPageContext {
   readonly meaningOf: MeaningOf;
 }
 
-export function explorerPage(given: ExploredPlace, surroundings: ExplorerPageContext): string {
-  const { of, ahead, protocol, assets, meaningOf } = surroundings;
+export function explorerPage(given: ExploredPlace, context: ExplorerPageContext): string {
+  const { of, ahead, protocol, assets, meaningOf } = context;
   const place = { ...given, timeline: withStateWords(given.timeline) };
   const { timeline, taken, next } = place;
   const to = (steps: readonly number[]) => `/?of=${of}&steps=${steps.join('.')}`;
-  const onward = (...steps: readonly number[]) => to([...taken, ...steps]);
-  const body = html`${masthead(place, surroundings, searchAheadNote(ahead, onward))}
+  const linkAfter = (...steps: readonly number[]) => to([...taken, ...steps]);
+  const body = html`${explorerHeader(place, context, searchAheadNote(ahead, linkAfter))}
 <main>
 <section id="next"><nav class="actions" aria-label="Schedule"><h2>${next.length === 0 ? 'Nothing more can happen' : 'Choose what happens next'}</h2>${
     taken.length > 0 &&
     html`<a class="button" href="${to(taken.slice(0, -1))}" accesskey="u">Undo the last step</a><a class="button" href="${to([])}">Start over</a>`
   }</nav>
-${partyCards(place, protocol, onward, ahead?.kind === 'found' ? ahead.steps[0] : undefined)}</section>
+${partyCards(place, protocol, linkAfter, ahead?.kind === 'found' ? ahead.steps[0] : undefined)}</section>
 ${
   taken.length > 0 &&
   html`<section id="schedule"><h2>What has happened</h2><figure data-timeline="0">${figureContent(timeline)}</figure>
@@ -79,17 +79,17 @@ function headlineWithoutViolation(
 }
 
 /** Never green: a schedule that has violated nothing so far proves nothing. */
-function masthead(
+function explorerHeader(
   place: ExploredPlace,
   { of, origin, replay, meaningOf, protocol }: ExplorerPageContext,
-  way: HtmlPart,
+  searchNote: HtmlPart,
 ): Markup {
   const { subject, draft, violated, goodEnd, taken } = place;
   const tone = violated.length > 0 ? 'violated' : goodEnd === 'lost' ? 'inconclusive' : 'neutral';
   const sentence = violated.length > 0 ? headline(violated, protocol) : headlineWithoutViolation(place, protocol);
   return html`<header class="masthead ${tone}">
 <p class="run"><b>composite-finality</b> exploration of ${name(subject)}, draft ${name(draft)}</p>
-<h1>${sentence}</h1>${origin !== undefined && html`<p>${origin}</p>`}${way}${
+<h1>${sentence}</h1>${origin !== undefined && html`<p>${origin}</p>`}${searchNote}${
     violated.length > 0 &&
     html`<ul class="verdicts">${violated.map((each) => meaningOf(each) !== undefined && html`<li><b>${each}</b> ${prose(meaningOf(each))}</li>`)}</ul>
 <p class="actions"><a class="button" href="${`/failure.json?of=${of}&steps=${taken.join('.')}`}" download>Save as a failure file</a>${replay !== undefined && html`<small>Put the file where you have started the explorer, and run <code class="command">${replay}</code></small>`}</p>`
@@ -97,20 +97,20 @@ function masthead(
 </header>`;
 }
 
-function searchAheadNote(ahead: ViolationAhead | undefined, onward: (...steps: readonly number[]) => string): HtmlPart {
+function searchAheadNote(ahead: ViolationAhead | undefined, linkAfter: (...steps: readonly number[]) => string): HtmlPart {
   switch (ahead?.kind) {
     case undefined:
       return undefined;
     case 'found':
-      return html`<p class="actions"><span><b>${ahead.violates.join(', ')}</b> can be violated in ${counted(ahead.steps.length, 'step')} from here.</span><a class="button primary" href="${onward(...ahead.steps.slice(0, 1))}" accesskey="n">Take the next step</a>${
-        ahead.steps.length > 1 && html`<a class="button" href="${onward(...ahead.steps)}">Go to the violation</a>`
+      return html`<p class="actions"><span><b>${ahead.violates.join(', ')}</b> can be violated in ${counted(ahead.steps.length, 'step')} from here.</span><a class="button primary" href="${linkAfter(...ahead.steps.slice(0, 1))}" accesskey="n">Take the next step</a>${
+        ahead.steps.length > 1 && html`<a class="button" href="${linkAfter(...ahead.steps)}">Go to the violation</a>`
       }</p>`;
     case 'none':
       return html`<p class="actions"><span>No step violates a property in the ${counted(ahead.states, 'state')} that can be reached from here. <code>finality verify</code> also judges how schedules end.</span></p>`;
     case 'unknown':
       return html`<p class="actions"><span>No violation within ${counted(ahead.depth, 'step')} from here; longer schedules were not searched.</span>${
         ahead.canGoFurther
-          ? html`<a class="button primary" href="${onward()}&amp;search=further">Search further</a>`
+          ? html`<a class="button primary" href="${linkAfter()}&amp;search=further">Search further</a>`
           : html`<span><code>finality verify</code> searches all of them.</span>`
       }</p>`;
   }

@@ -1,29 +1,26 @@
 /**
  * Renders one card for each party on a page of the explorer: its state, the messages on their way to it, and a button for each step that it
  * can take. Faults (`isMishap`) come last on a card.
- *
- * participant is in => Describes a user-defined protocol. Its parties are listed here, because the timeline has a party only once that party
- * has moved.
  */
 import type { ExploredPlace } from '../../../properties/results/exploration.ts';
 import { momentAfter } from '../figure/index.ts';
 import { type HtmlPart, html, type Markup, name } from '../markup.ts';
 import { stepButton } from './step-button.ts';
 
-/** A participant is in the timeline only once it has moved. */
+/** Describes a user-defined protocol. Its parties are listed here, because the timeline has a party only once that party has moved. */
 export interface OwnProtocol {
   readonly parties: readonly string[];
-  /** The state in which each participant begins. Absent for a system, whose parties all tell of their start. */
+  /** The state in which each participant begins. It is absent for a system, since each party of a system has a start event in the timeline. */
   readonly initial?: string;
 }
 
 const LOG = 'log';
 
-/** `onward` gives the link for a step. `suggested` is the step that begins the shortest path to a violation. */
+/** `suggested` is the step that begins the shortest path to a violation. */
 export function partyCards(
   place: ExploredPlace,
   protocol: OwnProtocol | undefined,
-  onward: (step: number) => string,
+  linkForStep: (step: number) => string,
   suggested?: number,
 ): Markup {
   const parties = protocol?.parties ?? partiesIn(place);
@@ -34,7 +31,7 @@ export function partyCards(
     const items = faultsLast
       .filter(([, step]) => isWanted(step.party))
       .map(([number, step]) => {
-        const look = { href: onward(number), isSuggested: number === suggested, hasAuthorsNames };
+        const look = { href: linkForStep(number), isSuggested: number === suggested, hasAuthorsNames };
         return html`<li>${stepButton(step, place, look)}</li>`;
       });
     return items.length > 0 && html`<ul>${items}</ul>`;

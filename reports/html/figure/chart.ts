@@ -9,7 +9,7 @@ import { type HtmlPart, html, type Markup, name } from '../markup.ts';
 import { whenOf } from './line.ts';
 
 /** One visit of the party to a state. */
-interface Stay {
+interface StateVisit {
   readonly state: string;
   /** The event that led to the state, and the index of that event. */
   readonly event: TimelineEvent;
@@ -22,20 +22,20 @@ const MOST_STATES = 16;
 /** Returns nothing unless the timeline shows that the party has changed its state. */
 export function chartOf(timeline: Timeline, party: number): HtmlPart {
   const { parties, charts, events, witnesses, parting } = timeline;
-  const stays = events.flatMap((event, index): readonly Stay[] =>
+  const visits = events.flatMap((event, index): readonly StateVisit[] =>
     (event.states ?? []).flatMap(([who, state]) => (who === party ? [{ state, event, index }] : [])),
   );
   const { name: who = '', chart } = parties[party] ?? {};
-  if (stays.length < 2) return undefined;
-  const shown = stays.slice(-MOST_STATES);
-  const exits = chart === undefined ? [] : exitsOf(charts[chart]);
+  if (visits.length < 2) return undefined;
+  const shown = visits.slice(-MOST_STATES);
+  const transitions = chart === undefined ? [] : transitionsOf(charts[chart]);
   return html`<details class="chart"><summary>The states of ${name(who)}, and the way it took</summary>
-${stays.length > shown.length && html`<p class="hint">Without the first ${grouped(stays.length - shown.length)} changes.</p>`}<ol>${shown.map(
+${visits.length > shown.length && html`<p class="hint">Without the first ${grouped(visits.length - shown.length)} changes.</p>`}<ol>${shown.map(
     ({ state, event, index }, place): Markup => {
       const next = shown[place + 1]?.state;
       /** `parting` is the event at which this draft goes wrong. A correct draft would go to `instead.state` there. */
       const correctState = shown[place + 1]?.index === parting?.event ? parting?.instead?.state : undefined;
-      const notTaken = exits.filter(({ from, to }) => from === state && to !== next && to !== correctState);
+      const notTaken = transitions.filter(({ from, to }) => from === state && to !== next && to !== correctState);
       return html`<li class="stay${witnesses.includes(index) && ' witness'}">${
         place > 0 && html`<p class="by">${reasonOf(timeline, index)} <small>${whenOf(timeline, event)}</small></p>`
       }<b>${state}</b>${
@@ -54,14 +54,14 @@ function reasonOf({ events }: Timeline, index: number): string {
   return `${seen}${event?.text ?? ''}`;
 }
 
-interface Exit {
+interface Transition {
   readonly from: string;
   readonly to: string;
   /** The events that trigger the transition. In the chart, their labels have the form `event / actions`. */
   readonly by: string;
 }
 
-function exitsOf(chart: Timeline['charts'][number] | undefined): readonly Exit[] {
+function transitionsOf(chart: Timeline['charts'][number] | undefined): readonly Transition[] {
   return (chart?.arrows ?? []).map(({ from, to, labels }) => ({
     from: chart?.states[from] ?? '',
     to: chart?.states[to] ?? '',

@@ -1,7 +1,7 @@
 /**
- * Renders the layout of a timeline (`layout.ts`) as HTML and SVG. Each event is an item of a list, so that it can be read aloud, searched and
- * copied, and each item has its own slice of the drawing. A long diagram is divided into *pieces* of 50 rows, which a browser lays out only
- * when they come into view. The class names must agree with `../browser/diagram.css`.
+ * Renders the layout of a timeline (`layout.ts`) as HTML and SVG. Each event is an item of a list, so that it can be read aloud, searched and copied,
+ * and each item has its own slice of the drawing. A long diagram is divided into chunks of 50 rows (the CSS class `piece`), which a browser lays out
+ * only when they come into view. The class names must agree with `../browser/diagram.css`.
  */
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
 import { mainEvents, stepNumbers } from '../../../properties/results/timeline-steps.ts';
@@ -10,7 +10,7 @@ import { type HtmlPart, html, type Markup, name } from '../markup.ts';
 import { type Layout, layoutOf, type RowExchange } from './layout.ts';
 import { lineOf } from './line.ts';
 
-const ROWS_OF_A_PIECE = 50;
+const ROWS_PER_CHUNK = 50;
 const VERDICTS_SHOWN = 4;
 const WIDE_LANES = ['log', 'provider'];
 /** In characters: the room for the names of all lanes side by side, and the narrowest lane. */
@@ -33,9 +33,9 @@ export function timelineFigure(
   if (shown.length === 0) return html`<p class="hint">No event matches.</p>`;
   const layout = layoutOf(timeline, shown, hidden);
   const { lanes, rows } = layout;
-  const pieces = Array.from(
-    { length: Math.ceil(rows.length / ROWS_OF_A_PIECE) },
-    (_, piece) => piece * ROWS_OF_A_PIECE,
+  const chunkStarts = Array.from(
+    { length: Math.ceil(rows.length / ROWS_PER_CHUNK) },
+    (_, chunk) => chunk * ROWS_PER_CHUNK,
   );
   const names = lanes.map((party) => timeline.parties[party]?.name ?? '');
   const longest = names.reduce((max, each) => Math.max(max, each.length), MIN_LANE);
@@ -44,11 +44,11 @@ export function timelineFigure(
 <div class="heads"><span class="clock">${timeline.clock === 'ms' && 'ms'}</span><div>${names.map(
     (each) => html`<span>${name(each)}</span>`,
   )}</div></div>
-${pieces.map((from) => piece(timeline, layout, from, numbers, selected))}</div>`;
+${chunkStarts.map((from) => chunk(timeline, layout, from, numbers, selected))}</div>`;
 }
 
-/** The lanes run through a whole piece. What happens in a row is drawn in the row, so a row can be as high as its text. */
-function piece(
+/** The lanes run through a whole chunk. What happens in a row is drawn in the row, so a row can be as high as its text. */
+function chunk(
   timeline: Timeline,
   layout: Layout,
   from: number,
@@ -56,13 +56,13 @@ function piece(
   selected?: number,
 ): Markup {
   const { lanes, rows } = layout;
-  const to = Math.min(rows.length, from + ROWS_OF_A_PIECE);
+  const to = Math.min(rows.length, from + ROWS_PER_CHUNK);
   const drawings = drawingsOf(layout, from, to);
   return html`<div class="piece" style="--rows:${to - from}"><svg aria-hidden="true">${lanes.map((party, lane) =>
     line(WIDE_LANES.includes(timeline.parties[party]?.role ?? '') ? 'lane log' : 'lane', layout, [lane, 0], [lane, 1]),
   )}</svg><ol start="${from + 1}">${rows.slice(from, to).map((event, offset) => {
     const row = from + offset;
-    const drawing = html`${drawings[offset]}${signsOf(timeline, layout, row)}`;
+    const drawing = html`${drawings[offset]}${symbolsOf(timeline, layout, row)}`;
     return item(timeline, event, rows[row - 1], drawing, numbers.get(event), event === selected);
   })}</ol></div>
 `;
@@ -70,7 +70,7 @@ function piece(
 
 type Point = readonly [lane: number, height: number];
 
-/** A point has the index of a lane, and a height from 0 (the top of the row or piece) to 1. Both become percentages. */
+/** A point has the index of a lane, and a height from 0 (the top of the row or chunk) to 1. Both become percentages. */
 const line = (kind: string, { lanes }: Layout, [a, top]: Point, [b, bottom]: Point): Markup =>
   html`<line class="${kind}" x1="${middle(a, lanes.length)}" y1="${share(top, 1)}" x2="${middle(b, lanes.length)}" y2="${share(bottom, 1)}"/>`;
 
@@ -111,8 +111,8 @@ function drawingsOf(layout: Layout, from: number, to: number): readonly (readonl
   return drawings;
 }
 
-/** Draws the symbol of a row's event, and the horizontal arrow of that row if it has one. */
-function signsOf({ events, witnesses }: Timeline, layout: Layout, row: number): HtmlPart {
+/** Draws the symbol of a row's event, and the horizontal arrow of that row (its `exchange`) if it has one. `asked` is the symbol of the called party. */
+function symbolsOf({ events, witnesses }: Timeline, layout: Layout, row: number): HtmlPart {
   const { lanes, rows, exchanges } = layout;
   const index = rows[row] ?? -1;
   const event = events[index];
@@ -120,36 +120,36 @@ function signsOf({ events, witnesses }: Timeline, layout: Layout, row: number): 
   const lane = lanes.indexOf(event.party);
   const exchange = exchanges.get(row);
   return [
-    exchange !== undefined && exchangeSigns(exchange, layout, lane),
-    sign(event.kind, middle(lane, lanes.length), witnesses.includes(index)),
+    exchange !== undefined && exchangeSymbols(exchange, layout, lane),
+    symbolAt(event.kind, middle(lane, lanes.length), witnesses.includes(index)),
   ];
 }
 
-function exchangeSigns({ kind, lane: other }: RowExchange, layout: Layout, lane: number): HtmlPart {
+function exchangeSymbols({ kind, lane: other }: RowExchange, layout: Layout, lane: number): HtmlPart {
   const across = (look: string, from: number, to: number) => line(look, layout, [from, 0.5], [to, 0.5]);
   const at = (place: number) => middle(place, layout.lanes.length);
   function cutShort(from: number, to: number): HtmlPart {
     const end = from + (to - from) * 0.6;
-    return [across('reply lost', from, end), sign('crash', at(end), true)];
+    return [across('reply lost', from, end), symbolAt('crash', at(end), true)];
   }
   switch (kind) {
     case 'answer':
-      return [across('reply tip', other, lane), sign('asked', at(other))];
+      return [across('reply tip', other, lane), symbolAt('asked', at(other))];
     case 'call':
-      return [across('arrow tip', lane, other), sign('asked', at(other))];
+      return [across('arrow tip', lane, other), symbolAt('asked', at(other))];
     case 'reply':
       return across('reply tip', lane, other);
     case 'lost':
       return cutShort(lane, other);
     case 'no answer':
-      return [cutShort(other, lane), sign('asked', at(other))];
+      return [cutShort(other, lane), symbolAt('asked', at(other))];
   }
 }
 
 const middle = (lane: number, lanes: number): string => share(lane + 0.5, lanes);
 export const share = (part: number, whole: number): string => `${Math.round((part * 10_000) / whole) / 100}%`;
 
-const sign = (kind: TimelineEvent['kind'] | 'asked', x: string, isWitness = false): Markup =>
+const symbolAt = (kind: TimelineEvent['kind'] | 'asked', x: string, isWitness = false): Markup =>
   html`<use href="#sign-${kind}" x="${x}" y="50%"${isWitness && { markup: ' class="wrong"' }}/>`;
 
 function item(

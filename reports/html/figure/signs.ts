@@ -1,11 +1,11 @@
 /**
- * Defines the SVG symbol (*sign*) for each kind of event, and the legend of a diagram. A page has the symbols once, and diagrams refer to them
+ * Defines the SVG symbol for each kind of event, and the legend of a diagram. A page has the symbols once, and diagrams refer to them
  * as `#sign-KIND`. Each is centred on 0, 0, and takes the colour of its text. `asked` marks the other party of a call.
  */
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
 import { html, type Markup } from '../markup.ts';
 
-const SIGNS: Readonly<Record<TimelineEvent['kind'] | 'asked', string>> = {
+const SYMBOLS: Readonly<Record<TimelineEvent['kind'] | 'asked', string>> = {
   message: '<circle r="4"/>',
   log: '<rect x="-4" y="-4" width="8" height="8"/>',
   asked: '<rect class="hollow" x="-3.5" y="-3.5" width="7" height="7"/>',
@@ -33,7 +33,7 @@ export const SIGN_WORDS: Readonly<Record<TimelineEvent['kind'], string>> = {
 /** Once in each document, before the first diagram. */
 export const signs = (): Markup => ({
   markup: `<svg class="signs" width="0" height="0" aria-hidden="true"><defs><marker id="tip" viewBox="0 0 8 8" refX="12" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 1L7 4L0 7Z"/></marker>${Object.entries(
-    SIGNS,
+    SYMBOLS,
   )
     .map(([kind, shape]) => `<g id="sign-${kind}">${shape}</g>`)
     .join('')}</defs></svg>`,

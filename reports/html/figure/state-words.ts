@@ -4,7 +4,7 @@
  */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 
-/** The words for nested states. An empty string means that the name of the outer state says enough. */
+/** The words for nested states. An empty string means that the name of the outer state says enough. `casing` is a compare-and-swap (CAS) under way. */
 const INNER = new Map([
   ['waiting', ''],
   ['settled', ''],

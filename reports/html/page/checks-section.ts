@@ -12,7 +12,7 @@ import { durationText, LOOKS } from './outcomes.ts';
 interface Context {
   readonly causes: readonly Cause[];
   readonly meaningOf: MeaningOf;
-  /** How many runs a campaign has done. */
+  /** The number of runs of a simulation, or undefined for any other command. */
   readonly runs: number | undefined;
   /** In ms, by the name of a case. */
   readonly durations: ReadonlyMap<string, number>;

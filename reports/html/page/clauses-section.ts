@@ -1,6 +1,6 @@
 /**
- * Renders the table of the clauses that a run has tested, with the broken ones first. Beside each clause stand its *judges*: the properties or
- * lint rules that check it, each with its verdict. A judge with an empty name is the clause's own check.
+ * Renders the table of the clauses that a run has tested, with the broken ones first. Beside each clause stand its checkers: the properties or lint
+ * rules that check it, each with its verdict. A checker with an empty name is the clause's own check.
  */
 import { counted, grouped } from '../../characters.ts';
 import type { Check } from '../../check.ts';
@@ -8,24 +8,24 @@ import type { Cause } from '../../explanation/index.ts';
 import { type MeaningOf, VERDICT_MARKS } from '../figure/index.ts';
 import { html, type Markup, prose } from '../markup.ts';
 
-/** What the draft says, which a record only refers to. */
+/** Looks up the texts of the specification, of which a record stores only the ids. */
 export interface DraftTexts {
   readonly meaningOf: MeaningOf;
   /** The clauses that a property judges, its own first. */
   readonly clausesOf: (property: string) => readonly string[];
 }
 
-interface Judge {
+interface Checker {
   readonly name: string;
   readonly verdict: Check['verdict'];
 }
 
 interface Row {
   readonly clause: string;
-  readonly judges: readonly Judge[];
+  readonly checkers: readonly Checker[];
 }
 
-/** Any other rule is one of this project's contracts. */
+/** These prefixes are those of the clauses of the two specifications: composite finality, and the delegation gate. Any other id is called a rule. */
 const OF_A_DRAFT = /^(CEF|GATE)-/;
 
 /** If several checks of one name differ, the worst one counts. */
@@ -47,11 +47,11 @@ export function clausesSection(
   inDoubt: ReadonlySet<string>,
 ): Markup {
   const clauses = new Map<string, Map<string, Check['verdict']>>();
-  const add = (clause: string, judge: string, { verdict }: Check) => {
-    const judges = clauses.get(clause) ?? new Map<string, Check['verdict']>();
-    const before = judges.get(judge);
-    if (before === undefined || BADNESS[verdict] > BADNESS[before]) judges.set(judge, verdict);
-    clauses.set(clause, judges);
+  const add = (clause: string, checker: string, { verdict }: Check) => {
+    const checkers = clauses.get(clause) ?? new Map<string, Check['verdict']>();
+    const before = checkers.get(checker);
+    if (before === undefined || BADNESS[verdict] > BADNESS[before]) checkers.set(checker, verdict);
+    clauses.set(clause, checkers);
   };
   for (const check of checks) {
     if (check.suite === 'clauses') add(check.name, '', check);
@@ -64,12 +64,12 @@ export function clausesSection(
   }
   if (clauses.size === 0) return html``;
   const rows: readonly Row[] = [...clauses]
-    .map(([clause, judges]) => ({ clause, judges: [...judges].map(([name, verdict]) => ({ name, verdict })) }))
+    .map(([clause, checkers]) => ({ clause, checkers: [...checkers].map(([name, verdict]) => ({ name, verdict })) }))
     .toSorted((a, b) => (a.clause < b.clause ? -1 : 1));
   const failures = causes.flatMap(({ example, others }) => [example, ...others]);
   const first = new Set(failures.map(({ evidence }) => evidence.clauses[0]));
   const broken = rows.filter(
-    ({ clause, judges }) => first.has(clause) || judges.some((each) => each.name === '' && each.verdict === 'violated'),
+    ({ clause, checkers }) => first.has(clause) || checkers.some((each) => each.name === '' && each.verdict === 'violated'),
   );
   const rest = rows.filter((row) => !broken.includes(row));
   const kind = (broken.length > 0 ? broken : rows).every(({ clause }) => OF_A_DRAFT.test(clause))
@@ -77,8 +77,8 @@ export function clausesSection(
     : 'Rules';
   const table = (some: readonly Row[]) =>
     html`<table><thead><tr><th>clause</th><th>what it says</th><th>judged by</th></tr></thead><tbody>${some.map(
-      ({ clause, judges }) =>
-        html`<tr><th>${clause}</th><td>${prose(meaningOf(clause))}</td><td>${judges.map((judge) => verdictOf(judge, inDoubt.has(judge.name || clause)))}</td></tr>`,
+      ({ clause, checkers }) =>
+        html`<tr><th>${clause}</th><td>${prose(meaningOf(clause))}</td><td>${checkers.map((checker) => verdictOf(checker, inDoubt.has(checker.name || clause)))}</td></tr>`,
     )}</tbody></table>`;
   return html`<section id="clauses"><h2>${broken.length > 0 ? `${kind} that are broken` : kind} <small>${grouped(broken.length || rows.length)}</small></h2>
 ${broken.length > 0 && table(broken)}${
@@ -89,7 +89,7 @@ ${broken.length > 0 && table(broken)}${
 }</section>`;
 }
 
-function verdictOf({ name, verdict }: Judge, hasWarning: boolean): Markup {
+function verdictOf({ name, verdict }: Checker, hasWarning: boolean): Markup {
   if (verdict === 'held' && hasWarning) return html`<span class="not-judged">!${`\u00a0${name} has a warning`}</span> `;
   return html`<span class="${verdict.replace(' ', '-')}"><span role="img" aria-label="${verdict}">${VERDICT_MARKS[verdict]}</span>${`\u00a0${name === '' ? verdict : name}`}</span> `;
 }

@@ -18,7 +18,7 @@ import { factsSection } from './facts-section.ts';
 import { remarksPart } from './remarks.ts';
 
 const MARKS: Readonly<Record<Conclusion, string>> = { held: '✓', violated: '✗', inconclusive: '!' };
-const LOOK_OF_ANSWER: ReadonlyMap<string, string> = new Map([
+const CLASS_OF_VERDICT: ReadonlyMap<string, string> = new Map([
   ['proved', 'held'],
   ['passed', 'held'],
   ['broken', 'violated'],
@@ -26,11 +26,11 @@ const LOOK_OF_ANSWER: ReadonlyMap<string, string> = new Map([
 ]);
 
 function cellOf(text: string): Markup {
-  const look = LOOK_OF_ANSWER.get(text);
-  return look === undefined ? html`<td>${text}</td>` : html`<td class="verdict ${look}"><b>${text}</b></td>`;
+  const cssClass = CLASS_OF_VERDICT.get(text);
+  return cssClass === undefined ? html`<td>${text}</td>` : html`<td class="verdict ${cssClass}"><b>${text}</b></td>`;
 }
 
-/** `divergesAt` is the first row in which the two drafts differ. The rows from there on are highlighted. */
+/** `divergesAt` is the first row in which the two drafts differ. The rows from there on get the CSS class `parted`, which highlights them. */
 function tableOf({ headings, rows }: Omit<TableBlock, 'kind'>, divergesAt = rows.length): Markup {
   const body = rows.map(
     (cells, index) =>

@@ -1,4 +1,9 @@
-/** Draws the key steps of a failure of hooks as a table in which concurrent calls stand side by side, and time runs down. */
+/**
+ * Draws the key steps of a failure of hooks as a table in which concurrent calls stand side by side, and time runs down.
+ *
+ * An event's `call` is an index into the timeline's `calls`, such as `post(key-1)`. A step's `statement` is an SQL statement or a request, whose `place`
+ * is the line of code that has sent it. The CSS class `parted` highlights a row.
+ */
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import type { PrintedStep } from '../../../properties/results/timeline-steps.ts';
 import { stepMark } from '../figure/index.ts';

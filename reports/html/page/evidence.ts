@@ -1,6 +1,8 @@
 /**
  * Renders a counterexample: its diagram or its list of steps, the JSON-RPC messages of the case, and the file that it is about. `index` is
  * always the position of its timeline in the page's data, where the browser's script finds that timeline.
+ *
+ * The CSS class `parted` highlights the rows after two drafts have diverged. The `witnesses` of a timeline are the events that show the violation.
  */
 
 import type { Timeline } from '../../../properties/results/timeline.ts';
@@ -27,7 +29,7 @@ export function evidenceBody(evidence: Evidence, index: number): Markup {
       : timeline === undefined
         ? steps(schedule.map(({ text }) => text))
         : undefined
-  }${timelineBody(evidence, index)}${wire(evidence)}${origin(evidence)}`;
+  }${timelineBody(evidence, index)}${wireMessages(evidence)}${fileNote(evidence)}`;
 }
 
 export function timelineBody(evidence: Evidence, index: number): HtmlPart {
@@ -43,7 +45,7 @@ export function evidenceDetails({ evidence, explanation }: Cause['example'], ind
   const { label, rule, schedule, timeline } = evidence;
   return html`<details id="${id}"${timeline !== undefined && html` data-later="${index}"`}><summary><b>${name(label)}</b> ${prose(rule)}</summary>
 ${story(explanation, timeline, timeline !== undefined)}
-<div class="drawn">${steps(schedule.map(({ text }) => text))}</div>${wire(evidence)}${origin(evidence)}</details>`;
+<div class="drawn">${steps(schedule.map(({ text }) => text))}</div>${wireMessages(evidence)}${fileNote(evidence)}</details>`;
 }
 
 const steps = (texts: readonly string[]): HtmlPart =>
@@ -70,7 +72,7 @@ function sideBySide({ schedule, where, timeline }: Evidence, other: NonNullable<
 }
 
 /** Lines begin with > if they go to the implementation, and with < if they come from it. */
-function wire({ messages }: Evidence): HtmlPart {
+function wireMessages({ messages }: Evidence): HtmlPart {
   if (messages === undefined) return undefined;
   const lines = messages.split(/\r?\n/).filter((line) => line !== '');
   return html`${providerTable(messages)}<details class="wire"><summary>Messages on the wire (${grouped(lines.length)})</summary><pre tabindex="0">${lines.map(
@@ -79,4 +81,4 @@ function wire({ messages }: Evidence): HtmlPart {
   )}</pre></details>`;
 }
 
-const origin = ({ file }: Evidence): HtmlPart => file !== null && html`<p class="hint">In the file ${name(file)}</p>`;
+const fileNote = ({ file }: Evidence): HtmlPart => file !== null && html`<p class="hint">In the file ${name(file)}</p>`;

@@ -1,8 +1,6 @@
 /**
  * Renders the header of a report's page: what was run, the verdict, the counts of the checks, a list of the causes, and what was not tested.
  * `about` has the facts of the run as names and values. `textOf` explains an id, and `ms` is the duration of the run.
- *
- * run is green for => Lists what the verdict does not cover: required checks without a verdict, the remarks, and what such a run cannot see.
  */
 
 import type { Remark } from '../../../properties/results/remarks/index.ts';
@@ -50,7 +48,7 @@ export function masthead(
 ${tally(checks, ms)}
 ${tried(about)}
 ${causes.length > 1 && contents(causes)}
-${notExercised(checks, about, remarks)}
+${coverageGaps(checks, about, remarks)}
 </header>`;
 }
 
@@ -88,10 +86,10 @@ function contents(causes: readonly Cause[]): Markup {
   })}</ol></nav>`;
 }
 
-/** A run is green for what it tried. This says what it had to judge and did not, what it warns of, and what it cannot see. */
-function notExercised(checks: readonly Check[], about: RunRecord['about'], remarks: readonly Remark[]): Markup {
+/** Lists what the verdict does not cover: required checks without a verdict, the remarks, and what such a run cannot see. */
+function coverageGaps(checks: readonly Check[], about: RunRecord['about'], remarks: readonly Remark[]): Markup {
   const unseen = about.filter((fact) => fact.name === 'not seen');
-  const blind =
+  const notSeenDetails =
     unseen.length > 0 &&
     html`<details><summary>${counted(unseen.length, 'thing')} that such a run cannot see</summary><ul>${unseen.map(({ value }) => html`<li>${prose(String(value))}</li>`)}</ul></details>`;
   const open = countedChecks(checks).filter((check) => ['not judged', 'error'].includes(outcomeOf(check)));
@@ -106,5 +104,5 @@ function notExercised(checks: readonly Check[], about: RunRecord['about'], remar
       reasons.length > MAX_SHOWN &&
       html`<li><a href="#checks">${counted(reasons.length - MAX_SHOWN, 'more reason')}</a></li>`
     }</ul>`
-  }${remarksPart(remarks)}${blind}</div>`;
+  }${remarksPart(remarks)}${notSeenDetails}</div>`;
 }

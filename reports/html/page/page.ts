@@ -32,19 +32,19 @@ export interface PageMeans extends DraftTexts {
 }
 
 /** Says nothing about when and where it ran. Equal records give pages that differ only in their durations. */
-export const runPage = (run: RunRecord, means: PageMeans): string => pageOf(run, undefined, means);
+export const runPage = (run: RunRecord, context: PageMeans): string => pageOf(run, undefined, context);
 
 /** One page for several runs, such as those of all services of a repository. */
-export function runsPage(records: readonly RunRecord[], means: PageMeans): string {
+export function runsPage(records: readonly RunRecord[], context: PageMeans): string {
   const [only] = records.length === 1 ? records : [];
-  if (only !== undefined) return runPage(only, means);
+  if (only !== undefined) return runPage(only, context);
   const runs = namedRuns(records);
-  return pageOf(pooled(runs), runs, means);
+  return pageOf(pooled(runs), runs, context);
 }
 
-/** `several` has the runs that `run` has pooled, if it is no single run. */
-function pageOf(run: RunRecord, several: readonly NamedRun[] | undefined, means: PageMeans): string {
-  const { assets, meaningOf, clausesOf, envelope } = means;
+/** If `run` is the merged record of several runs, `several` has those runs. */
+function pageOf(run: RunRecord, several: readonly NamedRun[] | undefined, context: PageMeans): string {
+  const { assets, meaningOf, clausesOf, envelope } = context;
   const checks = judgedChecks(run);
   const comparison = comparisonReport(run.about, checks);
   if (comparison !== undefined) return comparisonPage(run, comparison, assets, meaningOf);

@@ -101,9 +101,9 @@ function providerCalls(messages = ''): readonly ProviderCall[] {
 }
 
 /**
- * Adds the provider to the timeline as a last party, and connects each event that a call has caused to that party.
- * Messages and events share no id, so an event gets the amount and the key of its call only if there is no doubt which
- * call that is: all calls have one key, or there are as many keys as events.
+ * Adds the provider to the timeline as a last party, and connects each event that a call has caused (one with a `providerCall`) to that party, by the
+ * event's field `with`. Messages and events share no id, so an event gets the amount and the key of its call only if there is no doubt which call that
+ * is: all calls have one key, or there are as many keys as events.
  */
 export function withProvider(timeline: Timeline, messages = ''): Timeline {
   const calls = providerCalls(messages);

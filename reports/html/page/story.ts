@@ -12,7 +12,10 @@ const MAX_SEEN = 3;
 /** A diagram of so many steps is read as quickly as a selection of them. */
 const SHORT = 14;
 
-/** `isDrawn` says that a diagram follows. A short diagram shows the steps well enough, so their list is then folded. */
+/**
+ * `isDrawn` says that a diagram follows. `codeFrame` has the lines of the user's code at which the run has gone wrong. A short diagram shows the steps
+ * well enough, so their list is then folded.
+ */
 export function story(explanation: Explanation, timeline: Timeline | undefined, isDrawn = false): Markup {
   const { steps, keySteps, cause, fix, seen, notes, replay, codeFrame } = explanation;
   const list =

@@ -1,6 +1,8 @@
 /**
  * One sentence on how much a run has tried, so that a reader can judge what its verdict is worth:
  * "Tried: 2,000 runs; among them 7 crashes of a child, 1 lost message."
+ *
+ * `about` has the facts of the run as names and values. A fact `seen: …` counts how often a situation came up in a simulation.
  */
 import { counted } from '../../characters.ts';
 import { DEPTH_FACT, PLANNED } from '../../run/about.ts';
