@@ -1,7 +1,7 @@
 /**
  * Checks each call of an orchestrator against the rules of the contract that the monitors do not cover: order, number of tries, pauses, deadlines and
- * bodies. `services.ts` calls `do`, `undo` or `read` when a call arrives, before the call is counted. A parameter `of` is the ledger of the call's
- * step. A broken rule is reported with its clause, a message, and a `reason`, which is the diagnosis for the report.
+ * bodies. `services.ts` calls `do`, `undo` or `read` when a call arrives, before the call is counted. A broken rule is reported with its clause, a
+ * message, and a `reason`, which is the diagnosis for the report.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { reason } from '../../../properties/results/reasons/index.ts';
@@ -33,19 +33,19 @@ export class CallRules {
   }
 
   /** Checks the POST of a step. `deadline` is the latest time at which the saga's deadline can lie. */
-  do(of: StepLedger, body: Body, deadline: number): void {
+  do(stepLedger: StepLedger, body: Body, deadline: number): void {
     const { context, ledger } = this;
-    const { name } = of;
-    this.checkTries(of, 'do', name);
-    if (of.isSkipped)
+    const { name } = stepLedger;
+    this.checkTries(stepLedger, 'do', name);
+    if (stepLedger.isSkipped)
       context.reportViolation(
         'CONTRACT-ORDER',
-        `${name} is called, and input.${of.step.when} is not true`,
+        `${name} is called, and input.${stepLedger.step.when} is not true`,
         reason('saga/skipped-step-called', { step: name }),
       );
     const isDone = (before?: StepLedger) => before === undefined || before.do.isAccepted || before.effects.length > 0;
-    const early = of.builtOn.filter((before) => !isDone(ledger.of(before)));
-    if (early.length > 0 && of.effects.length === 0)
+    const early = stepLedger.builtOn.filter((before) => !isDone(ledger.of(before)));
+    if (early.length > 0 && stepLedger.effects.length === 0)
       context.reportViolation(
         'CONTRACT-ORDER',
         `${name} is called, and ${early.join(' and ')} has not taken effect`,
@@ -53,9 +53,9 @@ export class CallRules {
       );
     if (context.now() > deadline + DEADLINE_GRACE_MS * context.timeoutFactor)
       context.reportViolation('SAGA-71', `${name} is called after the deadline of the saga`, lateReason(this.history));
-    of.passed ??= { input: body.input };
-    const isPassed = body.input !== undefined || of.passed.input !== undefined;
-    if (isPassed && !(isDeepStrictEqual(body.input, this.input) && of.passed.input !== undefined))
+    stepLedger.passed ??= { input: body.input };
+    const isPassed = body.input !== undefined || stepLedger.passed.input !== undefined;
+    if (isPassed && !(isDeepStrictEqual(body.input, this.input) && stepLedger.passed.input !== undefined))
       context.reportViolation(
         'CONTRACT-SERVICES',
         `the POSTs of ${name} do not all carry the input of the saga, unchanged`,
@@ -63,17 +63,17 @@ export class CallRules {
       );
   }
 
-  read(of: StepLedger): void {
-    this.checkRetryAfter(of, 'read', `the GET of ${of.name}`);
+  read(stepLedger: StepLedger): void {
+    this.checkRetryAfter(stepLedger, 'read', `the GET of ${stepLedger.name}`);
   }
 
   /** Checks the POST of a step's inverse, whose body must have the `id` of the effect. */
-  undo(of: StepLedger, key: string, { id }: Body): void {
+  undo(stepLedger: StepLedger, key: string, { id }: Body): void {
     const { context, ledger } = this;
-    const { name, effects, step } = of;
+    const { name, effects, step } = stepLedger;
     const inverse = callOf(name, true);
-    this.checkTries(of, 'undo', inverse);
-    if (of.isSkipped || of.isReadOnly)
+    this.checkTries(stepLedger, 'undo', inverse);
+    if (stepLedger.isSkipped || stepLedger.isReadOnly)
       context.reportViolation(
         'SAGA-16',
         `${inverse} is called, and the step never has an effect`,
@@ -81,13 +81,13 @@ export class CallRules {
       );
     else if (step.compensation === undefined)
       context.reportViolation('SAGA-17', `${inverse} is called, and the step has none`);
-    if (of.spentKeys.has(key))
+    if (stepLedger.spentKeys.has(key))
       context.reportViolation(
         'SAGA-33',
         `${inverse} is called under the key of the one that has bounced`,
         reason('saga/key-of-the-bounce', { step: name }, seqsOf(this.history.last('crashed'))),
       );
-    const age = context.now() - (of.undo.mayHaveActedAt ?? context.now()) - context.graceMs;
+    const age = context.now() - (stepLedger.undo.mayHaveActedAt ?? context.now()) - context.graceMs;
     if (age > (step.provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY))
       context.reportViolation(
         'SAGA-33',
@@ -99,15 +99,15 @@ export class CallRules {
       context.reportViolation(
         'SAGA-34',
         `${inverse} names ${JSON.stringify(id) ?? 'no id'}, and the effect is "${effects.at(-1)}"`,
-        idReason(this.history, of, id),
+        idReason(this.history, stepLedger, id),
       );
     const late =
-      context.now() - of.since - (step.compensation?.deadline_ms ?? Number.POSITIVE_INFINITY) - context.graceMs;
+      context.now() - stepLedger.since - (step.compensation?.deadline_ms ?? Number.POSITIVE_INFINITY) - context.graceMs;
     if (late > 0)
       context.reportViolation(
         'SAGA-35',
         `${inverse} is called ${late} ms after the time in which it is of use`,
-        lateInverseReason(this.history, of),
+        lateInverseReason(this.history, stepLedger),
       );
     const mayAct = (each: StepLedger) => each.do.isUnknown && !each.isClosed && !each.stands && !each.isReadOnly;
     for (const { of: later, verb } of ledger.pending)
@@ -120,17 +120,17 @@ export class CallRules {
   }
 
   /** Checks the number of tries since the last restart, and the pause since the last failed one. */
-  private checkTries(of: StepLedger, verb: 'do' | 'undo', called: string): void {
+  private checkTries(stepLedger: StepLedger, verb: 'do' | 'undo', called: string): void {
     const { context } = this;
-    const { attempts, backoff_ms } = of.step.retries;
-    const { inThisLife, failed } = of[verb];
+    const { attempts, backoff_ms } = stepLedger.step.retries;
+    const { inThisLife, failed } = stepLedger[verb];
     if (inThisLife === attempts)
       context.reportViolation(
         'SAGA-53',
         `${called} has more than its ${attempts} tries`,
         reason('saga/too-many-tries', { call: called, attempts }),
       );
-    this.checkRetryAfter(of, verb, called);
+    this.checkRetryAfter(stepLedger, verb, called);
     if (failed === undefined) return;
     const pause = context.now() - failed.at;
     if (pause + (context.hasVirtualClock ? 1 : EARLY_MS) < backoff_ms / 2)
@@ -141,8 +141,8 @@ export class CallRules {
       );
   }
 
-  private checkRetryAfter(of: StepLedger, verb: 'do' | 'read' | 'undo', called: string): void {
-    const early = of[verb].notBefore - this.context.now();
+  private checkRetryAfter(stepLedger: StepLedger, verb: 'do' | 'read' | 'undo', called: string): void {
+    const early = stepLedger[verb].notBefore - this.context.now();
     if (early > (this.context.hasVirtualClock ? 0 : EARLY_MS))
       this.context.reportViolation(
         'SAGA-53',

@@ -36,6 +36,7 @@ export class SagaCaseRun {
   private readonly reopened = new Map<Saga, 'SAGA-10' | 'SAGA-59' | 'SAGA-68'>();
 
   constructor(trial: SagaTrial, testCase: SagaCase) {
+    /** Only a case that the search has generated has an `injector`, which chooses its faults. */
     const isGenerated = testCase.injector !== undefined;
     const { holdMs, lingerMs } = isGenerated ? GENERATED_PACE : NAMED_PACE;
     this.trial = trial;
@@ -59,9 +60,9 @@ export class SagaCaseRun {
       await waiting.until((await this.begin(together)).filter(({ effects }) => !effects.isHeldBack));
       from += together.length;
     }
-    const outlasting = trial.sagas.filter(({ effects }) => effects.isHeldBack);
-    for (const { effects } of outlasting) effects.isHeldBack = false;
-    if (!this.isOver) await waiting.until(outlasting);
+    const sagasWithDeferredEffects = trial.sagas.filter(({ effects }) => effects.isHeldBack);
+    for (const { effects } of sagasWithDeferredEffects) effects.isHeldBack = false;
+    if (!this.isOver) await waiting.until(sagasWithDeferredEffects);
     for (const step of afterwards.length === 0 ? [] : [...afterwards, 'ask' as const])
       if (!this.isOver) await this.doAfterwards(step);
     if (!this.isOver) await waiting.linger(this.pace.lingerMs);
@@ -176,6 +177,7 @@ export class SagaCaseRun {
           await waiting.pass(left + (hasVirtualClock ? LONG_AFTER_MS : SOON_AFTER_MS));
         return;
       }
+      /** Asks for the result of a saga that was never started. */
       case 'stranger': {
         const asked = trial.incarnations.ask('saga.result', { saga: `${trial.name}.never` }).catch(() => undefined);
         /** An orchestrator may keep the request open, which claims no end either. */
@@ -198,27 +200,27 @@ export class SagaCaseRun {
     const { steps } = saga.ledger;
     const isSpent = ({ undo, step }: StepLedger) =>
       this.testCase.scenario.decidesAfterTries === true && !undo.isAccepted && undo.count >= step.retries.attempts;
-    const [of, another] = steps.filter(
+    const [stepLedger, another] = steps.filter(
       (each) => (each.undo.isDenied || isSpent(each)) && each.stands && !each.isAccepted,
     );
     const isUnclear = steps.some((each) => each.do.isUnknown || each.undo.isUnknown);
-    if (saga.outcome?.state !== 'escalated' || of === undefined || another !== undefined || isUnclear) return;
-    if (!saga.outcome.open.includes(of.name) || !(await this.waitUntilIdle())) return;
-    of.undo = new StepCallRecord();
-    of.isAccepted = decision === 'accept';
-    if (of.isAccepted) saga.witness.accepted(of.name);
-    else saga.witness.retried(of.name);
-    const params = { saga: saga.id, step: of.name, decision, by: 'operations' };
+    if (saga.outcome?.state !== 'escalated' || stepLedger === undefined || another !== undefined || isUnclear) return;
+    if (!saga.outcome.open.includes(stepLedger.name) || !(await this.waitUntilIdle())) return;
+    stepLedger.undo = new StepCallRecord();
+    stepLedger.isAccepted = decision === 'accept';
+    if (stepLedger.isAccepted) saga.witness.accepted(stepLedger.name);
+    else saga.witness.retried(stepLedger.name);
+    const params = { saga: saga.id, step: stepLedger.name, decision, by: 'operations' };
     await this.reopen(saga, decision === 'accept' ? 'SAGA-10' : 'SAGA-59', 'saga.decide', params);
   }
 
   /** Takes back a confirmed inverse of a compensated saga, and tells the orchestrator. */
   private async bounce(saga: Saga): Promise<void> {
-    const of = saga.ledger.steps.findLast((each) => each.undo.count > 0 && each.reversed === 1 && !each.hasExpired);
-    if (saga.outcome?.state !== 'compensated' || of === undefined || !(await this.waitUntilIdle())) return;
+    const stepLedger = saga.ledger.steps.findLast((each) => each.undo.count > 0 && each.reversed === 1 && !each.hasExpired);
+    if (saga.outcome?.state !== 'compensated' || stepLedger === undefined || !(await this.waitUntilIdle())) return;
     saga.effects.settle();
-    saga.effects.bounce(of);
-    await this.reopen(saga, 'SAGA-68', 'saga.bounced', { saga: saga.id, step: of.name });
+    saga.effects.bounce(stepLedger);
+    await this.reopen(saga, 'SAGA-68', 'saga.bounced', { saga: saga.id, step: stepLedger.name });
   }
 
   /**

@@ -2,6 +2,9 @@
  * Decides which clause an orchestrator has broken when a monitor reports a violated property. Several clauses stand behind one property: a second
  * effect (SAGA-DOUBLE), for example, breaks SAGA-15 under a new key and SAGA-51 under the same one. `childOf` gives the step that an observation is
  * about, and `step.committed` and `inverse.committed` are real effects at a service.
+ *
+ * SAGA-LEAK is an effect that outlives a saga which has not succeeded, SAGA-PHANTOM the reversal of an effect that never was, and JRN a broken rule of
+ * the journal. `finality explain` states each property and clause.
  */
 import { childOf, type Observation, type ObservationType } from '../../../model/observation.ts';
 import type { ClauseId } from '../../../model/registry/index.ts';

@@ -1,7 +1,10 @@
 /**
  * Draws random scenarios for the search, with unusual ids and inputs, many sagas at once, and actions after their ends. `dice` is the seeded source
- * of choices, so changing the order of the draws changes what a seed means. `scenario.ts` describes each field, and `focus.ts` draws the other kind
+ * of choices, so changing the order of the draws changes what a seed means. `scenario.ts` describes each field, and `combined-faults.ts` draws the other kind
  * of scenario.
+ *
+ * Among the faults of `faults.ts`, `error-before` is a 503 without an effect; `down` is a 503 at every try; `pending` accepts an inverse and carries it
+ * out later; `late` breaks the connection, and the request takes effect later; `kill-before` kills the orchestrator at a call that has no effect.
  */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
 import { A_YEAR_MS, builtOn, type Workflow } from './contract/workflow.ts';
@@ -74,17 +77,17 @@ export function afterwardsOf(dice: Dice, { hasDecisions }: TargetRange, mayDecid
   return [...first, ...again];
 }
 
-export function drawScenario(dice: Dice, range: TargetRange): SagaCaseScenario {
-  const { hasVirtualClock: isDriven } = range;
+export function drawScenario(dice: Dice, target: TargetRange): SagaCaseScenario {
+  const { hasVirtualClock: isVirtualTime } = target;
   const count = dice.weighted([1, 2, 4, MOST_SAGAS], (each) => ({ 1: 16, 2: 5, 4: 4 })[each] ?? 1.5);
   const withAdded = dice.chance(0.7);
-  const unit = isDriven ? dice.magnitude(2, 3 * DAY_MS) : count > 3 ? 120 : dice.one([3, 3, 10, 10, 40, 400]);
+  const backoffMs = isVirtualTime ? dice.magnitude(2, 3 * DAY_MS) : count > 3 ? 120 : dice.one([3, 3, 10, 10, 40, 400]);
   const workflows = Array.from({ length: Math.min(count, dice.int(1, 2)) }, () =>
-    timed(dice, workflowFor(dice, range), range, unit, withAdded),
+    timed(dice, workflowFor(dice, target), target, backoffMs, withAdded),
   );
   /** A service of one name must have the same traits in all workflows. */
   const providers = workflows.flatMap(({ steps }) => steps.map(({ provider }) => provider));
-  for (const { steps } of range.isGiven ? [] : workflows)
+  for (const { steps } of target.isGiven ? [] : workflows)
     for (const each of steps) {
       each.provider = providers.find(({ name }) => name === each.provider.name) ?? each.provider;
       if (each.class === 'tentative' && each.provider.status === 'none') each.class = 'compensatable write';
@@ -95,7 +98,7 @@ export function drawScenario(dice: Dice, range: TargetRange): SagaCaseScenario {
     const document = workflows[index];
     if (document === undefined) return [];
     const plan = {
-      ...planOf(dice, document, place, count, range.isGiven),
+      ...planOf(dice, document, place, count, target.isGiven),
       workflow: index,
       ...(id !== undefined && { id }),
     };
@@ -107,19 +110,19 @@ export function drawScenario(dice: Dice, range: TargetRange): SagaCaseScenario {
     return [dice.chance(0.7) ? killed : plan];
   });
   const forgets = providers.some((each) => each.forgets_keys_after_ms !== undefined);
-  const far = () => Math.min(A_YEAR_MS, unit * dice.magnitude(1, 1_000));
-  const isLong = count === 1 && (isDriven || unit <= 10) && dice.chance(0.2);
+  const longTimeMs = () => Math.min(A_YEAR_MS, backoffMs * dice.magnitude(1, 1_000));
+  const isLong = count === 1 && (isVirtualTime || backoffMs <= 10) && dice.chance(0.2);
   return {
     workflows,
     sagas,
     withAdded,
-    afterwards: afterwardsOf(dice, range, !forgets),
-    readsJournal: range.hasJournal && count < 3 && dice.chance(0.3),
+    afterwards: afterwardsOf(dice, target, !forgets),
+    readsJournal: target.hasJournal && count < 3 && dice.chance(0.3),
     hasLongIds: dice.chance(0.25),
     isUnasked: dice.chance(count > 3 ? 0.3 : 0.04),
     ...(dice.chance(0.3) && { effectIds: dice.one(['digits', 'long', 'odd'] as const) }),
-    ...(dice.chance(isDriven || forgets ? 0.4 : 0.15) && { downMs: isDriven ? far() : dice.one([450, 450, 1_700]) }),
-    ...(isLong && { lateBy: { reads: dice.one([6, 25, 70, 130]), ms: isDriven ? far() : 0 } }),
+    ...(dice.chance(isVirtualTime || forgets ? 0.4 : 0.15) && { downMs: isVirtualTime ? longTimeMs() : dice.one([450, 450, 1_700]) }),
+    ...(isLong && { lateBy: { reads: dice.one([6, 25, 70, 130]), ms: isVirtualTime ? longTimeMs() : 0 } }),
     ...(dice.chance(0.15) && { startsAgain: count === 1 ? dice.one(['once', 'always'] as const) : 'once' }),
   };
 }

@@ -1,7 +1,6 @@
 /**
  * Models how requests take effect at the simulated services of one saga. It applies and reverses effects, remembers and forgets idempotency keys, and
- * keeps late requests until they are due. `services.ts` decides the responses, and calls this class for the effects. A parameter `of` is the ledger
- * of a step.
+ * keeps late requests until they are due. `services.ts` decides the responses, and calls this class for the effects.
  */
 import { type Ledger, type Pending, StepCallRecord, type StepLedger } from './ledger.ts';
 import type { SagaRunContext } from './run-context.ts';
@@ -44,6 +43,7 @@ export class ServiceEffects {
     this.witness = witness;
     this.scenario = scenario;
     this.expires = plan.expires;
+    /** A saga with `outlasts` gets its late effects only when the other sagas have ended. */
     this.isHeldBack = plan.outlasts === true;
   }
 
@@ -57,13 +57,13 @@ export class ServiceEffects {
   }
 
   /** Says whether another saga has used this inverse's key. The service then repeats that response, and reverses nothing. */
-  isInverseOfAnother(of: StepLedger, key: string): boolean {
-    const known = this.context.keys.get(`${of.step.provider.name} undo ${key}`);
-    return known?.saga !== this.witness.saga && this.recalled(of, 'undo', key) !== undefined;
+  isInverseOfAnother(stepLedger: StepLedger, key: string): boolean {
+    const known = this.context.keys.get(`${stepLedger.step.provider.name} undo ${key}`);
+    return known?.saga !== this.witness.saga && this.recalled(stepLedger, 'undo', key) !== undefined;
   }
 
-  private remember(of: StepLedger, verb: 'do' | 'undo', key: string, id: string): void {
-    this.context.keys.set(`${of.step.provider.name} ${verb} ${key}`, {
+  private remember(stepLedger: StepLedger, verb: 'do' | 'undo', key: string, id: string): void {
+    this.context.keys.set(`${stepLedger.step.provider.name} ${verb} ${key}`, {
       id,
       at: this.context.now(),
       saga: this.witness.saga,
@@ -71,18 +71,18 @@ export class ServiceEffects {
   }
 
   /** Carries out the POST of a step. Returns the id of its effect, new or remembered, or null if the step is refused. */
-  take(of: StepLedger, key: string, isLate = false): string | null {
-    const known = of.isReadOnly ? undefined : this.recalled(of, 'do', key, isLate);
+  take(stepLedger: StepLedger, key: string, isLate = false): string | null {
+    const known = stepLedger.isReadOnly ? undefined : this.recalled(stepLedger, 'do', key, isLate);
     if (known !== undefined) return known;
-    if (of.isClosed || of.keys.get(key) === true) return null;
-    const id = EFFECT_IDS[this.scenario.effectIds ?? 'plain'](of.name, this.context.keys.size + 1);
-    if (of.isReadOnly) return id;
-    this.remember(of, 'do', key, id);
-    of.effects.push(id);
-    of.since = this.context.now();
-    this.changed(of);
-    this.witness.tookEffect(of.name);
-    const hold = this.expires?.at === of.name ? this.ledger.of(this.expires.hold) : undefined;
+    if (stepLedger.isClosed || stepLedger.keys.get(key) === true) return null;
+    const id = EFFECT_IDS[this.scenario.effectIds ?? 'plain'](stepLedger.name, this.context.keys.size + 1);
+    if (stepLedger.isReadOnly) return id;
+    this.remember(stepLedger, 'do', key, id);
+    stepLedger.effects.push(id);
+    stepLedger.since = this.context.now();
+    this.changed(stepLedger);
+    this.witness.tookEffect(stepLedger.name);
+    const hold = this.expires?.at === stepLedger.name ? this.ledger.of(this.expires.hold) : undefined;
     if (hold?.stands === true) {
       hold.hasExpired = true;
       this.witness.note(hold.name, NOTES.expires);
@@ -92,31 +92,31 @@ export class ServiceEffects {
   }
 
   /** Remembers the key of an inverse. Returns false if an inverse under this key was accepted before, whether or not it has taken effect. */
-  accept(of: StepLedger, key: string, isLate = false): boolean {
-    if (this.recalled(of, 'undo', key, isLate) !== undefined) return false;
-    this.remember(of, 'undo', key, 'accepted');
+  accept(stepLedger: StepLedger, key: string, isLate = false): boolean {
+    if (this.recalled(stepLedger, 'undo', key, isLate) !== undefined) return false;
+    this.remember(stepLedger, 'undo', key, 'accepted');
     return true;
   }
 
-  reverse(of: StepLedger): void {
-    const wasGone = of.effects.length > 0 && !of.stands;
-    if (of.isReadOnly || (wasGone && of.step.class === 'tentative')) return;
-    of.reversed++;
-    if (!wasGone) this.changed(of);
-    this.witness.reversed(of.name);
+  reverse(stepLedger: StepLedger): void {
+    const wasGone = stepLedger.effects.length > 0 && !stepLedger.stands;
+    if (stepLedger.isReadOnly || (wasGone && stepLedger.step.class === 'tentative')) return;
+    stepLedger.reversed++;
+    if (!wasGone) this.changed(stepLedger);
+    this.witness.reversed(stepLedger.name);
   }
 
   /** Takes a confirmed inverse back, so that the effect is applied again. */
-  bounce(of: StepLedger): void {
-    of.reversed = 0;
-    of.undo = new StepCallRecord();
-    for (const key of of.inverseKeys) of.spentKeys.add(key);
-    this.changed(of);
-    this.witness.bounced(of.name);
+  bounce(stepLedger: StepLedger): void {
+    stepLedger.reversed = 0;
+    stepLedger.undo = new StepCallRecord();
+    for (const key of stepLedger.inverseKeys) stepLedger.spentKeys.add(key);
+    this.changed(stepLedger);
+    this.witness.bounced(stepLedger.name);
   }
 
-  private changed(of: StepLedger): void {
-    of.isUnread = true;
+  private changed(stepLedger: StepLedger): void {
+    stepLedger.isUnread = true;
     this.changes++;
   }
 
@@ -125,22 +125,22 @@ export class ServiceEffects {
   private readonly accepted = new WeakSet<Pending>();
 
   /** Keeps a request for later. It is still on its way, or running at the service, or an inverse that the service has accepted. */
-  later(of: StepLedger, verb: 'do' | 'undo', key: string, how: 'on its way' | 'running' | 'accepted'): void {
-    const pending = { of, verb, key, at: this.context.now(), isRunning: how === 'running', questions: 0 };
+  later(stepLedger: StepLedger, verb: 'do' | 'undo', key: string, how: 'on its way' | 'running' | 'accepted'): void {
+    const pending = { of: stepLedger, verb, key, at: this.context.now(), isRunning: how === 'running', questions: 0 };
     if (how === 'accepted') this.accepted.add(pending);
     this.ledger.pending.add(pending);
   }
 
-  isRunning(of: StepLedger, verb: 'do' | 'undo', key: string): boolean {
+  isRunning(stepLedger: StepLedger, verb: 'do' | 'undo', key: string): boolean {
     return [...this.ledger.pending].some(
-      (each) => each.of === of && each.verb === verb && each.key === key && each.isRunning,
+      (each) => each.of === stepLedger && each.verb === verb && each.key === key && each.isRunning,
     );
   }
 
-  /** Drops the requests that a refusal has overtaken, except for accepted inverses. */
-  drop(of: StepLedger, verb: 'do' | 'undo'): void {
+  /** Drops the late requests of a call that has been refused since, except for accepted inverses. */
+  drop(stepLedger: StepLedger, verb: 'do' | 'undo'): void {
     for (const each of this.ledger.pending)
-      if (each.of === of && each.verb === verb && !this.accepted.has(each)) this.ledger.pending.delete(each);
+      if (each.of === stepLedger && each.verb === verb && !this.accepted.has(each)) this.ledger.pending.delete(each);
   }
 
   /** Lets the late requests take effect that are due at this call. That goes by the number of GETs, so that it does not depend on anyone's speed. */
@@ -161,10 +161,10 @@ export class ServiceEffects {
   }
 
   private arrive(pending: Pending): void {
-    const { of, verb, key } = pending;
+    const { of: stepLedger, verb, key } = pending;
     this.ledger.pending.delete(pending);
     this.changes++;
-    if (verb === 'do') this.take(of, key, true);
-    else if (this.accepted.has(pending) || this.accept(of, key, true)) this.reverse(of);
+    if (verb === 'do') this.take(stepLedger, key, true);
+    else if (this.accepted.has(pending) || this.accept(stepLedger, key, true)) this.reverse(stepLedger);
   }
 }

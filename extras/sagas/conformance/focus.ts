@@ -1,6 +1,6 @@
 /**
  * Draws small scenarios for the search whose faults are planned together. Faults that are drawn call by call seldom meet like this: a lost reply, a
- * 503 and a kill at the same payment, with a key that expires between two of them. `drawFocused` picks one of the `KINDS`. The order of the draws
+ * 503 and a kill at the same payment, with a key that expires between two of them. `drawCombinedFaultScenario` picks one of the `KINDS`. The order of the draws
  * from `dice` decides what a seed means. A shape such as `[[], [0]]` lists, for each step, the steps that it builds on.
  */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
@@ -10,64 +10,64 @@ import { FAULTS, FAULTS_AT, isUnusualAnswer, type Planned, type SagaFaultName, t
 import { type Afterwards, MOST_PLANNED, type SagaCaseScenario, type SagaPlan } from './scenario.ts';
 import { DAY_MS, deepestOf, type TargetRange, takingAll, timed, workflowFor } from './shapes.ts';
 
-interface Focus {
+interface DrawContext {
   readonly dice: Dice;
-  readonly range: TargetRange;
+  readonly target: TargetRange;
   /** If true, the scenario may also use busy and forgotten keys, and error statuses other than 503. */
   readonly withAdded: boolean;
   /** The pause between two tries, in ms. */
-  readonly unit: number;
+  readonly backoffMs: number;
 }
 
-type Posted = 'do' | 'undo';
+type PostVerb = 'do' | 'undo';
 
 /** The lengths of limits, measured in pauses. The halves make a limit fall between two tries. */
-const SPANS = [0.5, 1.5, 1.5, 2.5, 2.5, 3.5, 5.5, 9.5];
-const PAIR = [[], [0]];
-const FORKS = [
+const LIMITS_IN_PAUSES = [0.5, 1.5, 1.5, 2.5, 2.5, 3.5, 5.5, 9.5];
+const CHAIN_OF_TWO = [[], [0]];
+const BRANCHING_SHAPES = [
   [[], [0], [], [1, 2]],
   [[], [], [1], [0, 2]],
   [[], [0], [1], [0], [2, 3]],
 ];
 
 /** Draws the length of a limit in ms. In real time it must lie well beyond the time that a call takes. */
-const spanOf = ({ dice, range, unit }: Focus): number =>
-  Math.max(range.hasVirtualClock ? 1 : 150, Math.ceil(unit * dice.one(SPANS)));
+const drawLimitMs = ({ dice, target, backoffMs }: DrawContext): number =>
+  Math.max(target.hasVirtualClock ? 1 : 150, Math.ceil(backoffMs * dice.one(LIMITS_IN_PAUSES)));
 
 /** Changes each step of a workflow, unless the user has given that workflow. */
-const changed = (
-  { range }: Focus,
+const withChangedSteps = (
+  { target }: DrawContext,
   document: Workflow,
   change: (step: ContractStep) => Partial<ContractStep>,
 ): Workflow =>
-  range.isGiven ? document : { ...document, steps: document.steps.map((each) => ({ ...each, ...change(each) })) };
+  target.isGiven ? document : { ...document, steps: document.steps.map((each) => ({ ...each, ...change(each) })) };
 
 /** Draws a workflow whose services let a saga come to its end. `place` is the saga's index, which keeps its services apart from those of others. */
-function plainWorkflow(focus: Focus, shape: readonly (readonly number[])[], place = 0): Workflow {
-  const { dice, range, unit } = focus;
-  const document = timed(dice, workflowFor(dice, range, shape), range, unit, false);
-  return changed(focus, document, ({ step, compensation, provider }) => ({
+function plainWorkflow(context: DrawContext, shape: readonly (readonly number[])[], place = 0): Workflow {
+  const { dice, target, backoffMs } = context;
+  const document = timed(dice, workflowFor(dice, target, shape), target, backoffMs, false);
+  return withChangedSteps(context, document, ({ step, compensation, provider }) => ({
     ...(compensation && { compensation: { ...compensation, deadline_ms: A_YEAR_MS } }),
     provider: { ...provider, name: `${step}-service-${place}`, remembers_keys: true, status: 'final' },
   }));
 }
 
 /** Gives one step's service other traits, and limits that a few tries reach. */
-function tightened(focus: Focus, document: Workflow, chosen: ContractStep): Workflow {
-  const { dice, withAdded } = focus;
-  const forgets = withAdded && dice.chance(0.45) && { forgets_keys_after_ms: spanOf(focus) };
+function withTightLimits(context: DrawContext, document: Workflow, chosen: ContractStep): Workflow {
+  const { dice, withAdded } = context;
+  const forgets = withAdded && dice.chance(0.45) && { forgets_keys_after_ms: drawLimitMs(context) };
   const status = dice.one(['final', 'final', 'provisional', 'provisional', 'none'] as const);
   const { compensation, provider, retries } = chosen;
   const change: Partial<ContractStep> = {
     ...(chosen.class === 'tentative' && status === 'none' && { class: 'compensatable write' }),
-    ...(compensation && dice.chance(0.25) && { compensation: { ...compensation, deadline_ms: spanOf(focus) } }),
+    ...(compensation && dice.chance(0.25) && { compensation: { ...compensation, deadline_ms: drawLimitMs(context) } }),
     ...(forgets && { retries: { ...retries, attempts: dice.one([3, 5]) } }),
     provider: { ...provider, remembers_keys: dice.chance(forgets ? 0.9 : 0.6), status, ...forgets },
   };
-  return changed(focus, document, (each) => (each === chosen ? change : {}));
+  return withChangedSteps(context, document, (each) => (each === chosen ? change : {}));
 }
 
-function faultAt({ dice, withAdded }: Focus, { provider }: ContractStep, verb: Verb, isFirst: boolean): SagaFaultName {
+function faultAt({ dice, withAdded }: DrawContext, { provider }: ContractStep, verb: Verb, isFirst: boolean): SagaFaultName {
   const weightOf = (name: SagaFaultName): number => {
     const fault = FAULTS[name];
     if (fault.kills === true || (!withAdded && isUnusualAnswer(fault))) return 0;
@@ -86,7 +86,7 @@ function killAt(dice: Dice, { step }: ContractStep, verbs: readonly Verb[], coun
   return { at: `${verb} ${step}#${dice.one(counts)}`, fault };
 }
 
-function killsAt(dice: Dice, step: ContractStep, verbs: readonly Posted[], kills: number): Planned[] {
+function killsAt(dice: Dice, step: ContractStep, verbs: readonly PostVerb[], kills: number): Planned[] {
   if (kills < 2 || dice.chance(0.4))
     return Array.from({ length: kills }, () =>
       killAt(dice, step, [...verbs, ...verbs, 'read', 'waits', 'waits'], [1, 1, 2, 2, 3]),
@@ -97,12 +97,12 @@ function killsAt(dice: Dice, step: ContractStep, verbs: readonly Posted[], kills
 }
 
 /** Draws faults for the first calls of one step. `verbs` are the POSTs that get faults. A kill replaces any other fault at its call. */
-function faultsInARow(focus: Focus, step: ContractStep, verbs: readonly Posted[], kills: number): Planned[] {
-  const { dice } = focus;
+function faultsInARow(context: DrawContext, step: ContractStep, verbs: readonly PostVerb[], kills: number): Planned[] {
+  const { dice } = context;
   const first = (verb: Verb, count: number): Planned[] =>
     [1, 2, 3]
       .slice(0, count)
-      .map((each) => ({ at: `${verb} ${step.step}#${each}`, fault: faultAt(focus, step, verb, each === 1) }));
+      .map((each) => ({ at: `${verb} ${step.step}#${each}`, fault: faultAt(context, step, verb, each === 1) }));
   const row = [
     ...verbs.flatMap((verb) => first(verb, dice.one([1, 1, 2, 2, 3]))),
     ...first('read', step.provider.status === 'none' ? 0 : dice.one([0, 0, 0, 1, 1, 2, 3])),
@@ -126,19 +126,19 @@ function undoneStep(dice: Dice, document: Workflow): ContractStep {
 }
 
 /** Each saga gets faults in a row at one step. A kill hits all open sagas, so there are fewer sagas if there are kills. */
-function atOneStep(focus: Focus): SagaCaseScenario {
-  const { dice, range } = focus;
+function atOneStep(context: DrawContext): SagaCaseScenario {
+  const { dice, target } = context;
   const kills = dice.one([0, 0, 0, 1, 1, 1, 2, 2]);
   const drawn = Array.from({ length: kills > 0 ? dice.one([1, 1, 2]) : 4 }, (_, place) => {
-    const plain = plainWorkflow(focus, dice.one([PAIR, PAIR, [...PAIR, [1]], [[], [], [0, 1]]]), place);
-    const verbs = dice.one<Posted[]>([['do'], ['do'], ['undo'], ['undo'], ['do', 'undo']]);
+    const plain = plainWorkflow(context, dice.one([CHAIN_OF_TWO, CHAIN_OF_TWO, [...CHAIN_OF_TWO, [1]], [[], [], [0, 1]]]), place);
+    const verbs = dice.one<PostVerb[]>([['do'], ['do'], ['undo'], ['undo'], ['do', 'undo']]);
     const isUndone = verbs.includes('undo') || dice.chance(0.5);
     const chosen = isUndone ? undoneStep(dice, plain) : dice.one(plain.steps);
-    const document = tightened(focus, plain, chosen);
+    const document = withTightLimits(context, plain, chosen);
     const step = document.steps[plain.steps.indexOf(chosen)] ?? chosen;
     return {
       document,
-      plan: planOf(document, isUndone, faultsInARow(focus, step, verbs, place === 0 ? kills : 0), place),
+      plan: planOf(document, isUndone, faultsInARow(context, step, verbs, place === 0 ? kills : 0), place),
     };
   });
   const workflows = drawn.map(({ document }) => document);
@@ -146,28 +146,28 @@ function atOneStep(focus: Focus): SagaCaseScenario {
   return {
     workflows,
     sagas: drawn.map(({ plan }) => plan),
-    afterwards: dice.chance(0.3) ? afterwardsOf(dice, range, !forgets) : [],
-    readsJournal: range.hasJournal && dice.chance(0.15),
-    ...(kills > 0 && dice.chance(range.hasVirtualClock || forgets ? 0.6 : 0.2) && { downMs: spanOf(focus) }),
+    afterwards: dice.chance(0.3) ? afterwardsOf(dice, target, !forgets) : [],
+    readsJournal: target.hasJournal && dice.chance(0.15),
+    ...(kills > 0 && dice.chance(target.hasVirtualClock || forgets ? 0.6 : 0.2) && { downMs: drawLimitMs(context) }),
     ...(dice.chance(0.3) && { lateBy: { reads: dice.one([0, 1, 4, 6]), ms: 0 } }),
   };
 }
 
 /** A step or an inverse fails permanently while one in another branch is still open. */
-function inTwoBranches(focus: Focus): SagaCaseScenario {
-  const { dice } = focus;
-  const plain = plainWorkflow(focus, dice.one(FORKS));
+function inTwoBranches(context: DrawContext): SagaCaseScenario {
+  const { dice } = context;
+  const plain = plainWorkflow(context, dice.one(BRANCHING_SHAPES));
   const isApart = (one: ContractStep, other: ContractStep) =>
     one !== other && !builtOn(plain, one).includes(other.step);
   const pairs = plain.steps.flatMap((open) =>
     plain.steps.filter((other) => isApart(open, other) && isApart(other, open)).map((failing) => ({ open, failing })),
   );
-  if (pairs.length === 0) return atOneStep(focus);
+  if (pairs.length === 0) return atOneStep(context);
   const hasKill = dice.chance(0.5);
   const sagas = [0, 1, 2].map((place): SagaPlan => {
     /** Steps that build on others are favoured, since those others are undone later, when the failure is known. */
     const { open, failing } = dice.weighted(pairs, (pair) => 1 + 6 * builtOn(plain, pair.open).length);
-    const verb = dice.one<Posted>(['do', 'undo', 'undo']);
+    const verb = dice.one<PostVerb>(['do', 'undo', 'undo']);
     const lingering: SagaFaultName[] =
       verb === 'do' ? ['late', 'request-lost', 'reply-lost', 'reply-slow'] : ['pending', 'pending', 'pending', 'late'];
     const faults = [
@@ -178,64 +178,64 @@ function inTwoBranches(focus: Focus): SagaCaseScenario {
     return { ...planOf(plain, verb === 'undo', faults, place), workflow: 0 };
   });
   const status = dice.one(['final', 'provisional'] as const);
-  const document = changed(focus, plain, ({ provider }) => ({ provider: { ...provider, status } }));
+  const document = withChangedSteps(context, plain, ({ provider }) => ({ provider: { ...provider, status } }));
   return { workflows: [document], sagas, lateBy: { reads: 6, ms: 0 } };
 }
 
 /** A hold is still there or has expired when the last step is done, and its status request meets faults and kills. */
-function withHold(focus: Focus): SagaCaseScenario {
-  const { dice } = focus;
-  const plain = plainWorkflow(focus, dice.one([PAIR, [...PAIR, [1]]]));
+function withHold(context: DrawContext): SagaCaseScenario {
+  const { dice } = context;
+  const plain = plainWorkflow(context, dice.one([CHAIN_OF_TWO, [...CHAIN_OF_TWO, [1]]]));
   const [hold, last] = [undoneStep(dice, plain), deepestOf(plain)];
   const isHold = (each: ContractStep) => each === hold && hold.compensation !== undefined;
-  const document = changed(focus, plain, (each) => (isHold(each) ? { class: 'tentative' } : {}));
+  const document = withChangedSteps(context, plain, (each) => (isHold(each) ? { class: 'tentative' } : {}));
   const mayExpire = document.steps.some((each) => each.step === hold.step && each.class === 'tentative');
   if (!mayExpire || hold.provider.status === 'none' || !builtOn(plain, last).includes(hold.step))
-    return atOneStep(focus);
+    return atOneStep(context);
   const faults = dice.chance(0.6)
     ? [dice.chance(0.6) ? killAt(dice, hold, ['read'], [1]) : killAt(dice, last, ['do'], [1])]
-    : faultsInARow(focus, hold, ['undo'], 0);
+    : faultsInARow(context, hold, ['undo'], 0);
   const expires = dice.chance(0.8) && { expires: { hold: hold.step, at: last.step } };
   return { workflows: [document], sagas: [{ ...planOf(document, false, faults), ...expires }] };
 }
 
 /** A saga that has ended is opened again, soon or after its deadline, and meets faults and kills once more. */
-function reopened(focus: Focus): SagaCaseScenario {
-  const { dice, range } = focus;
-  const plain = plainWorkflow({ ...focus, unit: Math.min(focus.unit, 60_000) }, [...PAIR, [1]]);
-  const retried = changed(focus, plain, ({ retries }) => ({ retries: { ...retries, attempts: 5 } }));
-  const document = range.isGiven ? plain : { ...retried, deadline_ms: range.hasVirtualClock ? DAY_MS : 3_000 };
+function reopened(context: DrawContext): SagaCaseScenario {
+  const { dice, target } = context;
+  const plain = plainWorkflow({ ...context, backoffMs: Math.min(context.backoffMs, 60_000) }, [...CHAIN_OF_TWO, [1]]);
+  const retried = withChangedSteps(context, plain, ({ retries }) => ({ retries: { ...retries, attempts: 5 } }));
+  const document = target.isGiven ? plain : { ...retried, deadline_ms: target.hasVirtualClock ? DAY_MS : 3_000 };
   const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
   const reopenings: Afterwards[] = ['bounce'];
-  if (range.hasDecisions && !forgets) reopenings.push('accept', 'retry');
+  if (target.hasDecisions && !forgets) reopenings.push('accept', 'retry');
   const [event, step] = [dice.one(reopenings), undoneStep(dice, document)];
   const isRefused = event !== 'bounce';
   const faults: Planned[] = isRefused ? [{ at: `undo ${step.step}#1`, fault: 'refused' }] : [];
   /** In a chain, this many inverses were sent before the saga ended. */
   const sent = document.steps.length - 1 - (isRefused ? builtOn(document, step).length : 0);
-  faults.push({ at: `undo *#${sent + 1}`, fault: faultAt(focus, step, 'undo', true) });
+  faults.push({ at: `undo *#${sent + 1}`, fault: faultAt(context, step, 'undo', true) });
   const before = dice.one<Afterwards[]>([[], ['wait'], ['wait'], ['kill'], ['wait', 'kill']]);
   const after = dice.one<Afterwards[]>([[], ['kill'], ['kill'], ['kill', 'start'], ['ask', 'kill']]);
   return { workflows: [document], sagas: [planOf(document, true, faults)], afterwards: [...before, event, ...after] };
 }
 
 /** Every step and every inverse meets the same faults, so that a counter or a key that they wrongly share shows. */
-function atEveryStep(focus: Focus): SagaCaseScenario {
-  const { dice } = focus;
-  const plain = plainWorkflow(focus, dice.one([[...PAIR, [1]], ...FORKS]));
+function atEveryStep(context: DrawContext): SagaCaseScenario {
+  const { dice } = context;
+  const plain = plainWorkflow(context, dice.one([[...CHAIN_OF_TWO, [1]], ...BRANCHING_SHAPES]));
   const first = undoneStep(dice, plain);
-  const model = tightened(focus, plain, first).steps[plain.steps.indexOf(first)] ?? first;
+  const template = withTightLimits(context, plain, first).steps[plain.steps.indexOf(first)] ?? first;
   const isOneService = dice.chance(0.5);
-  const document = changed(focus, plain, ({ provider }) => ({
-    retries: model.retries,
-    provider: { ...model.provider, name: isOneService ? model.provider.name : provider.name },
-    ...(model.provider.status === 'none' && { class: 'compensatable write' }),
+  const document = withChangedSteps(context, plain, ({ provider }) => ({
+    retries: template.retries,
+    provider: { ...template.provider, name: isOneService ? template.provider.name : provider.name },
+    ...(template.provider.status === 'none' && { class: 'compensatable write' }),
   }));
   const rowOf = (verb: Verb, length: number) =>
-    Array.from({ length }, () => faultAt(focus, model, verb, true)).filter(
+    Array.from({ length }, () => faultAt(context, template, verb, true)).filter(
       (name) => FAULTS[name].lasts !== true && name !== 'refused' && name !== 'never-done',
     );
-  const tries = Math.min(2, model.retries.attempts - 1);
+  const tries = Math.min(2, template.retries.attempts - 1);
   const rows = [
     ['do', rowOf('do', tries)],
     ['undo', rowOf('undo', tries)],
@@ -249,24 +249,24 @@ function atEveryStep(focus: Focus): SagaCaseScenario {
 }
 
 /** A call runs out of tries, or its status requests fail for long. Then comes a kill, the owner's decision, or much time. */
-function atALimit(focus: Focus): SagaCaseScenario {
-  const { dice, range } = focus;
-  const plain = plainWorkflow(focus, [...PAIR, [1]]);
+function atALimit(context: DrawContext): SagaCaseScenario {
+  const { dice, target } = context;
+  const plain = plainWorkflow(context, [...CHAIN_OF_TWO, [1]]);
   const chosen = undoneStep(dice, plain);
-  const document = dice.chance(0.5) ? tightened(focus, plain, chosen) : plain;
+  const document = dice.chance(0.5) ? withTightLimits(context, plain, chosen) : plain;
   const step = document.steps[plain.steps.indexOf(chosen)] ?? chosen;
-  const verb = dice.one<Posted>(['do', 'undo']);
-  const isAsking = range.hasVirtualClock && dice.chance(0.3);
+  const verb = dice.one<PostVerb>(['do', 'undo']);
+  const isAsking = target.hasVirtualClock && dice.chance(0.3);
   const tries = isAsking ? 1 : Math.min(5, step.retries.attempts);
   const unclear = isAsking ? 0 : dice.int(-1, tries - 1);
   const faults = Array.from({ length: tries }, (_, index): Planned => {
-    const fault = index === unclear ? faultAt(focus, step, verb, true) : 'error-before';
+    const fault = index === unclear ? faultAt(context, step, verb, true) : 'error-before';
     return { at: `${verb} ${step.step}#${index + 1}`, fault };
   });
   if (isAsking) faults.push({ at: `read ${step.step}#1`, fault: 'down' });
   else if (dice.chance(0.5)) faults.push(killAt(dice, undoneStep(dice, plain), ['undo', 'read'], [1]));
   const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
-  const mayDecide = range.hasDecisions && !forgets;
+  const mayDecide = target.hasDecisions && !forgets;
   const decision = mayDecide ? dice.one<Afterwards[]>([[], ['retry'], ['retry'], ['accept']]) : [];
   return {
     workflows: [document],
@@ -274,7 +274,7 @@ function atALimit(focus: Focus): SagaCaseScenario {
     afterwards: [
       ...dice.one<Afterwards[]>([[], ['kill'], ['wait', 'kill']]),
       ...decision,
-      ...afterwardsOf(dice, range, false),
+      ...afterwardsOf(dice, target, false),
     ].slice(0, 8),
     decidesAfterTries: mayDecide,
     ...(isAsking && { outage: dice.one([12, 25, 60]), lateBy: { reads: 60, ms: 0 } }),
@@ -297,8 +297,8 @@ const KINDS = [
   atALimit,
 ];
 
-export function drawFocused(dice: Dice, range: TargetRange): SagaCaseScenario {
+export function drawFocused(dice: Dice, target: TargetRange): SagaCaseScenario {
   const withAdded = dice.chance(0.85);
-  const unit = range.hasVirtualClock ? dice.magnitude(20, 3 * DAY_MS) : dice.one([10, 10, 40, 160]);
-  return { ...dice.one(KINDS)({ dice, range, withAdded, unit }), withAdded };
+  const backoffMs = target.hasVirtualClock ? dice.magnitude(20, 3 * DAY_MS) : dice.one([10, 10, 40, 160]);
+  return { ...dice.one(KINDS)({ dice, target, withAdded, backoffMs }), withAdded };
 }

@@ -22,7 +22,7 @@ export const learntSchema = z.strictObject({
 });
 export type Learnt = z.infer<typeof learntSchema>;
 
-function rangeOf({ capabilities, given }: Learnt): TargetRange {
+function abilitiesOf({ capabilities, given }: Learnt): TargetRange {
   const { workflows: declared, virtualClock, journal, decisions } = capabilities ?? {};
   const run = declared && SUITE_WORKFLOWS.filter(({ workflow }) => suiteWorkflowsIn(declared).includes(workflow));
   return {
@@ -130,20 +130,20 @@ export const SAGA_GENERATOR: ScheduleGenerator<SagaCaseScenario, SagaCase, Learn
   scenario: scenarioSchema,
   faults: FAULTS,
   defaultRuns(learnt, hasVirtualClock) {
-    const { workflows, isGiven } = rangeOf(learnt);
+    const { workflows, isGiven } = abilitiesOf(learnt);
     if (workflows?.length === 0) return 0;
     /** Workflows that are code run on engines whose start takes seconds, so they get fewer runs. */
     return hasVirtualClock ? 600 : workflows === undefined || isGiven ? 300 : 60;
   },
   baseScenarios(learnt) {
-    const range = rangeOf(learnt);
-    const [first = MIXED] = range.workflows ?? [];
-    return [baseOf(first === ORDER ? MIXED : first, range)];
+    const target = abilitiesOf(learnt);
+    const [first = MIXED] = target.workflows ?? [];
+    return [baseOf(first === ORDER ? MIXED : first, target)];
   },
   draw(dice, learnt) {
-    const range = rangeOf(learnt);
+    const target = abilitiesOf(learnt);
     const draw = dice.chance(0.6) ? drawFocused : drawScenario;
-    return draw(dice, range.workflows?.length === 0 ? { ...range, workflows: [ORDER] } : range);
+    return draw(dice, target.workflows?.length === 0 ? { ...target, workflows: [ORDER] } : target);
   },
   smaller,
   caseOf: (scenario, injector) => ({

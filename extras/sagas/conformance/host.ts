@@ -34,6 +34,7 @@ export class OrchestratorHost implements Reusable {
       SAGA_CONTRACT,
       { ...options, dataDir },
       {
+        /** These are the parameters of `initialize`, at each start. */
         opening: (common) => ({ ...common, role: 'saga', now: this.virtualNow }),
         server: this.server,
         answered: () => {},

@@ -1,6 +1,6 @@
 /**
  * Records the truth about one saga at its simulated services, and what its orchestrator has been told. `services.ts` and `effects.ts` write it, and
- * the checks read it. Nothing else knows the real effects. A *life* is the time since the orchestrator's last restart.
+ * the checks read it. Nothing else knows the real effects.
  */
 import { builtOn, type ContractStep, isSkipped, type Workflow } from './contract/workflow.ts';
 import type { ServiceFault } from './faults.ts';
@@ -15,9 +15,9 @@ export class StepCallRecord {
   firstAt: number | undefined;
   /** When the first call came that was accepted, or whose outcome is unknown. */
   mayHaveActedAt: number | undefined;
-  /** The last call in this life, if it has failed in a way that calls for a pause. The `status` 0 means that it had no response. */
+  /** The last call since the last restart, if it has failed in a way that calls for a pause. The `status` 0 means that it had no response. */
   failed: { readonly at: number; readonly status: number } | undefined;
-  /** The time at which a Retry-After of this life ends. */
+  /** The time at which a Retry-After ends. A restart clears it. */
   notBefore = 0;
   /** True if a call has an outcome that the orchestrator cannot know yet. */
   isUnknown = false;
@@ -147,7 +147,7 @@ export class Ledger {
     for (const each of this.steps) {
       each.polls = 0;
       for (const calls of [each.do, each.read, each.undo])
-        Object.assign(calls, { inThisLife: 0, failed: undefined, notBefore: 0 });
+        Object.assign(calls, { inThisLife: 0, failed: undefined, notBefore: 0 } satisfies Partial<StepCallRecord>);
     }
   }
 
@@ -156,6 +156,6 @@ export class Ledger {
     this.since = now;
     this.isPausing = false;
     for (const { undo, do: forward } of this.steps)
-      for (const calls of [undo, forward]) Object.assign(calls, { inThisLife: 0, failed: undefined });
+      for (const calls of [undo, forward]) Object.assign(calls, { inThisLife: 0, failed: undefined } satisfies Partial<StepCallRecord>);
   }
 }

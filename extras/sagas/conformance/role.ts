@@ -1,6 +1,7 @@
 /**
- * Registers the role `saga` with the harness: its cases, contract, built-in targets, starters and generator, and the lines of a report that say what
- * a pass does not cover. `learn` stores the capabilities that a trial has seen, for the generator.
+ * Registers the role `saga` with the harness: its cases, contract, built-in targets, starters and generator, and the lines of a report that say what a
+ * pass does not cover. `learn` stores the capabilities that a trial has seen, for the generator, and `learnt` is their schema. `given` is the workflow
+ * from `--workflow`, and `doctor` is the quick check of a target's setup.
  */
 
 import * as z from 'zod';
@@ -21,7 +22,10 @@ import { SagaTrial } from './trial.ts';
 import { runSagaCase } from './verdict.ts';
 import { workflowLimitations } from './workflows.ts';
 
-/** Describes a starter that runs the suite's workflow on a workflow engine, such as Temporal. `needs` are its npm packages. */
+/**
+ * Describes a starter that runs the suite's workflow on a workflow engine, such as Temporal. `needs` are its npm packages, and `beside` the further
+ * files of the starter.
+ */
 function onEngine(name: string, ...needs: readonly string[]): Starter {
   const shared = ['order', 'order-at-first', 'services', 'wire', ...(name === 'temporal' ? ['temporal-workflow'] : [])];
   const beside = shared.map((each) => `engines/${each}.ts`);

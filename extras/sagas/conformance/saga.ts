@@ -125,14 +125,14 @@ export class Saga {
   private async answer({ method, path, key: given, body }: ServiceCall, killsBefore: number): Promise<Served> {
     const { context, ledger, services, outcome } = this;
     const [name = '', inverse, ...more] = path;
-    const of = ledger.of(name);
+    const stepLedger = ledger.of(name);
     const refuse = (error: string): Served => {
       context.reportViolation('CONTRACT-SERVICES', `${method} {url}/${path.join('/')}: ${error}`);
       return { status: 400, body: { error } };
     };
-    if (of === undefined || more.length > 0 || (inverse ?? 'inverse') !== 'inverse')
+    if (stepLedger === undefined || more.length > 0 || (inverse ?? 'inverse') !== 'inverse')
       return refuse('the workflow has no such step');
-    if (method === 'GET' && inverse === undefined) return services.read(of);
+    if (method === 'GET' && inverse === undefined) return services.read(stepLedger);
     if (method !== 'POST') return refuse('only GET and POST are served');
     const key = given ?? `(no key, call ${ledger.calls + 1} of ${this.plan.name})`;
     if (typeof key !== 'string' || !KEY.test(key))
@@ -146,6 +146,6 @@ export class Saga {
     await this.readJournal?.(name, key);
     if (context.killCount !== killsBefore) return null;
     this.posts++;
-    return inverse === undefined ? services.do(of, key, body, this.deadline) : services.undo(of, key, body);
+    return inverse === undefined ? services.do(stepLedger, key, body, this.deadline) : services.undo(stepLedger, key, body);
   }
 }

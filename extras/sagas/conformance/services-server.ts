@@ -39,6 +39,7 @@ export class ServicesServer extends OutlivingServer {
     await yieldToEventLoop();
   }
 
+  /** The base class calls this for each request. `text` is undefined if the body is too long or was cut off. Null sends no response. */
   protected async answer({ method = 'GET', url = '/', headers }: IncomingMessage, text?: string): Promise<Answered> {
     if (text === undefined) return null;
     const [, saga = '', ...path] = (url.split('?')[0] ?? '').split('/').map(decoded);

@@ -1,7 +1,8 @@
 /**
- * Simulates the services that the steps of one saga call. Each of `do`, `undo` and `read` checks the call (`rules`), picks its fault, applies its
- * effect (`effects`), records it in the trace (`witness`), and returns what the orchestrator gets. A parameter `of` is the ledger of the call's step.
- * A fault's `effect` says whether the request is carried out, and its `reply` what the caller gets, where `'true'` is the real response.
+ * Simulates the services that the steps of one saga call. Each of `do`, `undo` and `read` checks the call (`rules`), picks its fault, applies its effect
+ * (`effects`), records it in the trace (`witness`), and returns what the orchestrator gets. A fault's `effect` says whether the request is carried out,
+ * and its `reply` what the caller gets, where `'true'` is the real response, `'cut'` a truncated one, and `'busy'` says that the key is in use. A fault
+ * that `lasts` hits the retries too.
  */
 
 import { NO_FAULT } from '../../../conformance/harness/search/faults.ts';
@@ -95,129 +96,129 @@ export class Services {
     this.ledger.reopen(this.context.now());
   }
 
-  async do(of: StepLedger, key: string, body: Body, deadline: number): Promise<Served> {
+  async do(stepLedger: StepLedger, key: string, body: Body, deadline: number): Promise<Served> {
     const { effects, rules, witness } = this.options;
-    rules.do(of, body, deadline);
-    const fault = this.countAndPickFault('do', of, key);
-    if (!of.keys.has(key)) of.keys.set(key, false);
-    witness.called(of, key);
-    const isKnown = effects.recalled(of, 'do', key) !== undefined;
-    if (fault.effect === 'refusal' && of.effects.length === 0) of.isClosed = true;
-    const isKeyInUse = effects.isRunning(of, 'do', key) && of.keys.get(key) === false;
+    rules.do(stepLedger, body, deadline);
+    const fault = this.countAndPickFault('do', stepLedger, key);
+    if (!stepLedger.keys.has(key)) stepLedger.keys.set(key, false);
+    witness.called(stepLedger, key);
+    const isKnown = effects.recalled(stepLedger, 'do', key) !== undefined;
+    if (fault.effect === 'refusal' && stepLedger.effects.length === 0) stepLedger.isClosed = true;
+    const isKeyInUse = effects.isRunning(stepLedger, 'do', key) && stepLedger.keys.get(key) === false;
     let reply: ServiceReply = BUSY;
     if (!isKeyInUse && fault.effect === 'late') {
-      if (!isKnown) effects.later(of, 'do', key, fault.reply === 'busy' ? 'running' : 'on its way');
+      if (!isKnown) effects.later(stepLedger, 'do', key, fault.reply === 'busy' ? 'running' : 'on its way');
     } else if (!isKeyInUse && fault.effect !== 'never') {
-      const id = effects.take(of, key);
-      of.do.isDenied ||= id === null;
+      const id = effects.take(stepLedger, key);
+      stepLedger.do.isDenied ||= id === null;
       reply = id === null ? REFUSED : { status: 200, body: { id } };
     }
-    const served = await this.deliver('do', of, fault, reply);
-    if (served === null) witness.timedOut(of);
-    else witness.answered(of, 'step.answered', outcomeOf(served), served.status);
+    const served = await this.deliver('do', stepLedger, fault, reply);
+    if (served === null) witness.timedOut(stepLedger);
+    else witness.answered(stepLedger, 'step.answered', outcomeOf(served), served.status);
     return served;
   }
 
-  async undo(of: StepLedger, key: string, body: Body): Promise<Served> {
+  async undo(stepLedger: StepLedger, key: string, body: Body): Promise<Served> {
     const { effects, rules, witness } = this.options;
     const { context, stuck, ledger } = this;
-    rules.undo(of, key, body);
-    if (stuck !== undefined && stuck !== of && of.undo.count === 0 && ledger.workflow.after_failed_inverse === 'stop')
+    rules.undo(stepLedger, key, body);
+    if (stuck !== undefined && stuck !== stepLedger && stepLedger.undo.count === 0 && ledger.workflow.after_failed_inverse === 'stop')
       context.reportViolation(
         'SAGA-43',
-        `the inverse of ${of.name} begins after that of ${stuck.name} has failed`,
+        `the inverse of ${stepLedger.name} begins after that of ${stuck.name} has failed`,
         leftReason(new SagaTraceHistory(witness.lines), stuck),
       );
-    const fault = this.countAndPickFault('undo', of, key);
-    of.inverseKeys.add(key);
-    witness.undoCalled(of, key);
-    if (of.stands && effects.isInverseOfAnother(of, key))
+    const fault = this.countAndPickFault('undo', stepLedger, key);
+    stepLedger.inverseKeys.add(key);
+    witness.undoCalled(stepLedger, key);
+    if (stepLedger.stands && effects.isInverseOfAnother(stepLedger, key))
       context.reportViolation(
         'SAGA-31',
-        `the inverse of ${of.name} has a key that another saga has used, so the service reverses nothing`,
-        reason('saga/inverse-key-of-another-saga', { step: of.name }),
+        `the inverse of ${stepLedger.name} has a key that another saga has used, so the service reverses nothing`,
+        reason('saga/inverse-key-of-another-saga', { step: stepLedger.name }),
       );
-    const isKnown = effects.recalled(of, 'undo', key) !== undefined;
-    of.undo.isDenied ||= fault.effect === 'refusal' && !isKnown && of.reversed === 0;
+    const isKnown = effects.recalled(stepLedger, 'undo', key) !== undefined;
+    stepLedger.undo.isDenied ||= fault.effect === 'refusal' && !isKnown && stepLedger.reversed === 0;
     const getsRealReply = fault.reply === 'true' && fault.delay === undefined && fault.kills !== true;
     let reply = ACCEPTED;
-    if (of.undo.isDenied) {
-      effects.drop(of, 'undo');
+    if (stepLedger.undo.isDenied) {
+      effects.drop(stepLedger, 'undo');
       reply = REFUSED;
-    } else if (effects.isRunning(of, 'undo', key)) reply = BUSY;
+    } else if (effects.isRunning(stepLedger, 'undo', key)) reply = BUSY;
     else if (fault.effect === 'late' && !getsRealReply)
-      effects.later(of, 'undo', key, fault.reply === 'busy' ? 'running' : 'on its way');
-    else if ((fault.effect !== 'never' || getsRealReply) && effects.accept(of, key)) {
-      if (fault.effect === 'late') effects.later(of, 'undo', key, 'accepted');
-      else if (fault.effect !== 'never') effects.reverse(of);
+      effects.later(stepLedger, 'undo', key, fault.reply === 'busy' ? 'running' : 'on its way');
+    else if ((fault.effect !== 'never' || getsRealReply) && effects.accept(stepLedger, key)) {
+      if (fault.effect === 'late') effects.later(stepLedger, 'undo', key, 'accepted');
+      else if (fault.effect !== 'never') effects.reverse(stepLedger);
     }
-    const isLast = (fault.reply === 503 || fault.reply === 429) && of.undo.inThisLife >= of.step.retries.attempts;
-    const fails = (isLast && !of.undo.isUnknown && !of.undo.isAccepted) || (reply === REFUSED && getsRealReply);
+    const isLast = (fault.reply === 503 || fault.reply === 429) && stepLedger.undo.inThisLife >= stepLedger.step.retries.attempts;
+    const fails = (isLast && !stepLedger.undo.isUnknown && !stepLedger.undo.isAccepted) || (reply === REFUSED && getsRealReply);
     const { killCount: killsBefore } = context;
-    const isClear = fails && (await this.letOthersBegin(of));
-    const served = await this.deliver('undo', of, fault, reply, killsBefore);
+    const isClear = fails && (await this.letOthersBegin(stepLedger));
+    const served = await this.deliver('undo', stepLedger, fault, reply, killsBefore);
     if (served === null) {
-      witness.note(of.name, NOTES.silent);
+      witness.note(stepLedger.name, NOTES.silent);
       return null;
     }
-    if (isClear && this.stuck?.undo.isDenied !== true) [this.stuck, this.stuckAt] = [of, context.now()];
-    witness.answered(of, 'inverse.answered', fails ? 'failed' : outcomeOf(served), served.status);
+    if (isClear && this.stuck?.undo.isDenied !== true) [this.stuck, this.stuckAt] = [stepLedger, context.now()];
+    witness.answered(stepLedger, 'inverse.answered', fails ? 'failed' : outcomeOf(served), served.status);
     return served;
   }
 
-  async read(of: StepLedger): Promise<Served> {
+  async read(stepLedger: StepLedger): Promise<Served> {
     const { rules, witness } = this.options;
-    rules.read(of);
-    const fault = this.countAndPickFault('read', of, '');
-    const { status } = of.step.provider;
+    rules.read(stepLedger);
+    const fault = this.countAndPickFault('read', stepLedger, '');
+    const { status } = stepLedger.step.provider;
     const isFinal = status === 'final';
     let reply: ServiceReply = { status: 404, body: { final: isFinal } };
-    if (status === 'none' || of.isReadOnly) reply = { status: 501, body: { error: 'this service cannot say' } };
-    else if (of.stands) reply = { status: 200, body: { state: 'committed', id: of.effects.at(-1) } };
-    else if (of.effects.length > 0) reply = { status: 200, body: { state: 'reversed' } };
-    else if (isFinal && fault.effect === 'now') this.close(of);
-    const { stands } = of;
-    const served = await this.deliver('read', of, fault, reply);
+    if (status === 'none' || stepLedger.isReadOnly) reply = { status: 501, body: { error: 'this service cannot say' } };
+    else if (stepLedger.stands) reply = { status: 200, body: { state: 'committed', id: stepLedger.effects.at(-1) } };
+    else if (stepLedger.effects.length > 0) reply = { status: 200, body: { state: 'reversed' } };
+    else if (isFinal && fault.effect === 'now') this.close(stepLedger);
+    const { stands } = stepLedger;
+    const served = await this.deliver('read', stepLedger, fault, reply);
     const isTrue = served?.status === reply.status && served.isCut !== true;
     if (!isTrue || !(reply.status === 200 || (reply.status === 404 && isFinal))) {
-      of.unclearReads++;
-      if (!isTrue) witness.note(of.name, NOTES.unreadable);
-      else if (reply.status === 404 && of.do.isUnknown) witness.read(of, 'unknown');
+      stepLedger.unclearReads++;
+      if (!isTrue) witness.note(stepLedger.name, NOTES.unreadable);
+      else if (reply.status === 404 && stepLedger.do.isUnknown) witness.read(stepLedger, 'unknown');
       return served;
     }
-    if (stands || reply.status === 404 || of.do.isUnknown) witness.read(of, stands ? 'committed' : 'absent');
-    else witness.note(of.name, NOTES.reversed);
-    of.isUnread = false;
-    of.do.isUnknown = false;
-    if (!stands) of.undo.isUnknown = false;
+    if (stands || reply.status === 404 || stepLedger.do.isUnknown) witness.read(stepLedger, stands ? 'committed' : 'absent');
+    else witness.note(stepLedger.name, NOTES.reversed);
+    stepLedger.isUnread = false;
+    stepLedger.do.isUnknown = false;
+    if (!stands) stepLedger.undo.isUnknown = false;
     return served;
   }
 
   /** A final "not found" closes the keys that the service has seen; if there are none, it closes the step. */
-  private close(of: StepLedger): void {
-    of.do.isDenied = true;
-    of.isClosed ||= of.keys.size === 0;
-    for (const key of of.keys.keys()) of.keys.set(key, true);
-    this.options.effects.drop(of, 'do');
+  private close(stepLedger: StepLedger): void {
+    stepLedger.do.isDenied = true;
+    stepLedger.isClosed ||= stepLedger.keys.size === 0;
+    for (const key of stepLedger.keys.keys()) stepLedger.keys.set(key, true);
+    this.options.effects.drop(stepLedger, 'do');
   }
 
   /** Counts a call, and returns its fault. */
-  private countAndPickFault(verb: CallVerb, of: StepLedger, key: string): ServiceFault {
+  private countAndPickFault(verb: CallVerb, stepLedger: StepLedger, key: string): ServiceFault {
     const { context, ledger } = this;
-    const calls = of[verb];
-    const lifetime = of.step.provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY;
+    const calls = stepLedger[verb];
+    const lifetime = stepLedger.step.provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY;
     calls.firstAt ??= context.now();
     if (verb !== 'read' && context.now() > calls.firstAt + lifetime) context.hasOutlivedKey = true;
     calls.count++;
     calls.inThisLife++;
     ledger.calls++;
-    of.polls = verb === 'read' ? of.polls + 1 : 0;
+    stepLedger.polls = verb === 'read' ? stepLedger.polls + 1 : 0;
     this.lastCall = preciseTime();
-    this.options.effects.catchUp(of, verb === 'read');
+    this.options.effects.catchUp(stepLedger, verb === 'read');
     const { lasting } = calls;
     const lasts =
       lasting !== undefined && (lasting.fault.isStored !== true || lasting.key === key) && lasting.left-- > 0;
-    const name = context.isSpared ? undefined : this.options.plan.at(verb, of.name, this.offered(verb, of, lasts));
+    const name = context.isSpared ? undefined : this.options.plan.at(verb, stepLedger.name, this.offered(verb, stepLedger, lasts));
     const fault: ServiceFault = name !== undefined ? FAULTS[name] : lasts ? lasting.fault : NO_FAULT;
     if (name !== undefined && fault.lasts === true)
       calls.lasting = { fault, key, left: verb === 'read' ? this.options.outage - 1 : Number.POSITIVE_INFINITY };
@@ -225,10 +226,10 @@ export class Services {
   }
 
   /** Returns the faults that the search may choose at this call. `lasts` says that a lasting fault already hits it. */
-  private offered(verb: CallVerb, of: StepLedger, lasts: boolean): readonly SagaFaultName[] {
-    const { remembers_keys, status } = of.step.provider;
-    if (of.polls > SEARCHED_POLLS || (verb === 'read' && status === 'none')) return [];
-    const hasKeys = verb === 'undo' || (remembers_keys && !of.isReadOnly);
+  private offered(verb: CallVerb, stepLedger: StepLedger, lasts: boolean): readonly SagaFaultName[] {
+    const { remembers_keys, status } = stepLedger.step.provider;
+    if (stepLedger.polls > SEARCHED_POLLS || (verb === 'read' && status === 'none')) return [];
+    const hasKeys = verb === 'undo' || (remembers_keys && !stepLedger.isReadOnly);
     return FAULTS_AT[verb].filter((name) => {
       const fault = FAULTS[name];
       if (lasts && name !== 'kill-before') return false;
@@ -246,13 +247,13 @@ export class Services {
    */
   private async deliver(
     verb: CallVerb,
-    of: StepLedger,
+    stepLedger: StepLedger,
     fault: ServiceFault,
     reply: ServiceReply,
     killsBefore = this.context.killCount,
   ): Promise<Served> {
     const { context, ledger } = this;
-    const calls = of[verb];
+    const calls = stepLedger[verb];
     const at = context.now();
     if (fault.delay === 'reply')
       await Promise.race([
@@ -266,7 +267,7 @@ export class Services {
     calls.isAccepted ||= served?.status === 200;
     calls.isUnknown = !isSettled && (calls.isUnknown || outcome !== 'throttled');
     if (calls.isUnknown || calls.isAccepted) calls.mayHaveActedAt ??= at;
-    const isAwaited = verb === 'read' && (served?.status === 404 || (of.stands && of.undo.count > 0));
+    const isAwaited = verb === 'read' && (served?.status === 404 || (stepLedger.stands && stepLedger.undo.count > 0));
     ledger.isPausing = !isSettled || isAwaited;
     this.lastCall = preciseTime();
     if (context.killCount !== killsBefore) return null;
@@ -275,9 +276,9 @@ export class Services {
       calls.notBefore = context.now() + served.retryAfterMs;
       ledger.retryAfterMs = Math.max(ledger.retryAfterMs, served.retryAfterMs);
     }
-    const mayKill = ledger.isPausing && of.polls < SEARCHED_POLLS && context.cannotCrash === null;
-    if (mayKill && this.options.plan.at('waits', of.name, context.mayKill ? FAULTS_AT.waits : []) !== undefined)
-      context.killInPause(of.step.retries.backoff_ms);
+    const mayKill = ledger.isPausing && stepLedger.polls < SEARCHED_POLLS && context.cannotCrash === null;
+    if (mayKill && this.options.plan.at('waits', stepLedger.name, context.mayKill ? FAULTS_AT.waits : []) !== undefined)
+      context.killInPause(stepLedger.step.retries.backoff_ms);
     return served;
   }
 

@@ -62,20 +62,20 @@ export function workflowFor(dice: Dice, { workflows }: TargetRange, shape = shap
 }
 
 /**
- * Draws a workflow's times and the traits of its services. `unit` is the pause between tries, and `withAdded` allows services that forget keys. In
+ * Draws a workflow's times and the traits of its services. `backoffMs` is the pause between tries, and `withAdded` allows services that forget keys. In
  * real time only short times are waited for; long ones show what overflows.
  */
-export function timed(dice: Dice, document: Workflow, range: TargetRange, unit: number, withAdded: boolean): Workflow {
+export function timed(dice: Dice, document: Workflow, target: TargetRange, backoffMs: number, withAdded: boolean): Workflow {
   const long = () => dice.one([60_000, 60_000, 8 * DAY_MS, 30 * DAY_MS, 90 * DAY_MS, A_YEAR_MS]);
-  const span = (most: number) => Math.min(A_YEAR_MS, unit * dice.magnitude(2, most));
-  const roomy = () => Math.max(long(), Math.min(A_YEAR_MS, unit * 2_000));
+  const shortMs = (most: number) => Math.min(A_YEAR_MS, backoffMs * dice.magnitude(2, most));
+  const ampleMs = () => Math.max(long(), Math.min(A_YEAR_MS, backoffMs * 2_000));
   const traits = new Map<string, ContractStep['provider']>();
   const steps = document.steps.map((each): ContractStep => {
-    if (range.isGiven)
-      return range.hasVirtualClock
+    if (target.isGiven)
+      return target.hasVirtualClock
         ? each
-        : { ...each, retries: { ...each.retries, backoff_ms: Math.min(unit, each.retries.backoff_ms) } };
-    const forgets = withAdded && dice.chance(0.25) && { forgets_keys_after_ms: range.hasVirtualClock ? span(6) : 150 };
+        : { ...each, retries: { ...each.retries, backoff_ms: Math.min(backoffMs, each.retries.backoff_ms) } };
+    const forgets = withAdded && dice.chance(0.25) && { forgets_keys_after_ms: target.hasVirtualClock ? shortMs(6) : 150 };
     const provider = traits.get(each.provider.name) ?? {
       ...each.provider,
       remembers_keys: dice.chance(0.6),
@@ -83,21 +83,21 @@ export function timed(dice: Dice, document: Workflow, range: TargetRange, unit: 
       ...forgets,
     };
     traits.set(provider.name, provider);
-    const window = dice.chance(0.1) ? (range.hasVirtualClock ? span(8) : 250) : roomy();
+    const window = dice.chance(0.1) ? (target.hasVirtualClock ? shortMs(8) : 250) : ampleMs();
     const isHold = each.compensation !== undefined && provider.status !== 'none' && dice.chance(0.12);
     return {
       ...each,
       ...(isHold && { class: 'tentative' }),
       ...(each.compensation && { compensation: { ...each.compensation, deadline_ms: window } }),
       provider,
-      retries: { attempts: dice.one([1, 2, 2, 3, 3, 3, 5]), backoff_ms: unit },
+      retries: { attempts: dice.one([1, 2, 2, 3, 3, 3, 5]), backoff_ms: backoffMs },
     };
   });
-  if (range.isGiven) return { ...document, steps };
-  const deadline_ms = range.hasVirtualClock
+  if (target.isGiven) return { ...document, steps };
+  const deadline_ms = target.hasVirtualClock
     ? dice.chance(0.2)
-      ? span(30)
-      : roomy()
+      ? shortMs(30)
+      : ampleMs()
     : dice.chance(0.04)
       ? 1_500
       : long();

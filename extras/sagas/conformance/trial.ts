@@ -1,7 +1,8 @@
 /**
- * The state of one case on one orchestrator: its sagas, its kills and restarts, and the violations so far. `case-run.ts` drives it, and the simulated
- * services use it as their `SagaRunContext`. Violations come from two sources: the monitors, which read the trace, and `findings`, which the
- * harness's own checks report.
+ * The state of one case on one orchestrator: its sagas, its kills and restarts, and the violations so far. The base class starts the process, and has
+ * the `recorder` of the trace and the list of checks. `incarnations` are the orchestrator's successive processes. `case-run.ts` drives the trial, and
+ * the simulated services use it as their `SagaRunContext`. Violations come from two sources: the monitors, which read the trace, and `findings`, which
+ * the harness's own checks report.
  */
 
 import { AdapterTrial } from '../../../conformance/harness/adapter-trial.ts';
@@ -42,7 +43,7 @@ const MOST_SAGAS_IN_A_HOST = 60;
 /** The kills are limited, since each kill of 30 open sagas leads to 30 more calls, at which the search would kill again. */
 const MAX_KILLS = 6;
 const MOST_FINDINGS = 20;
-const FEW = 3;
+const MAX_SAGAS_IN_TIMELINE = 3;
 
 export interface SagaFinding {
   readonly clause: string;
@@ -168,7 +169,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
   /** Among many sagas, only the one that has failed is shown, since the others would hide its steps. */
   override timeline(): Timeline {
     const { trace, violations, properties, judgement } = this.recorder;
-    const label = this.sagas.length > FEW && violations.length === 0 ? this.findings[0]?.saga : undefined;
+    const label = this.sagas.length > MAX_SAGAS_IN_TIMELINE && violations.length === 0 ? this.findings[0]?.saga : undefined;
     const about = label === undefined ? trace : trace.filter(({ composite }) => composite === label);
     return trialTimeline({ trace: about, violations, properties, judgement }, SAGA_TRACE_FORMAT, this.failures);
   }
@@ -190,6 +191,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements SagaRunConte
     }
   }
 
+  /** In a test with power cuts, the base class asks this at each sync to disk. It returns the function that kills, or undefined if no kill may come now. */
   override interruption = () => (this.isSpared || this.isDown || !this.mayKill ? undefined : () => this.kill());
 
   killInPause(ms: number): void {

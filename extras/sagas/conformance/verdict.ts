@@ -1,6 +1,7 @@
 /**
- * Runs a case, and turns its violations into the trial's checks. A violated property fails both itself and the clause that it breaks. Each clause of
- * the case that nothing has failed passes. A failed check is marked `mayBeLate` if more time might have made it pass.
+ * Runs a case, and turns its violations into the trial's checks. A failure has the text of what the harness `saw`. A violated property fails both itself
+ * and the clause that it breaks. Each clause of the case that nothing has failed passes. A failed check is marked `mayBeLate` if more time might have
+ * made it pass.
  */
 
 import type { Reason } from '../../../properties/results/reasons/index.ts';
@@ -33,8 +34,9 @@ export async function runSagaCase(each: SagaCase, trial: SagaTrial): Promise<voi
   const isFound = findings.length > 0 || violated.length > 0;
   /** A wrong effect is wrong however slow the orchestrator is, unless it follows from a failure that slowness could explain. */
   const mayBeLate = findings.length > 0 || violated.some((one) => mayBeDueToSlowness(trial, one));
-  const isOwn = ({ clause }: SagaFinding) => clause === each.otherwise;
-  const reportedFirst = each.injector === undefined ? [...findings.filter(isOwn), ...violated] : violated;
+  /** `otherwise` is the clause that a named case is mainly about, so its failure comes first. A case with an `injector` is a generated one. */
+  const isOfMainClause = ({ clause }: SagaFinding) => clause === each.otherwise;
+  const reportedFirst = each.injector === undefined ? [...findings.filter(isOfMainClause), ...violated] : violated;
   for (const { clause, saw, after } of new Set<SagaFinding>([...reportedFirst, ...findings]))
     trial.check({ clause, ok: false, saw, after, mayBeLate });
   for (const { property, rule, harm } of violated)

@@ -1,7 +1,7 @@
 /**
  * Waits for the ends of sagas by polling `saga.result`, and restarts the orchestrator after each kill. In real time it sleeps between polls. With a
  * virtual clock it advances that clock to the orchestrator's next timer. It gives a saga up that is past its deadline, has gone silent, or waits in
- * vain, and reports the rule that this breaks.
+ * vain, and reports the rule that this breaks. `trial.incarnations.ask` sends a request to the orchestrator's current process.
  */
 
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
@@ -125,7 +125,7 @@ export class Waiting {
       await this.pass(Math.max(0, this.nextTimerAt - trial.now()));
   }
 
-  // ---- questions ----------------------------------------------------------------------------------------------------
+  // ---- polls --------------------------------------------------------------------------------------------------------
 
   /** Says whether to poll a saga now. After a kill the poll may be put off, to see whether the orchestrator resumes the saga by itself. */
   private isDue(saga: Saga, each: Awaited): boolean {

@@ -67,17 +67,17 @@ export class SagaWitness {
   }
 
   /** The monitors know no read-only steps, so the calls of such a step are recorded as notes. */
-  private recordOrNote(role: Role, of: StepLedger, body: ObservationBody, inWords: string): void {
-    if (of.isReadOnly) this.note(of.name, inWords);
-    else this.record(role, of.name, body);
+  private recordOrNote(role: Role, stepLedger: StepLedger, body: ObservationBody, inWords: string): void {
+    if (stepLedger.isReadOnly) this.note(stepLedger.name, inWords);
+    else this.record(role, stepLedger.name, body);
   }
 
-  called(of: StepLedger, key: string): void {
-    this.recordOrNote('coordinator', of, { type: 'step.called', key }, 'is called');
+  called(stepLedger: StepLedger, key: string): void {
+    this.recordOrNote('coordinator', stepLedger, { type: 'step.called', key }, 'is called');
   }
 
-  undoCalled(of: StepLedger, key: string): void {
-    this.recordOrNote('coordinator', of, { type: 'inverse.called', key }, 'is called for its inverse');
+  undoCalled(stepLedger: StepLedger, key: string): void {
+    this.recordOrNote('coordinator', stepLedger, { type: 'inverse.called', key }, 'is called for its inverse');
   }
 
   tookEffect(step: string): void {
@@ -92,14 +92,14 @@ export class SagaWitness {
     this.record('child', step, { type: 'inverse.answered', outcome: 'failed', bounced: true });
   }
 
-  answered(of: StepLedger, type: 'step.answered' | 'inverse.answered', outcome: Outcome, httpStatus: number): void {
+  answered(stepLedger: StepLedger, type: 'step.answered' | 'inverse.answered', outcome: Outcome, httpStatus: number): void {
     const body =
       type === 'step.answered' ? { type, outcome, httpStatus } : { type, outcome, httpStatus, bounced: false };
-    this.recordOrNote('child', of, body, `answers ${httpStatus}`);
+    this.recordOrNote('child', stepLedger, body, `answers ${httpStatus}`);
   }
 
-  timedOut(of: StepLedger): void {
-    this.recordOrNote('coordinator', of, { type: 'step.timed.out' }, 'does not answer');
+  timedOut(stepLedger: StepLedger): void {
+    this.recordOrNote('coordinator', stepLedger, { type: 'step.timed.out' }, 'does not answer');
   }
 
   read({ name }: StepLedger, status: 'committed' | 'absent' | 'unknown'): void {

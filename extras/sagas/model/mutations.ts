@@ -1,6 +1,9 @@
 /**
  * The mutations of the saga model, which `finality mutate` runs. Each row changes one rule of the draft, names the example workflow that shows the
  * bug, and lists the properties that must catch it.
+ *
+ * `model/saga/rules.ts` explains each rule. SAGA-LEAK is an effect that outlives a saga which has not succeeded, SAGA-PHANTOM the reversal of an effect
+ * that never was, and JRN a broken rule of the journal.
  */
 import { withRegisteredText } from '../../../model/registry/index.ts';
 import type { SagaPropertyName } from '../../../model/saga/property-names.ts';

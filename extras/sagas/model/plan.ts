@@ -53,8 +53,8 @@ export interface PlanOptions {
 }
 
 export function sagaPlanOf(document: WorkflowDocument, { holdsExpire = false }: PlanOptions = {}): Parsed<SagaPlan> {
-  const isRead = ({ class: of }: WorkflowStep): boolean => of === 'read-only';
-  const isTentative = ({ class: of }: WorkflowStep): boolean => of === 'tentative';
+  const isRead = (step: WorkflowStep): boolean => step.class === 'read-only';
+  const isTentative = (step: WorkflowStep): boolean => step.class === 'tentative';
   /** `seen` is shared by all paths from one step, because a ladder of reads has exponentially many paths. */
   const builtOn = (step: WorkflowStep, seen = new Set<string>()): readonly string[] =>
     step.after.flatMap((name) => {

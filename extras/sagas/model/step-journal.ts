@@ -6,6 +6,9 @@
  * Tags are what the plan of the saga sees of a step: `planned`, `done`, `failed`, `stands` (an effect to be reversed), `settled` (nothing is left, or
  * the owner has accepted it), `accepted`, `waits for the owner`, and `hold is queried` (the step was done, and the plan waits to learn whether its
  * hold is still there).
+ *
+ * A step's idempotency keys are `forward` and `inverse`, and `forward again` is a new key for a repeated call. A status `lacks` the proofs that a
+ * reversal still needs.
  */
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../../../model/machine/setup.ts';

@@ -75,13 +75,13 @@ export class TimedSimulator implements Simulation {
   private taken = 0;
 
   constructor(timed: Timed, scenario: TimedScenario) {
-    const { assembly, judge, letters, names } = timed;
+    const { assembly, names } = timed;
     const { children, kinds = [] } = assembly;
     this.timed = timed;
     this.scenario = scenario;
-    this.listener = new OnlineMonitors(judge, letters, 1, children);
+    this.listener = new OnlineMonitors(timed.judge, timed.letters, 1, children);
     this.violatedAt = this.listener.violatedAt;
-    this.counters = new Counters(judge.monitors.length);
+    this.counters = new Counters(timed.judge.monitors.length);
     this.tables = timed.tables;
     this.kinds = kinds;
     this.parties = [
@@ -174,10 +174,10 @@ export class TimedSimulator implements Simulation {
       }));
   }
 
-  /** Queues each fault for some moment, or not at all. */
+  /** Queues each fault, such as a restart, for some moment or not at all. The scenario's `mishap` is the weight of that draw. */
   private planFaults(): void {
-    for (const [index, { party, isFault: isMishap }] of this.internalEvents.entries()) {
-      if (!isMishap || !this.drawsFault(party * 2, 'mishap')) continue;
+    for (const [index, { party, isFault }] of this.internalEvents.entries()) {
+      if (!isFault || !this.drawsFault(party * 2, 'mishap')) continue;
       this.push(1 + this.choices.pick(party * 2, 8) * SPREAD + this.drawDelay(party * 2), INTERNAL_EVENT, party, index);
     }
   }
@@ -253,7 +253,7 @@ export class TimedSimulator implements Simulation {
     this.step(party, this.tableOf(part).event(event));
   }
 
-  /** Draws the event as which a message arrives. The first is the usual one. */
+  /** Draws the event as which a message arrives. The first is the usual one, and the scenario's `fate` is the weight of any other. */
   private fateAmong<Event extends object>(all: readonly Event[], choicePoint: number): Event | undefined {
     if (all.length < 2 || !this.drawsFault(choicePoint, 'fate')) return all[0];
     const apart = all.filter(this.timed.isDrawnApart);

@@ -1,8 +1,9 @@
 /**
- * Builds the `Assembly` of a saga, the input that the model checker and the simulator share. It reuses the parts of a composite: the orchestrator's
- * plan is the *head*, each step's journal a *leg*, each provider a *child*, and the owner the *operator*. Each step is a *group* of its own, so that
- * orders and facts can name it. A *fact* counts the steps that have certain tags, and a *trigger* gives the head an event while a fact holds. Saved
- * runs rely on the order of the outcomes in `eventsAtChild`.
+ * Builds the `Assembly` of a saga, the input that the model checker and the simulator share. It reuses the parts of a composite: the orchestrator's plan
+ * is the *head*, each step's journal a *leg*, each provider a *child*, and the owner the *operator*. Each step is a *group* of its own, so that orders
+ * and facts can name it. A *fact* counts the steps that have certain tags, and a *trigger* gives the head an event while a fact holds. `spontaneous`
+ * lists the internal events, and `lapses` is the budget of holds that expire. A step's `closures` are the proofs that its reversal needs. Saved runs
+ * rely on the order of the outcomes in `eventsAtChild`.
  */
 
 import { editedTablesOf } from '../../../model/family/family.ts';
@@ -83,7 +84,7 @@ export function sagaAssembly(
           speaker === 'child' || speaker === 'engine' || speaker === 'operator' ? speaker : 'coordinator',
         fired: (_side, timer) => fired[timer] as number,
       }),
-      forGroup: (letter, step) => compiled.ofStep(letter, step),
+      forGroup: (observationId, step) => compiled.ofStep(observationId, step),
     },
   };
 }
@@ -100,24 +101,24 @@ const count = (tags: readonly string[], over: readonly Group[], from = over.leng
 function factsOf(plan: SagaPlan): Pick<Assembly, 'facts' | 'triggers'> {
   const { steps } = plan;
   const all = steps.map(group);
-  const seen = (event: PlanEvent, ...counts: readonly Count[]) => ({ fact: { name: factName(event), counts }, event });
+  const trigger = (event: PlanEvent, ...counts: readonly Count[]) => ({ fact: { name: factName(event), counts }, event });
   const some = (...tags: readonly string[]) => count(tags, all, 1);
   const none = (...tags: readonly string[]) => count(tags, all, 0, 0);
   const found = [
-    seen({ type: 'STUCK' }, some(WAITS)),
-    seen({ type: 'DECIDED' }, none(WAITS)),
-    seen({ type: 'DONE' }, count(['done'], all)),
-    seen({ type: 'FAILED' }, some('failed', WAITS)),
-    seen({ type: 'ACCEPTED' }, count(['settled'], all), some('accepted')),
-    seen({ type: 'CLEAR' }, count(['settled'], all), none('accepted')),
+    trigger({ type: 'STUCK' }, some(WAITS)),
+    trigger({ type: 'DECIDED' }, none(WAITS)),
+    trigger({ type: 'DONE' }, count(['done'], all)),
+    trigger({ type: 'FAILED' }, some('failed', WAITS)),
+    trigger({ type: 'ACCEPTED' }, count(['settled'], all), some('accepted')),
+    trigger({ type: 'CLEAR' }, count(['settled'], all), none('accepted')),
     ...steps.flatMap((each) => {
       const own = [group(each)];
       const before = each.after.map((step) => group({ step }));
       const later = steps.filter(({ after }) => after.includes(each.step)).map(group);
       return [
-        seen({ type: 'READY', step: each.step }, count(['planned'], own), ...optional('done', before)),
-        seen({ type: 'REVERSIBLE', step: each.step }, count(['stands'], own), ...optional('settled', later)),
-        seen({ type: 'STANDS', step: each.step }, count(['stands'], own)),
+        trigger({ type: 'READY', step: each.step }, count(['planned'], own), ...optional('done', before)),
+        trigger({ type: 'REVERSIBLE', step: each.step }, count(['stands'], own), ...optional('settled', later)),
+        trigger({ type: 'STANDS', step: each.step }, count(['stands'], own)),
       ];
     }),
   ];

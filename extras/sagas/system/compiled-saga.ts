@@ -33,7 +33,10 @@ export class CompiledSaga extends Alphabet {
     return number;
   }
 
-  /** Returns the id of the observation that starts the saga, and tells the monitors its steps and invariants. */
+  /**
+   * Returns the id of the observation that starts the saga, and tells the monitors its steps and invariants. `closures` are the proofs that a step's
+   * reversal needs.
+   */
   begun(): number {
     const { separatesDuties } = this.plan;
     const steps = this.plan.steps.map(({ step, after, closures }) => ({

@@ -1,7 +1,8 @@
 /**
- * Lists the internal events of a saga, which no party sends: timeouts, the orchestrator's own moves, the owner's decisions, and the faults, which
- * have a `budget`. The `head` is the orchestrator's plan, a `leg` a step's journal, and a `child` its provider. Failure files store the names,
- * `SAGA_TIMES` is keyed by them, and saved runs rely on their order.
+ * Lists the internal events of a saga, which no party sends: timeouts, the orchestrator's own moves, the owner's decisions, and the faults, which have a
+ * `budget`. The `head` is the orchestrator's plan, a `leg` a step's journal, and a `child` its provider. An event (`Spontaneous`) happens `at` one of
+ * these, only to the steps in `of`, and only `when` that condition on all steps holds. Failure files store the names, `SAGA_EVENT_DELAYS` is keyed by
+ * them, and saved runs rely on their order.
  */
 import type { Group } from '../../../model/outputs.ts';
 import type { Closure } from '../../../model/saga/observations.ts';
@@ -41,7 +42,10 @@ const USUAL_DELAY_OF_TIMER = 200;
 const delayOf = (action: string): number => SAGA_TIMES[action] ?? (isTimerAction(action) ? USUAL_DELAY_OF_TIMER : 0);
 const isRefusalOfCall = (action: string): boolean => action.includes('CALL') && action.includes('is refused');
 
-/** Bounds a search to this many busy steps at once. A step is not busy if all its calls were carried out or refused, and got their response in time. */
+/**
+ * Bounds a search to this many busy steps at once. A step is not busy if all its calls were carried out or refused, and got their response in time. Each
+ * of the `usualCourses` gives an action's delay in a run without faults: one in which calls succeed, and one in which they are refused.
+ */
 export const busyStepsBound = (most: number): BusyChildrenBound => ({
   most,
   usualCourses: [delayOf, (action) => (isRefusalOfCall(action) ? -1 : delayOf(action))],

@@ -1,7 +1,7 @@
 /**
- * Wraps the sagas of one draft as a `System`, the interface through which the commands simulate, shrink and replay. What one run is about (its `act`)
- * is a `SagaPlan`. The base class calls `compile` once for each plan, and `compiled` returns the result. `planSchema` is the form of a plan in
- * failure files.
+ * Wraps the sagas of one draft as a `System`, the interface through which the commands simulate, shrink and replay. What one run is about (its `act`) is
+ * a `SagaPlan`. The base class calls `compile` once for each plan, and `compiled` returns the result. `planSchema` is the form of a plan in failure
+ * files. A step's `closures` are the proofs that its reversal needs: a composite is `contained`, or a remote task `discharged`.
  */
 
 import * as z from 'zod';
@@ -99,7 +99,6 @@ export class SagaSystem
   simulation(plan: SagaPlan, scenario: SagaScenario): TimedSimulator {
     const { compiled, tables, faulty, assembly: plain } = this.compiled(plan);
     const assembly = scenario.providerFaults ? faulty : plain;
-    const { jointMonitor: judge, observationIds: letters } = compiled;
     const names = { head: 'orchestrator', children: plan.steps.map(({ step }) => step), operator: 'owner' };
     const end = compiled.ended();
     const durations = new Map(Object.entries(this.draft.written?.durations ?? {}));
@@ -107,8 +106,8 @@ export class SagaSystem
       {
         assembly,
         tables,
-        judge,
-        letters,
+        judge: compiled.jointMonitor,
+        letters: compiled.observationIds,
         end,
         names,
         after: SAGA_TIMES,
@@ -144,6 +143,10 @@ export class SagaSystem
     return workflow;
   }
 
+  /**
+   * Lists the faults that a campaign counts. In a scenario, `fate` weighs the unusual outcomes of a call, and `mishap` the faults with a budget, such as
+   * a restart.
+   */
   faults(plan: SagaPlan, scenarios: readonly TimedScenario[]): readonly CampaignFault[] {
     return [
       ...MESSAGE_FAULTS.map((fault) => ({

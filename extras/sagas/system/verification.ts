@@ -60,6 +60,10 @@ interface SagaLimits extends Limits {
   readonly busySteps?: readonly BusySteps[];
 }
 
+/**
+ * Returns the search, which runs in slices. `excuse` says why a property is not searched, and `instead` is the narrower search that takes over after too
+ * many states.
+ */
 export function verifyingSaga(
   draft: SagaDraft,
   plan: SagaPlan,

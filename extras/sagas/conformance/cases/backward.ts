@@ -1,4 +1,9 @@
-/** The cases in which a saga must undo its steps, and in which an inverse is refused, late, or without effect. */
+/**
+ * The cases in which a saga must undo its steps, and in which an inverse is refused, late, or without effect.
+ *
+ * Among the faults of `../faults.ts`, `error-before` is a 503 without an effect; `pending` accepts an inverse and carries it out later; `never-done`
+ * accepts an inverse and never carries it out.
+ */
 import { changed, NOTICE, ORDER, TRIP, undoneWithin } from '../workflows.ts';
 import { at, type NamedCase, REFUSED } from './case.ts';
 

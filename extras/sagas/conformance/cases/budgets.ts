@@ -1,4 +1,9 @@
-/** The cases about the limits that a workflow sets: how many tries a call has, how far apart they are, and the saga's deadline. */
+/**
+ * The cases about the limits that a workflow sets: how many tries a call has, how far apart they are, and the saga's deadline.
+ *
+ * Among the faults of `../faults.ts`, `error-before` is a 503 without an effect; `down` is a 503 at every try; `unreachable` loses every try;
+ * `never-done` accepts an inverse and never carries it out.
+ */
 import { changed, ORDER } from '../workflows.ts';
 import { at, type NamedCase, REFUSED } from './case.ts';
 

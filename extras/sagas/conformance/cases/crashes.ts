@@ -1,4 +1,9 @@
-/** The cases in which the orchestrator is killed at a call and restarted, and those about what makes that safe: its journal, its keys, and repeated starts. */
+/**
+ * The cases in which the orchestrator is killed at a call and restarted, and those about what makes that safe: its journal, its keys, and repeated starts.
+ *
+ * Among the faults of `../faults.ts`, `kill-after` kills the orchestrator after the effect and before the response; `kill-before` kills the orchestrator
+ * at a call that has no effect; `kill-at-reply` kills it as the response arrives.
+ */
 import { ORDER, service } from '../workflows.ts';
 import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
 

@@ -1,4 +1,9 @@
-/** The cases about calling the steps: a step succeeds, is refused, or its response never comes. `service` and `changed` return a variant of a workflow. */
+/**
+ * The cases about calling the steps: a step succeeds, is refused, or its response never comes.
+ *
+ * Among the faults of `../faults.ts`, `error-before` is a 503 without an effect; `down` is a 503 at every try; `late` breaks the connection, and the
+ * request takes effect later.
+ */
 import { changed, HELD_ORDER, ORDER, service } from '../workflows.ts';
 import { at, type NamedCase, REFUSED } from './case.ts';
 

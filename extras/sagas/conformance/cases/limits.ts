@@ -1,6 +1,11 @@
 /**
  * The cases in which a call has used up its tries, or a status has long been polled in vain. Then comes a restart, the owner's decision, or a late
  * effect. `lateBy` says after how many GETs a late request takes effect, and `outage` how many GETs in a row a lasting fault hits.
+ *
+ * Among the faults of `../faults.ts`, `error-before` is a 503 without an effect; `down` is a 503 at every try; `pending` accepts an inverse and carries
+ * it out later; `never-done` accepts an inverse and never carries it out; `late` breaks the connection, and the request takes effect later; `kill-after`
+ * kills the orchestrator after the effect and before the response; `error-after` is a 500 after the effect; `gateway-timeout-late` is a 504 whose
+ * request takes effect later; `key-busy` says that the key is in use; `reply-cut` truncates the response.
  */
 import type { SagaFaultName } from '../faults.ts';
 import { DAY_MS } from '../shapes.ts';

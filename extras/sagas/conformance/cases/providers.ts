@@ -1,6 +1,10 @@
 /**
  * The cases with responses that real providers give: 5xx errors, 429, a key that is busy or forgotten, and a refund that bounces, which means that it
  * is taken back after it was confirmed. The last cases have steps without an effect, and an unknown saga.
+ *
+ * Among the faults of `../faults.ts`, `late` breaks the connection, and the request takes effect later; `kill-after` kills the orchestrator after the
+ * effect and before the response; `error-after` is a 500 after the effect; a fault with `-instead` is an error without an effect; `gateway-timeout-late`
+ * is a 504 whose request takes effect later; `key-busy` says that the key is in use; `throttled` is a 429.
  */
 import type { SagaFaultName } from '../faults.ts';
 import { ANY_SHAPE, changed, ORDER, service, step, workflow } from '../workflows.ts';

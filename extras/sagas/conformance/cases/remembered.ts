@@ -1,6 +1,9 @@
 /**
  * The cases about what an orchestrator must still know after a restart, besides its last call: deadlines, unknown outcomes, ids of effects, ends, and
  * the owner's decisions. `downMs` is how long it stays down after the kill.
+ *
+ * Among the faults of `../faults.ts`, `pending` accepts an inverse and carries it out later; `kill-after` kills the orchestrator after the effect and
+ * before the response; `kill-before` kills the orchestrator at a call that has no effect.
  */
 import { changed, HELD_ORDER, ORDER, service, undoneWithin } from '../workflows.ts';
 import { at, ifAt, type NamedCase, REFUSED } from './case.ts';

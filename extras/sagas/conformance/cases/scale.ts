@@ -1,6 +1,9 @@
 /**
  * The cases with many sagas or long times. They find what works for ten sagas and for a minute, but not for hundreds or for months. A saga with
  * `outlasts` gets its late effects only when the other sagas have ended.
+ *
+ * Among the faults of `../faults.ts`, `error-before` is a 503 without an effect; `pending` accepts an inverse and carries it out later; `kill-after`
+ * kills the orchestrator after the effect and before the response.
  */
 import type { Workflow } from '../contract/workflow.ts';
 import { MOST_SAGAS } from '../scenario.ts';

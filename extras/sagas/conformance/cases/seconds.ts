@@ -1,6 +1,8 @@
 /**
  * The cases with a second thing of the same kind in one saga: a step, an inverse, a hold or a decision. They find state that is wrongly shared with
  * the first, such as one counter of tries for all steps.
+ *
+ * The fault `error-before` is a 503 without an effect.
  */
 import { changed, ORDER, service } from '../workflows.ts';
 import { at, ifAt, inARow, type NamedCase, REFUSED } from './case.ts';

@@ -1,4 +1,9 @@
-/** The cases in which two things go wrong: a call's outcome is unknown, and the status request or the retry that should settle it fails as well. */
+/**
+ * The cases in which two things go wrong: a call's outcome is unknown, and the status request or the retry that should settle it fails as well.
+ *
+ * Among the faults of `../faults.ts`, `error-before` is a 503 without an effect; `down` is a 503 at every try; `pending` accepts an inverse and carries
+ * it out later.
+ */
 import type { Planned } from '../faults.ts';
 import { changed, HELD_ORDER, ORDER, service, TRIP, undoneWithin } from '../workflows.ts';
 import { at, ifAt, type NamedCase, REFUSED } from './case.ts';

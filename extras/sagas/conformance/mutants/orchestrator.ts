@@ -2,6 +2,9 @@
  * The mutants of the reference orchestrator. Each plants one bug that the suite must catch, and users name it as `builtin:reference+NAME`.
  * `wrap(object, 'method', replacement)` replaces a method of one instance, and the replacement gets the original as its first argument. Most mutants
  * change a method of `SagaRun` in `../reference/saga-run.ts`, which runs one saga.
+ *
+ * There, `run.of(step).is` is a step's status, and `run.lines` has the journal, whose kinds of entry are in `written`. A POST yields `nothing` if its
+ * outcome is unknown, and `services.find` is the GET. `counter()` counts the calls for each name.
  */
 
 import { counter, type Mutant, type Mutants, mutant, wrap } from '../../../../conformance/harness/mutant.ts';

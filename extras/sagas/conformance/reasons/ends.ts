@@ -1,7 +1,10 @@
 /**
  * Diagnoses why a saga has ended needlessly, has not ended in time, or has not kept its end. Each function looks in the saga's trace for the
  * likeliest cause, such as a restart just before, and the first pattern that fits wins. The result is a `Reason`: a code that reports put into words,
- * its facts, and the trace events to show (`seqsOf`). It never changes a verdict.
+ * its facts, and the trace events to show. It never changes a verdict.
+ *
+ * A line's outcome is `throttled` after 429 or 503, and `busy` if its key is in use. The note `unreadable` marks a GET that has failed, and `started` a
+ * repeated start. `step.resolved` is the response to a GET.
  */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Ledger, StepLedger } from '../ledger.ts';
@@ -60,15 +63,15 @@ const isTrouble = (line: SagaTraceHistory['lines'][number]): boolean =>
   isUnclear(line) || isNote(line, 'unreadable') || outcomeIn(line) === 'throttled';
 
 /** Diagnoses from the last response about a step why the orchestrator gave it up. Returns undefined if that response left nothing to do. */
-function givenUp(history: SagaTraceHistory, of: StepLedger): Reason | undefined {
-  const [step, last] = [of.name, history.lastExchange(of.name)];
-  const isInverse = of.undo.count > 0;
+function givenUp(history: SagaTraceHistory, stepLedger: StepLedger): Reason | undefined {
+  const [step, last] = [stepLedger.name, history.lastExchange(stepLedger.name)];
+  const isInverse = stepLedger.undo.count > 0;
   const answer = history.of(step).findLast((line) => isUnclear(line) || outcomeIn(line) !== undefined);
   const [call, events] = [callOf(step, isInverse), seqsOf(answer, last)];
-  const [tries, { attempts }] = [(isInverse ? of.undo : of.do).count, of.step.retries];
-  if (of.stands && !isInverse && of.do.count > 1 && history.lines.some((line) => outcomeIn(line) === 'failed'))
+  const [tries, { attempts }] = [(isInverse ? stepLedger.undo : stepLedger.do).count, stepLedger.step.retries];
+  if (stepLedger.stands && !isInverse && stepLedger.do.count > 1 && history.lines.some((line) => outcomeIn(line) === 'failed'))
     return reason('saga/ended-with-tries-left', { call: callOf(step, true), tries: 0, attempts }, events);
-  if (isInverse ? !of.stands && !of.isUnread : last?.type === 'step.resolved' && last.status !== 'unknown')
+  if (isInverse ? !stepLedger.stands && !stepLedger.isUnread : last?.type === 'step.resolved' && last.status !== 'unknown')
     return undefined;
   if (outcomeIn(answer) === 'busy') return reason('saga/ended-when-busy', { call }, events);
   if (outcomeIn(answer) === 'throttled' && tries < attempts)

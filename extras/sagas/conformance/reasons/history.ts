@@ -1,9 +1,11 @@
 /**
  * Queries on the trace of one saga, from which the files beside this one diagnose a failure. `childOf` gives the step that a line is about.
- * `step.committed` and `inverse.committed` are real effects, `….answered` is a response to a POST, and `step.resolved` one to a GET. A *note* is a
- * line of type `fault` with a text of `NOTES`.
+ * `step.committed` and `inverse.committed` are real effects, `….answered` is a response to a POST, and `step.resolved` one to a GET. A *note* is a line
+ * of type `fault` with a text of `TRACE_NOTES`, such as `unreadable` for a GET that has failed and `silent` for an inverse without a response.
+ * `residual.accepted` is the owner's acceptance of an effect.
  */
 import { childOf, type Observation } from '../../../../model/observation.ts';
+import type { ServiceEffects } from '../effects.ts';
 import type { Ledger } from '../ledger.ts';
 import { NOTES } from '../witness.ts';
 
@@ -14,7 +16,7 @@ export interface DiagnosedSaga {
   readonly history: SagaTraceHistory;
   readonly deadline: number;
   readonly sinceTheEnd: string;
-  readonly effects: { readonly isHeldBack: boolean };
+  readonly effects: ServiceEffects;
 }
 
 export type Line = Observation | undefined;

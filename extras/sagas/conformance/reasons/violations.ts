@@ -1,7 +1,11 @@
 /**
  * Diagnoses why a monitor's property was violated, from what the orchestrator had last learnt about the step that it got wrong. The first pattern
- * that fits wins. The result is a `Reason`: a code that reports put into words, its facts, and the trace events to show (`seqsOf`). It never changes
+ * that fits wins. The result is a `Reason`: a code that reports put into words, its facts, and the trace events to show. It never changes
  * a verdict. `completing` is the observation that completes the violation, and a code with `left` means that a step was left unsettled or not undone.
+ *
+ * A line's outcome is `throttled` after 429 or 503, and `busy` if its key is in use. The note `unreadable` marks a GET that has failed, and `silent` an
+ * inverse without a response. `childOf` gives the step of a line. `step.resolved` is the response to a GET, and `residual.accepted` the owner's
+ * acceptance of an effect. The property JRN is about the journal.
  */
 
 import type { PropertyViolation } from '../../../../conformance/harness/runner/recorder.ts';
@@ -80,13 +84,13 @@ function keyReason(history: SagaTraceHistory, completing: Observation, seen: Rea
 }
 
 /** Diagnoses a second effect of a step. */
-function repeatReason(fullHistory: SagaTraceHistory, of: StepLedger | undefined): Reason | undefined {
-  if (of === undefined) return undefined;
-  const [step, [earlier, again]] = [of.name, fullHistory.of(of.name, 'step.called').slice(-2)];
+function repeatReason(fullHistory: SagaTraceHistory, stepLedger: StepLedger | undefined): Reason | undefined {
+  if (stepLedger === undefined) return undefined;
+  const [step, [earlier, again]] = [stepLedger.name, fullHistory.of(stepLedger.name, 'step.called').slice(-2)];
   const history = new SagaTraceHistory(fullHistory.lines.filter(({ seq }) => seq < (again?.seq ?? 0)));
   const [doubt, crashes] = [history.doubtAbout(step), history.crashesAfter(earlier)];
   const events = seqsOf(doubt, ...crashes);
-  if (of.step.provider.remembers_keys) return reason('saga/repeat-after-forgetting', { call: step }, events);
+  if (stepLedger.step.provider.remembers_keys) return reason('saga/repeat-after-forgetting', { call: step }, events);
   if (doubt === undefined && crashes.length === 0) return reason('saga/repeat-of-a-done-step', { step });
   if (crashes.length > 1) return reason('saga/repeat-without-keys-after-restarts', { step }, events);
   return reason(
@@ -119,15 +123,15 @@ function doubtReason(history: SagaTraceHistory, step: string): Reason | undefine
  * Diagnoses a step that was not undone. Returns undefined if it is settled, or was read as reversed. `base` is a step that it builds on, and that is
  * being undone.
  */
-export function leftReason(history: SagaTraceHistory, of: StepLedger, base?: string): Reason | undefined {
-  const step = of.name;
+export function leftReason(history: SagaTraceHistory, stepLedger: StepLedger, base?: string): Reason | undefined {
+  const step = stepLedger.name;
   const doubt = doubtReason(history, step);
   const [effect, inverse] = [history.last('step.committed', step), history.last('inverse.called', step)];
   if (doubt !== undefined || effect === undefined || history.last('residual.accepted', step) !== undefined)
     return doubt;
   if (inverse !== undefined) return inverseReason(history, step, inverse);
   if (!history.stands(step)) return undefined;
-  if (of.step.compensation === undefined) return reason('saga/no-inverse', { step }, seqsOf(effect));
+  if (stepLedger.step.compensation === undefined) return reason('saga/no-inverse', { step }, seqsOf(effect));
   const [accepted, crash] = [history.last('residual.accepted'), history.crashesAfter(effect).at(-1)];
   if (accepted !== undefined) return reason('saga/left-after-acceptance', { step }, seqsOf(accepted));
   if (base !== undefined) return reason('saga/undone-out-of-order', { step, base }, seqsOf(effect));

@@ -1,6 +1,6 @@
 /**
  * A correct orchestrator, the target `builtin:reference`. `handle` serves the contract's methods, and each saga runs in a `SagaRun` from its journal,
- * also after a crash.
+ * also after a crash. An entry's kind is its field `written`: `accepted` and `again` are the owner's decisions. A thrown `Refusal` becomes a JSON-RPC error.
  */
 import { Agent } from 'node:http';
 import { Refusal, type TargetObject } from '../../../../conformance/harness/process/targets/in-process.ts';
@@ -131,7 +131,10 @@ export class Orchestrator implements TargetObject {
 
   run(begun: Begun): void {
     this.runs.set(begun.saga, undefined);
-    /** The run ends when the orchestrator is closed. Any other error is kept, and thrown at `saga.result`. */
+    /**
+     * `clock.during` keeps `clock.advance` waiting while this saga works. The run ends when the orchestrator is closed. Any other error is kept, and
+     * thrown at `saga.result`.
+     */
     void this.clock.during(() =>
       this.runOf(begun)
         .run()

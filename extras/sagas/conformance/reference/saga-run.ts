@@ -1,7 +1,9 @@
 /**
  * Runs one saga of the reference orchestrator, from wherever its journal says that it is to its end. It calls the steps in the order of their
  * dependencies, undoes them in reverse if one fails, and escalates whatever cannot be settled. All state is in the journal, and `of(step)` reads a
- * step's status from it.
+ * step's status from it. An entry's kind is its field `written`: `accepted` and `again` are the owner's decisions. A POST yields `nothing` if its
+ * outcome is unknown. A GET yields `never` or `not yet` for a final or a provisional "not found", `none` if the service cannot say, and `unsure` if it
+ * has failed.
  */
 import type { Agent } from 'node:http';
 import type { SagaEnd } from '../../../../model/saga/observations.ts';
