@@ -3,12 +3,12 @@
  * 1. A customer takes the steps of `given` and the actions that must come first, without faults.
  * 2. The customer sends the tested action. Its request and the program's calls get the faults of the schedule. One such fault is a
  *    concurrent request, which `action-race.ts` sends; it is called a *rival* if it is sent while a call is held.
- * 3. The program gets time for its background work, which may get faults too. Then the run's sequel is sent, and the horizon passes.
+ * 3. The program gets time for its background work, which may get faults too. Then the run's follow-up is sent, and the horizon passes.
  * 4. Late calls arrive, `recover` runs, and the books are read.
  *
- * A *sequel* is the customer's next action after the fault, such as a refund after `pay`. An *early* sequel is sent before the program's background
- * work is done. `faults.within(null, …)` runs work without faults. The search runs many schedules, and the order of the steps here decides the ids
- * of their fault points, which saved failures store.
+ * A *follow-up* is the customer's next action after the fault, such as a refund after `pay`. An *early* one is sent before the program's background work is
+ * done. The stored fields `sequels` and `earlySequels` list the possible ones. `faults.within(null, …)` runs work without faults. The search runs many
+ * schedules, and the order of the steps here decides the ids of their fault points, which saved failures store.
  */
 
 import { actionsBefore, sequelsOf, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -66,11 +66,11 @@ export class ActionDriver implements Driver {
   }
 
   subjectOf(call: MockCall, caller?: Instance): string {
-    return this.clients.subjectOf(call, caller?.isWorker === true || this.isInSaga);
+    return this.clients.subjectOf(call, caller?.isWorker === true || this.mayWorkForAnyOrder);
   }
 
   /** After the responses, any service of a system may be working for any order. */
-  private get isInSaga(): boolean {
+  private get mayWorkForAnyOrder(): boolean {
     return this.context.phase === 'background';
   }
 
@@ -93,7 +93,7 @@ export class ActionDriver implements Driver {
       if (scope !== null) await this.sendTestedAction();
       if (!context.isOvertaking) context.races.resumeWorker();
       await clients.letBuyersReturn();
-      if (context.isSequelEarly) await this.sendEarlySequel();
+      if (context.isSequelEarly) await this.sendEarlyFollowUp();
       await this.watchBackgroundWork();
     });
     await deliverLateCalls(context);
@@ -103,13 +103,13 @@ export class ActionDriver implements Driver {
     this.records.lookUpSums(last);
     await context.tracer?.look();
     const outcomes = clients.attempts.map((attempt) => attempt.outcomes);
-    const mayBeOvertaken = this.earlySequels.length > 0 && this.session.mayBeOvertaken(tested, context.events);
+    const allowsEarly = this.earlyFollowUps.length > 0 && this.session.mayBeOvertaken(tested, context.events);
     return {
       ...this.recorded(),
       ending: JSON.stringify([context.supervisor.restarts, race.points.met?.name, outcomes]),
-      warnings: [...race.warnings, ...this.unkeptPromises(), ...this.refusedSequel()],
-      sequels: this.sequels.map(({ name }) => name),
-      earlySequels: mayBeOvertaken ? this.earlySequels.map(({ name }) => name) : [],
+      warnings: [...race.warnings, ...this.stayedPendingWarnings(), ...this.refusedFollowUpWarnings()],
+      sequels: this.followUps.map(({ name }) => name),
+      earlySequels: allowsEarly ? this.earlyFollowUps.map(({ name }) => name) : [],
     };
   }
 
@@ -117,7 +117,7 @@ export class ActionDriver implements Driver {
     const { context, session, clients, tested, race } = this;
     const { spec, time, provider } = context;
     const hasEarlierRequests = tested.effect.after.length + spec.given.length > 0;
-    /** `at` makes this place a point for the fault `time-passes`, and says whether the schedule has that fault here. */
+    /** `offerDelay` makes this place a point for the fault `time-passes`, and says whether the schedule has that fault here. */
     const isPauseDue = hasEarlierRequests && time?.at('request', ['a pause'], tested.effect);
     if (isPauseDue) await race.letCustomerWait();
     const isCommit = effectsCommittedBy(tested.effect, spec).length > 0;
@@ -145,7 +145,7 @@ export class ActionDriver implements Driver {
     await race.rivalEnded;
     /** The client now retries until the outcome is clear, and the webhooks are delivered. */
     await clients.carryOut(tested);
-    /** A rival may also have met the handler of a webhook. */
+    /** A rival may also have been sent while a call of a webhook's handler was paused. */
     await race.rivalEnded;
 
     if (provider.pages.isSlow) {
@@ -164,7 +164,7 @@ export class ActionDriver implements Driver {
     if (context.sequel !== undefined) {
       /** The fault may be at a job that a timer has yet to begin. */
       await session.background.awaitPromises();
-      await faults.within(null, () => this.sendSequel());
+      await faults.within(null, () => this.sendFollowUp());
     }
     /** The fault `time-passes` may kill the server after its response, and keep it down. No call is open that must be hung up. */
     if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
@@ -174,13 +174,13 @@ export class ActionDriver implements Driver {
     if (!context.isHurried || (await faults.within(null, () => this.violationsNow())).length > 0) {
       if (context.isHurried) await context.supervisor.awaitIdle();
       await session.background.passHorizon();
-      /** A rival may have met a late job. */
+      /** A rival may have been sent while a call of a late job was paused. */
       await faults.within(null, () => this.finishRace());
     }
   }
 
   /**
-   * The actions that could be the sequel. The order goes on only if the tested action was accepted, and no other action has raced with it. Its
+   * The actions that could be the follow-up. The order goes on only if the tested action was accepted, and no other action has raced with it. Its
    * customer has paid by then.
    */
   private get nextActions(): readonly Action[] {
@@ -197,29 +197,29 @@ export class ActionDriver implements Driver {
   private readonly isTaken = (action: Action): boolean => this.clients.attempts.some(({ effect }) => effect === action);
 
   /** The next actions that can follow the background work. */
-  private get sequels(): readonly Action[] {
+  private get followUps(): readonly Action[] {
     const { spec, gaps } = this.context;
     const isTooLateFor = ({ unpaid, name }: Action) => unpaid === true || isBeforeEnd(gapBefore(name, gaps));
     return this.nextActions.filter((action) => ![action, ...actionsBefore(action, spec)].some(isTooLateFor));
   }
 
   /** The next actions that need no further action before them. An action that is only pending may yet be declined, so nothing but an undo follows it. */
-  private get earlySequels(): readonly Action[] {
+  private get earlyFollowUps(): readonly Action[] {
     const { context, tested } = this;
     return this.nextActions
       .filter((action) => actionsBefore(action, context.spec).every(this.isTaken))
       .filter((action) => tested.wasPending !== true || undoesAction(action, tested.effect));
   }
 
-  private async sendEarlySequel(): Promise<void> {
+  private async sendEarlyFollowUp(): Promise<void> {
     const { context, session, clients } = this;
     await session.background.awaitFault();
-    const sequel = this.earlySequels.find(({ name }) => name === context.sequel);
+    const followUp = this.earlyFollowUps.find(({ name }) => name === context.sequel);
     const send = async () => {
-      if (sequel === undefined) return;
-      if (context.supervisor.restarts > 0) await clients.logInAgain(sequel);
-      if (!(await succeedsWithSetup(clients.prepareFor(clients.first, sequel)))) return;
-      const attempt = clients.newAttempt(clients.first, sequel);
+      if (followUp === undefined) return;
+      if (context.supervisor.restarts > 0) await clients.logInAgain(followUp);
+      if (!(await succeedsWithSetup(clients.prepareFor(clients.first, followUp)))) return;
+      const attempt = clients.newAttempt(clients.first, followUp);
       if (clients.begin(attempt)) await session.overtake(attempt, 'do');
       await clients.carryOut(attempt);
     };
@@ -227,13 +227,13 @@ export class ActionDriver implements Driver {
     context.endOvertaking();
   }
 
-  private async sendSequel(): Promise<void> {
+  private async sendFollowUp(): Promise<void> {
     const { context, clients } = this;
-    const sequel = this.sequels.find(({ name }) => name === context.sequel);
-    if (sequel === undefined || !(await this.isTestedActionDone())) return;
-    if (context.supervisor.restarts > 0) await clients.logInAgain(sequel);
-    if (!(await succeedsWithSetup(clients.prepareFor(clients.first, sequel)))) return;
-    await clients.takeUntestedAction(clients.first, sequel, 'in time');
+    const followUp = this.followUps.find(({ name }) => name === context.sequel);
+    if (followUp === undefined || !(await this.isTestedActionDone())) return;
+    if (context.supervisor.restarts > 0) await clients.logInAgain(followUp);
+    if (!(await succeedsWithSetup(clients.prepareFor(clients.first, followUp)))) return;
+    await clients.takeUntestedAction(clients.first, followUp, 'in time');
     await clients.letBuyersReturn();
     await this.awaitBackgroundWork();
   }
@@ -251,11 +251,11 @@ export class ActionDriver implements Driver {
     );
   }
 
-  /** Warns if the sequel was refused. A refusal is truthful, so it breaks no rule, but the order may be stuck. */
-  private refusedSequel(): readonly Remark[] {
+  /** Warns if the follow-up was refused. A refusal is truthful, so it breaks no rule, but the order may be stuck. */
+  private refusedFollowUpWarnings(): readonly Remark[] {
     const { context, clients, tested } = this;
-    const { effect: sequel, outcomes } = clients.attempts.find(({ effect }) => effect.name === context.sequel) ?? {};
-    const shouldSucceed = sequel?.after.includes(tested.effect.name) && sequel.atMost !== 0 && !context.isClientLate;
+    const { effect: followUp, outcomes } = clients.attempts.find(({ effect }) => effect.name === context.sequel) ?? {};
+    const shouldSucceed = followUp?.after.includes(tested.effect.name) && followUp.atMost !== 0 && !context.isClientLate;
     const isStuck = shouldSucceed && tested.outcomes.do === 'ok' && outcomes?.do === 'refused';
     if (!isStuck || context.isSequelEarly) return [];
     const text = `${tested.effect.name} had succeeded, and then ${context.sequel} was refused, unlike without faults`;
@@ -324,7 +324,7 @@ export class ActionDriver implements Driver {
    * Warns if the action stayed pending after a pause, and its provider was never called. A program may accept a request and then decline it, so this
    * is no violation.
    */
-  private unkeptPromises(): readonly Remark[] {
+  private stayedPendingWarnings(): readonly Remark[] {
     const { spec, time, events } = this.context;
     const { effect: action, isPending } = this.tested;
     if (time?.wait !== 'a pause' || isPending !== true) return [];

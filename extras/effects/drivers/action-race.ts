@@ -6,12 +6,12 @@
  * - `sendTogetherIfDue`: at the same moment as the tested request.
  * - `sendWhilePendingIfDue`: after its response, and before the worker begins its job.
  * - `holdForRivalIfDue`: while one of the program's calls is held.
- * - `finishOrFollow`: after the tested action.
+ * - `finishOrSendAfterwards`: after the tested action.
  *
  * In the third and the fourth case, the request is called a *rival*. `concurrent-requests.ts` explains the kinds of requests.
  *
- * `points.planned` is the request that must be prepared, and `points.met` the one that has become due. A request with `isLate` is not sent by the
- * client: its withheld webhooks are what races. A run with `context.beside` prepares a request only to collect its fault points.
+ * `points.planned` is the request that must be prepared. If it has `isLateWebhook`, its action is taken beforehand, and its withheld webhooks are what races.
+ * A run with `context.preparedRequestName` prepares that request only to collect its fault points. The verb of every action is `do`.
  */
 
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -186,7 +186,7 @@ export class ActionRace {
     const { context, points } = this;
     const { place, label } = arrival;
     if (points.met !== undefined || this.tested.began === undefined) return undefined;
-    /** A run with `beside` only collects the points for that request. If it could not be prepared, it must not get any. */
+    /** A run with `preparedRequestName` only collects the points for that request. If it could not be prepared, it must not get any. */
     const isUnprepared = this.second === undefined && !points.planned?.isLate;
     if (context.beside !== undefined && isUnprepared) return undefined;
     if (context.beside !== undefined && context.isFaultless) return this.tryCancel(arrival);
@@ -198,7 +198,7 @@ export class ActionRace {
   /** After the tested action: finishes a concurrent request that was sent, or sends the one that is to follow. */
   async finishOrFollow(): Promise<void> {
     const { clients, points, second, tested } = this;
-    /** A copy shares the tested attempt, which has begun in any case. So only `met` shows that the copy was sent. */
+    /** A copy shares the tested attempt, which has begun in any case. So only `dueRequest` shows that the copy was sent. */
     const wasSent = second?.began !== undefined && (second !== tested || points.met !== undefined);
     if (wasSent) return clients.carryOut(second);
     if (!points.isDue('answer', 'followed')) return;

@@ -1,12 +1,13 @@
 /**
  * Implements the long waits of a run, in which a worker, or the server itself, works without a request. The harness knows no queue library, so it
  * cannot ask whether jobs are left. The drivers wait for three things:
- * - the effects that the responses so far have promised (`awaitPromises`), for which this class asks the checker what is still missing;
- * - some turns of the program before the client's next step (`awaitGap`), where a *turn* ends when the program becomes idle after a change;
+ * - the effects that the responses so far have promised (`awaitPromisedEffects`), for which this class asks the checker what is still missing;
+ * - some turns of the program before the client's next step (`waitBeforeRequest`), where a *turn* ends when the program becomes idle after a change;
  * - the horizon at the end (`passHorizon`). The *near* horizon is its first part, in which retries are expected.
  *
- * `observer.tend` restarts a server that has ended, and delivers the webhooks that are due. While `context.isOvertaking`, the client is to send its
- * next action before the background work is done, so the waits for that work are skipped. `context.time` is set only if the file has `clock`.
+ * While `context.defersBackgroundWork`, the client is to send its next action before the background work is done, so the waits for that work are skipped.
+ * `context.time` is set only if the file has `clock`. The gap `last` is the longest wait, whatever the number of turns. A wait's `shown` says whether the
+ * history shows all steps of the clock, or (`before news`) only those after which the program made progress.
  */
 
 import { horizonOf, nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
@@ -66,7 +67,7 @@ export class BackgroundWork {
       this.observer.isKeepingBack() || context.isOvertaking ? -1 : this.progress + context.supervisor.restarts;
   }
 
-  /** Waits for the run's gap before a request of this action or resource. */
+  /** Lets the client wait for as many turns as `context.gaps` says, before a request of this action or resource. */
   async awaitGap(name: string): Promise<void> {
     const { context, observer } = this;
     const gap = gapBefore(name, context.gaps);
@@ -285,7 +286,7 @@ export class BackgroundWork {
       return mayBeWrongGuess ? TIMEOUT_WITH_DRAFT_FILE_MS : Math.max(spec.limits.repairMs, spec.limits.runMs);
     }
     if (time === undefined) return horizonOf(spec);
-    /** The scheduled jobs run only in the horizon of `clock`. They must not miss their turn, and no key may expire before. */
+    /** The scheduled jobs run only in the horizon of `clock`. They must not miss their scheduled time, and no key may expire before. */
     if (jobsOf(spec).length > 0) return spec.limits.repairMs;
     return faults.injectedCount === 0 ? horizonOf(spec) : nearHorizonOf(spec);
   }

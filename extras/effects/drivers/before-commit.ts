@@ -1,7 +1,7 @@
 /**
  * Injects the faults between a successful prepare and its commit, which show whether the program keeps its reservation: the server is restarted, or
  * the client waits for almost as long as the reservation must last. A fault is *due* if the schedule has it at this point, which `context.faultAt`
- * and `time.at` ask. Each such question makes a fault point.
+ * and `time.offerDelay` ask. Each such question makes a fault point.
  */
 import { allowed, type EffectSpec } from '../../../conformance/harness/effects-file/spec.ts';
 import { reservationLifetimeOf } from '../file/reservations.ts';
@@ -34,6 +34,6 @@ export async function disturbReservationIfDue(session: ClientSession, effect: Ef
 export async function waitWithinReservation({ context: { spec, time }, deliveries }: ClientSession): Promise<void> {
   if (time === undefined) return;
   const ms = Math.min(time.length, Math.floor(SHARE_OF_LIFETIME * reservationLifetimeOf(spec)));
-  /** While time passes, `tend` restarts a server that has ended, and delivers the webhooks that are due. */
+  /** The callback runs whenever the program is idle during the wait. */
   await time.jumpBy(ms, 'lets the client wait', { atRest: deliveries.tend });
 }

@@ -4,7 +4,8 @@
  * The pool keeps each action that a customer sends as an `ActionAttempt`. It also tells whose order a call to a provider is for.
  *
  * `lookups.find` and `lookups.miss` note whether a part of the effects file could be used. A miss whose last argument is true keeps the test from
- * passing, unless some run finds that part. A *return page* is the action that a buyer sends after paying on a provider's page.
+ * passing, unless some run finds that part. An action's or step's `place` is its path in the file. A *return page* is the action that a buyer sends after
+ * paying on a provider's page.
  */
 
 import { actionsBefore, isReturnPage, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -164,7 +165,7 @@ export class ClientPool {
   }
 
   /**
-   * Takes the actions and steps that must come before this action, each after its gap. Returns false if one of those actions does
+   * Takes the actions and steps that must come before this action, each after the client's extra wait for it. Returns false if one of those actions does
    * not succeed. `late` may name one of them, whose webhooks are then withheld.
    */
   async prepareFor(customer: Customer, action: Action, late?: Action): Promise<boolean> {
@@ -174,7 +175,7 @@ export class ClientPool {
     return true;
   }
 
-  /** Does what `prepareFor` does, after one of the earlier actions was refused. The customer takes that action again, under a new key. */
+  /** Does what `takePrerequisitesOf` does, after one of the earlier actions was refused. The customer takes that action again, under a new key. */
   async prepareAgainFor(customer: Customer, action: Action): Promise<boolean> {
     const wasRefused = (earlier: Action) => this.attemptsOf(customer, earlier).at(-1)?.outcomes.do === 'refused';
     const refused = actionsBefore(action, this.context.spec).find(wasRefused);
@@ -183,12 +184,12 @@ export class ClientPool {
     return hasSucceeded && this.prepareFor(customer, action);
   }
 
-  /** Like `prepareFor` without the last gap, for an action that is sent as a rival at a given moment. */
+  /** Like `takePrerequisitesOf` without the last wait, for an action that is sent as a rival at a given moment. */
   async prepareAtOnceFor(customer: Customer, action: Action): Promise<void> {
     if (await this.takeEarlierActions(customer, action)) await this.takeSteps(customer, action);
   }
 
-  /** The job that runs in the gap may be to blame for a violation, so its statements are recorded. */
+  /** A job that runs while the client waits may be to blame for a violation, so its statements are recorded. */
   private awaitGap({ name }: Action): Promise<void> {
     return this.context.log.recordingStatements(() => this.session.background.awaitGap(name));
   }
@@ -235,7 +236,7 @@ export class ClientPool {
       hasLateWebhooks: isLate,
       isLeft: isLate,
       isSentAhead,
-    });
+    } satisfies Partial<ActionAttempt>);
     const work = () =>
       log.recordingStatements(async () => {
         await this.carryOut(attempt);

@@ -51,7 +51,7 @@ export interface SentRequest<Reply = ServerResponseData> {
 export interface ClientRequestData {
   readonly route: RouteSpec;
   readonly values: Values;
-  /** With the placeholders filled. */
+  /** The body or the arguments, with the placeholders filled. */
   readonly payload: unknown;
   readonly key: string | null;
   /** The headers of the route and of the customer. */
@@ -174,7 +174,7 @@ export class HttpPort {
     onData?: (soFar: string) => void,
   ): Promise<() => SentRequest<HttpReply>> {
     const { context, url } = this;
-    /** `holding` keeps the virtual clock still while the harness connects. */
+    /** `withClockHeld` keeps the virtual clock still while the harness connects. */
     const socket = await context.scheduler.holding(() => this.socket());
     if (socket === undefined) return () => ({ answer: Promise.resolve(NO_HTTP_REPLY), hangUp: () => {} });
     const body = encodedBody(payload);

@@ -10,8 +10,9 @@ import { hasFoundNothing } from '../history/statements.ts';
 import type { RunParts } from './run-parts.ts';
 
 /**
- * A note counts if it is a crash, a restart or the start of a job. A call without `access` is no statement, and counts unless it is a read between
- * services. A statement counts if it commits or writes, unless it is a poll that found nothing.
+ * A note counts if it is a crash, a restart or the start of a job. So does a `late` event, which is the delayed effect of a call. A call without `access` is
+ * no statement, and counts unless it is a read between services (its `sort`). A statement counts if it commits or writes, unless the idle program repeats it
+ * (`isRoutine`) and it found nothing.
  */
 function mayChangeRecords(event: Event): boolean {
   if (event.type !== 'call') return event.type === 'late' || event.kind !== 'other' || event.job !== undefined;

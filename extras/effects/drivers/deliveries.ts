@@ -1,9 +1,9 @@
 /**
  * Delivers the providers' webhooks to the server under test.
  *
- * When something changes at a provider, `post` queues a webhook, and asks the schedule for its fault at once. `flush` delivers
- * the queue after the client has its response. A webhook that is *held back* stays in the queue until `drain`, at the end of
- * the flow: one that is to come late or twice, or that was not acknowledged. A *withheld* webhook is held back too, but is
+ * The provider calls `post` and `beforeAnswer`, and the client calls the rest. When something changes at a provider, `post` queues a webhook, and asks the
+ * schedule for its fault at once. `flush` delivers the queue after the client has its response. A webhook that is *held back* stays in the queue until
+ * `drain`, after the order's last request: one that is to come late or twice, or that was not acknowledged. A *withheld* webhook is held back too, but is
  * meant to be sent as a concurrent request, by `deliverWithheld`.
  */
 
@@ -30,7 +30,7 @@ interface Webhook extends WebhookEvent {
   readonly service: Service;
   /** The name of the order that the event is about. */
   readonly subject: string;
-  /** The effect that the event reports, and whether it reports a hold. */
+  /** The effect that the event reports, and whether it reports a reservation. The history stores this as `news`. */
   readonly news: NonNullable<CallEvent['news']>;
   /** The webhook's fault. It is cleared at the first delivery, so that no later one gets it. */
   fault: DeliveryFaultName | undefined;
@@ -44,7 +44,7 @@ interface Webhook extends WebhookEvent {
 
 /** For so long providers try to deliver an event. */
 const REDELIVERY_MS = 3 * DAY;
-/** The pause before each round of deliveries at the end of the flow. */
+/** `drain` pauses for these times before its rounds of deliveries. */
 const RETRY_MS = [0, 20, 100, 300, 800];
 /** The name under which the duration of all deliveries is noted in `context.requestMs`. No action can have this name. */
 export const WEBHOOK = 'a webhook';
@@ -68,7 +68,7 @@ export class WebhookDeliveries implements Outbox {
   private open: Webhook | undefined;
   private readonly withheld = new Set<Webhook>();
   private isWithholding = false;
-  /** The webhooks from before the tested action, which `repeatEarlier` may send again. */
+  /** The webhooks from before the tested action, which `repeatEarlierWebhooksIfDue` may send again. */
   private readonly earlier: Webhook[] = [];
 
   constructor(context: RunContext, ensureServerRunning: () => Promise<void>) {
@@ -151,7 +151,7 @@ export class WebhookDeliveries implements Outbox {
     }
   }
 
-  /** Runs the work. The webhooks that it causes wait for `deliverWithheld`, or for the end of the flow. */
+  /** Runs the work. The webhooks that it causes wait for `deliverWithheld`, or for `drain`. */
   async withhold(work: () => Promise<void>): Promise<void> {
     this.isWithholding = true;
     try {

@@ -39,9 +39,9 @@ export class Deployment {
   /** The databases, Redis servers and message brokers. */
   readonly stores: readonly OpenableServer[];
   readonly databases: readonly Database[];
-  /** The processes that follow its virtual clock; undefined in real time. */
+  /** Holds the virtual clock, and tracks the processes that use it. It is undefined in real time. */
   readonly followers: Followers | undefined;
-  /** Keeps those processes inside the test while their clock is ahead. */
+  /** Keeps those processes from changing data outside the test while their clock is ahead of real time. */
   readonly fence: Fence | undefined;
   /** This object is shared by the whole search. Once the program was seen never to become idle, its use of the processor says nothing. */
   readonly processor: { isAlwaysBusy: boolean };
@@ -88,7 +88,7 @@ export class Deployment {
     this.firstOffset = this.offset;
     this.fence = followers && new Fence({ folder: dirname(site.folder), followers, isLifted: spec.longSkips });
     if (site.isContained) this.fence?.admitAllPorts();
-    /** The clock may still lead from the deployment before. */
+    /** The previous deployment may have left the clock ahead of real time. */
     this.fence?.allowsLead(this.offset);
     this.site = site;
     this.stores = stores;
@@ -194,7 +194,10 @@ export class Deployment {
     this.isContaminated ||= this.nonces.some((nonce) => url.includes(nonce) || body.includes(nonce));
   }
 
-  /** Called at the end of a run. Until the next one, every call to a provider is cut off, and all but a GET count as late work. */
+  /**
+   * Is called at the end of a run, and replaces `site.visitor`, which handles whatever reaches the site's ports. Until the next run, every call to a provider
+   * is cut off, and all but a GET count as late work.
+   */
   leave(nonce: string): void {
     const markAsContaminated = () => {
       this.isContaminated = true;

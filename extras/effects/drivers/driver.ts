@@ -32,9 +32,9 @@ export interface Recording extends ClientHistory {
   readonly ending: string;
   /** What the driver could not do as planned. */
   readonly warnings?: readonly Remark[];
-  /** The *sequels*: the actions or verbs with which the order could go on after its fault. The search tries each in a further run. */
+  /** The follow-ups: the actions or verbs with which the order could go on after its fault. The search tries each in a further run. */
   readonly sequels?: readonly string[];
-  /** The sequels that could come before the background work that has followed the fault. */
+  /** The follow-ups that could come before the background work that has followed the fault. */
   readonly earlySequels?: readonly string[];
   /** For each effect, the orders that a script asked for. Only the run without faults fills it. */
   readonly ordersByEffect?: Record<string, string[]>;

@@ -1,5 +1,5 @@
 /**
- * Collects the events of one run, each with its time. It also keeps the *asides*: the spans of time in which the harness itself
+ * Collects the events of one run, each with its time. It also keeps, as `asides`, the spans of time in which the harness itself
  * ran a step, a query or `recover`. They tell a report that a call during such a span may not belong to any request.
  */
 
@@ -11,7 +11,7 @@ import type { Instance } from '../sandbox/instance.ts';
 
 const THE_PROGRAM = { name: PROGRAM, title: 'the program', isWorker: false };
 
-const isLandmark = (event: Event): boolean =>
+const isSignificant = (event: Event): boolean =>
   event.type === 'late' || (event.type === 'call' && (event.fault !== null || !isInternal(event)));
 
 export class EventLog {
@@ -40,7 +40,7 @@ export class EventLog {
     event.at = preciseTime();
     event.clockMs = this.readClock();
     this.events.push(event);
-    if (isLandmark(event)) this.landmarks.push(event);
+    if (isSignificant(event)) this.landmarks.push(event);
   }
 
   /** A report prints the party and then the text, as in "client waits 500 ms". */
@@ -61,7 +61,7 @@ export class EventLog {
     this.record({ type: 'note', kind, party: name, isOfWorker: isWorker, text });
   }
 
-  /** Records an aside from now until the work ends. */
+  /** Records a span in `asides`, from now until the work ends. */
   aside<T>(kind: HarnessSpan['kind'], work: Promise<T>): Promise<T> {
     const aside = { kind, from: preciseTime(), to: Number.MAX_VALUE };
     this.asides.push(aside);

@@ -112,7 +112,7 @@ export class FaultPoints {
     /** The place may also name a concurrent request, as in `charge.do and refund`. */
     const call = parsePoint(place).place;
     const isOfWorker = this.placesOfWorker.has(call);
-    /** `exchangeAt` recognizes a place at a port with an unknown protocol. */
+    /** `portExchangeAt` recognizes a place at a port with an unknown protocol. */
     const mayServeQuery = exchangeAt(call) === undefined ? !isProviderWrite(call) : this.isAskingProgram;
     const isPartOfQuery = this.isQuerying && !isOfWorker && mayServeQuery;
     this.latestIds.delete(place);

@@ -1,7 +1,7 @@
 /**
  * Shortens the run that confirms a failure. Such a run (its `grain` is `exact`) lets each sleep of the program pass one by one, in case more time
- * repairs the failure, and that takes thousands of steps. Once every violation that it would report is permanent, this file sets `lostCases`, and
- * the clock may skip sleeps again.
+ * repairs the failure, and that takes thousands of steps. Once every violation that it would report is permanent, this file stores the ids of those cases in
+ * `lostCases`, and the clock may skip sleeps again.
  */
 import { isReverting } from '../../../conformance/harness/effects-file/spec.ts';
 import { changesIn } from '../../../conformance/harness/events/events.ts';
@@ -13,10 +13,10 @@ import { type DriverObserver, readMidway, verdictAt, violationsWithoutRecords } 
 import type { RunContext } from './run-context.ts';
 
 /**
- * Whether the violation is a duplicate effect at a provider that cannot be undone. A program may still take a duplicate back if its provider has a
- * route for that.
+ * Whether the violation is a duplicate effect at a provider that cannot be undone. The `account` has the changes of one effect for one order. A program may
+ * still take a duplicate back if its provider has a route for that.
  */
-const isLastingDouble = ({ rule, account }: Violation): boolean =>
+const isIrreversibleDuplicate = ({ rule, account }: Violation): boolean =>
   rule === 'SAGA-DOUBLE' &&
   account?.isAtProvider === true &&
   !account.effect.routes.some(({ verb }) => isReverting(verb));
@@ -45,7 +45,7 @@ export class PermanentFailureWatch {
     this.observer = observer;
   }
 
-  /** Is called whenever the program is idle. `log.landmarks` has the events without the statements and other internal calls that got no fault. */
+  /** Is called whenever the program is idle. `log.significantEvents` has the events without the statements and other internal calls that got no fault. */
   async atRest(): Promise<void> {
     const { context, observer } = this;
     const { grain, scheduler, log } = context;
@@ -53,8 +53,8 @@ export class PermanentFailureWatch {
     const newEvents = log.landmarks.slice(this.checkedEventCount);
     this.checkedEventCount = log.landmarks.length;
     const hasProviderChanged = newEvents.flatMap(changesIn).length > 0;
-    if (!hasProviderChanged || !violationsWithoutRecords(context, observer).some(isLastingDouble)) return;
+    if (!hasProviderChanged || !violationsWithoutRecords(context, observer).some(isIrreversibleDuplicate)) return;
     const reading = await readMidway(context, observer);
-    if (!(reading instanceof CouldNotRun)) skipSleepsIfFailed(reading, context, observer, isLastingDouble);
+    if (!(reading instanceof CouldNotRun)) skipSleepsIfFailed(reading, context, observer, isIrreversibleDuplicate);
   }
 }

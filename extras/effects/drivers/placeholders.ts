@@ -1,6 +1,6 @@
 /**
- * Orders, folders, ports and database names are new in every run. `valueIn` gives their values for the file's placeholders.
- * `scrubbedIn` does the reverse, and takes them out of a text, so that reports and fault points read the same in every run.
+ * Orders, folders, ports and database names are new in every run. `placeholderValueIn` gives their values for the file's placeholders.
+ * `withoutRunSpecificValues` does the reverse, and takes them out of a text, so that reports and fault points read the same in every run.
  */
 
 import { type Spec, variableOf } from '../../../conformance/harness/effects-file/spec.ts';

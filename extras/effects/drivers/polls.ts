@@ -77,10 +77,10 @@ export class Polls {
   }
 
   /** Whether the idle program polls by the call at this place, such as `sql(select …)`. */
-  readonly isPolled = (place: string): boolean => this.quickCalls.isRepeated(place, this.roundsOfWork);
+  readonly isPolled = (place: string): boolean => this.quickCalls.isRepeated(place, this.maxRepeatsOfRealWork);
 
   /** Whether the idle program has repeated the call at this place, if only on a slow timer. */
-  readonly isRepeated = (place: string): boolean => this.calls.isRepeated(place, this.roundsOfWork);
+  readonly isRepeated = (place: string): boolean => this.calls.isRepeated(place, this.maxRepeatsOfRealWork);
 
   /** Whether a recorded call is a polling statement, or a part of the worker's routine. */
   readonly isPoll = ({ isStatement, isRoutine, place = '' }: CallEvent): boolean =>
@@ -171,7 +171,7 @@ export class Polls {
   }
 
   /** How often a call may come without being a poll. A saga sends the same statement at each of its steps, as that for its outbox. */
-  private get roundsOfWork(): number {
+  private get maxRepeatsOfRealWork(): number {
     return MAX_REPEATS_PER_ORDER * Math.max(1, this.conditions.orderCount());
   }
 }

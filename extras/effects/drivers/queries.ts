@@ -112,7 +112,7 @@ export async function askLocally(
   return { text, json: jsonIn(text) };
 }
 
-/** Sends a step (`do`) or a query (`list`). The log may note when that happened, as an aside, but gets no event. */
+/** Sends a step (`do`) or a query (`list`). The log may note when that happened, as a span of the harness, but gets no event. */
 async function sendStepOrQuery(
   session: ClientSession,
   order: ClientOrder,
@@ -128,7 +128,7 @@ async function sendStepOrQuery(
     const output = await (isCommand ? context.log.aside(verb === 'do' ? 'given' : 'query', asked) : asked);
     return { status: 200, ...output };
   }
-  /** A step with `at` goes to that provider, and not to the program. */
+  /** A step with `at` goes to the mock of that provider, and not to the program. */
   const client = at === undefined ? session.clientFor(message.route) : httpClient(context, {});
   const addressed = at === undefined ? message : { ...message, receiver: mockAt(at, context) };
   context.watchdog.watch(`the request ${routeText(message.route)}`);
@@ -175,7 +175,7 @@ export async function logInAgain(session: ClientSession, order: ClientOrder, log
   for (const step of steps.filter((each) => isLogin(each) || readsToken(each))) {
     /** A page that comes just before some action may need what that action's predecessors keep. */
     if (!session.requests.canSend({ ...order, effect: step })) continue;
-    /** A step with `once` was taken by the shared pseudo-customer (`staff`), and not by this customer. */
+    /** A step with `once` was taken for all customers together, and not by this one. */
     const staff = step.once ? order.customer?.staff : undefined;
     await takeSetupStep(session, {
       ...order,

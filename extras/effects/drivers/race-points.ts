@@ -4,7 +4,8 @@
  * and `action-race.ts` sends it. Since it is a fault like any other, search, shrinking and replay need nothing new.
  *
  * A request can be sent in three *ways*: after the action (`followed`), at the same moment (`together`), or while a call is paused (`rival`).
- * `concurrent-requests.ts` explains the kinds of requests.
+ * A request's `kind` is `copy` (a duplicate), `own` (another action of the same customer), `next` (one that needs the tested action's response), `other
+ * customer`, `webhook` (a duplicate of the one in progress) or `payment` (the customer pays late).
  */
 
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -23,7 +24,7 @@ const PENDING_JOB = 'pending job';
 
 export class RacePoints {
   /**
-   * The request that must be prepared, because the schedule names it, or because this run only collects its points (`beside`). It is never "the
+   * The request that must be prepared, because the schedule names it, or because this run only collects its points. It is never "the
    * webhook again", which needs no preparation.
    */
   readonly planned: ConcurrentRequest | undefined;
@@ -57,7 +58,7 @@ export class RacePoints {
   }
 
   /**
-   * Offers a point for each request that could meet the action here in this way. If the schedule has one, it sets `met` and
+   * Offers a point for each request that could race with the action here in this way. If the schedule has one, it sets `dueRequest` and
    * returns true.
    */
   isDue(place: string, way: FlowFaultName, heldLabel = ''): boolean {

@@ -6,6 +6,7 @@ import { request } from 'node:http';
 import type { Socket } from 'node:net';
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
+import type { WaitOptions } from '../clock/wait-progress.ts';
 import { listeningPortsOf } from '../sandbox/callers.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
@@ -31,9 +32,9 @@ export async function becomesReady(run: RunParts, instance: Instance, program: P
   const isOver = () => isReady || !program.isRunning;
   return scheduler.holding(async (waiter) => {
     while (!isOver() && !signal.aborted && leftMs > 0 && preciseTime() < giveUpAt) {
-      const wait = { mostMs: leftMs, until: run.pause(POLL_MS), atRest: poll, isOver, mayEndRestless: true };
+      const wait: WaitOptions = { mostMs: leftMs, until: run.pause(POLL_MS), atRest: poll, isOver, mayEndRestless: true };
       leftMs -= (await waiter.advance(wait)).passedMs;
-      /** This keeps the wait from counting against the time limit of an open request. */
+      /** `disturbed` restarts the time limit of an open request, so that this wait does not count against it. */
       run.disturbed(0);
       await poll();
     }

@@ -12,17 +12,20 @@ import { countedEffectsOf } from '../history/writers.ts';
 import type { ClientHistory } from './driver.ts';
 import type { RunParts } from './run-parts.ts';
 
-/** What the waits need of a driver. */
-export interface DriverObserver {
+/** The waits of a run read the program's records, and the history so far, through these methods of the driver. */
+export interface DriverRecordAccess {
   /** Returns all that the driver has recorded so far. */
   recorded(): ClientHistory;
   read(moment: RecordsSnapshot['moment']): Promise<RecordsSnapshot>;
   /** Adds a reading to the history. */
   keep(snapshot: RecordsSnapshot): void;
-  /** Restarts the server if it has ended, and delivers the webhooks that are due. */
-  tend(): Promise<void>;
   /** The program cannot go on, because the harness keeps something back: a payment, a buyer's return, or a webhook. */
   isKeepingBack(): boolean;
+}
+
+export interface DriverObserver extends DriverRecordAccess {
+  /** Restarts the server if it has ended, and delivers the webhooks that are due. */
+  tend(): Promise<void>;
 }
 
 /** Returns the books, lists and invariants of the file. An effect with `at` is counted at that provider, and needs no query. */

@@ -1,9 +1,10 @@
 /**
  * Reads an application's records, which are its books and its invariants, for each of its customers. A *snapshot* is one reading of them all, and
- * goes into the history. A *sighting* is a reading of a single record while a failure is replayed.
+ * goes into the history. A `Sighting` is a reading of a single record while a failure is replayed.
  *
  * An invariant with `terms` is a sum, which must end as it began. One with `unchangedAfter` must keep its first value. Any other must find nothing.
- * `lookups.miss(path, text, true)` keeps the test from passing, unless some run calls `lookups.find` for that path of the file.
+ * A `place` here is a path in the effects file. `lookups.miss(path, text, true)` keeps the test from passing, unless some run calls `lookups.find` for that
+ * path of the file.
  */
 import type { Action, EffectSpec, Invariant } from '../../../conformance/harness/effects-file/spec.ts';
 import { isNothing, oneLine, type Sighting } from '../../../conformance/harness/events/records.ts';

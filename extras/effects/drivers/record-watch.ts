@@ -49,7 +49,7 @@ export class RecordWatch {
   async atRest(progress: WaitProgress): Promise<void> {
     const { context, observer, turns } = this;
     const { passedMs } = progress;
-    /** After the fault `time-passes`, whatever is false may be waiting for a timer that has missed its turn. */
+    /** After the fault `time-passes`, whatever is false may be waiting for a timer that fired too seldom during the jump. */
     if (this.isDone || context.time?.jumpMs !== undefined) return this.stop();
     const hasTurnEnded = turns?.hasEnded(progress) === true;
     if (hasTurnEnded) this.lastTurnAtMs = passedMs;
@@ -111,7 +111,7 @@ export class RecordWatch {
   }
 
   /**
-   * Under a written `clock`, a worker may poll very rarely. An invariant that is false from the response until such a poll, even
+   * If the file has `clock`, a worker may poll very rarely. An invariant that is false from the response until such a poll, even
    * without faults, gets a warning in place of a failure.
    */
   private awaitsFirstPoll(name: string | null): boolean {

@@ -1,5 +1,5 @@
 /**
- * Decides what a server's response means: `done`, `failed`, `pending` or `unknown`. The effects file may say so by *matchers* (the type `Sign`), as
+ * Decides what a server's response means: `done`, `failed`, `pending` or `unknown`. The effects file may say so by *matchers*, which messages call signs, as
  * in `failed: { /state: Declined }`. If none fits, the status decides. `response-shapes.ts` guards against a success that the status alone gets
  * wrong.
  */
@@ -58,7 +58,7 @@ function fits(
 /** A part of the file that has matchers: a route, or `answers`, which holds for all routes. */
 type MatcherSource = Meanings & { readonly graphql?: string | undefined };
 
-/** The most cautious meaning of which a matcher fits; undefined if none does. */
+/** Returns the first meaning in `MEANING_NAMES`, which has the most cautious first, for which a matcher fits. It is undefined if none does. */
 export function meaningOf(
   reply: CompleteResponse,
   sources: readonly MatcherSource[],

@@ -34,7 +34,7 @@ const MAX_MEANINGFUL_NUMBER = 1e9;
 /** One part of a response, such as a field. */
 interface ResponsePart {
   /** What the part says besides ids and times. It is empty if that is nothing. */
-  readonly gist: string;
+  readonly stableText: string;
   /** A matcher that fits it, which can be suggested to the user. */
   readonly matcher: object;
 }
@@ -45,7 +45,7 @@ function wordsIn(text: string): string {
   return [...new Set(words)].sort().join(' ');
 }
 
-function gistOf(name: string, value: unknown): string {
+function stableTextOf(name: string, value: unknown): string {
   const isLongNumber = value instanceof Digits || (typeof value === 'number' && value > MAX_MEANINGFUL_NUMBER);
   if (ID_OR_TIME.test(name) || isLongNumber) return '';
   if (typeof value === 'number') return String(COUNTER.test(name) ? Math.sign(value) : value);
@@ -58,7 +58,7 @@ const comparableName = (path: string): string =>
   path.replace(/([a-z])([A-Z])/g, '$1 $2').replace(/(^|\.)[^.]*\d[^.]*/g, '');
 
 /**
- * A shape maps the digest of each part's gist to a matcher for that part. Two responses get the same digests if they differ only in
+ * A shape maps the digest of each part's stable text to a matcher for that part. Two responses get the same digests if they differ only in
  * the values of ids, times and counts, or in how often and in which order they say something. `scrubbed` takes out what is new in
  * every run, such as its folder.
  */
@@ -68,22 +68,22 @@ export function shapeOf(
 ): NonNullable<CallEvent['shape']> {
   const fields = leavesOf(json).map(([path, value]): ResponsePart => {
     const name = comparableName(path);
-    const gist = gistOf(name, typeof value === 'string' ? scrubbed(value) : value);
+    const stableText = stableTextOf(name, typeof value === 'string' ? scrubbed(value) : value);
     const isWholeBody = path === '';
     const matcher = isWholeBody ? { text: String(value) } : { [`/${path.replaceAll('.', '/')}`]: value };
-    return { gist: gist && `${name} ${gist}`, matcher };
+    return { stableText: stableText && `${name} ${stableText}`, matcher };
   });
   /** A 201 and a 200 say the same, but "accepted" and a redirect do not. */
   const isStatusSignificant = status === 202 || isRedirect(status);
   const parts: readonly ResponsePart[] = [
     ...fields,
-    { gist: wordsIn(scrubbed(location)), matcher: { location: location.replace(/\?.*/, '') } },
-    { gist: isStatusSignificant ? String(status) : '', matcher: { status } },
-    { gist: json === undefined ? wordsIn(scrubbed(text)) : '', matcher: { text: '…' } },
+    { stableText: wordsIn(scrubbed(location)), matcher: { location: location.replace(/\?.*/, '') } },
+    { stableText: isStatusSignificant ? String(status) : '', matcher: { status } },
+    { stableText: json === undefined ? wordsIn(scrubbed(text)) : '', matcher: { text: '…' } },
   ];
-  const digestOf = (gist: string) => hash('sha256', gist).slice(0, 8);
+  const digestOf = (stableText: string) => hash('sha256', stableText).slice(0, 8);
   return Object.fromEntries(
-    parts.filter(({ gist }) => gist !== '').map(({ gist, matcher }) => [digestOf(gist), matcher]),
+    parts.filter(({ stableText }) => stableText !== '').map(({ stableText, matcher }) => [digestOf(stableText), matcher]),
   );
 }
 
@@ -130,7 +130,7 @@ function saysDoneAlready({ text = '' }: CallEvent): boolean {
 
 /**
  * Looks at the tries of the order's last request. If all its successes are in doubt, it returns the last of them, with a matcher to
- * suggest. `usual` comes from `usualAnswersIn`. It is undefined in the run without faults, where only a redirect is in doubt.
+ * suggest. `usual` comes from `responseSignaturesIn`. It is undefined in the run without faults, where only a redirect is in doubt.
  */
 export function doubtfulSuccess(
   events: readonly Event[],

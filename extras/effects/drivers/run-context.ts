@@ -3,8 +3,8 @@
  * a new order, the providers, the stores, the scheduler, the log, the fault points, the watchdog and the supervisor. Each of these has a
  * file of its own. This class creates them and connects them to each other.
  *
- * The search makes a context, calls `run` with a driver, takes the `history`, and calls `end`. Meanwhile the providers and stores
- * hand each message of the program to the `path`.
+ * The search makes a context, calls `run` with a driver, takes the `history`, and calls `end`. Meanwhile the providers and stores hand each message of the
+ * program to `path`, which injects its fault.
  */
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts';
@@ -75,7 +75,7 @@ export class RunContext {
   readonly isClientLate: boolean;
   readonly isPatient: boolean;
   private readonly variant: ClientVariant | undefined;
-  /** The variants (other choices of the client) in which this run would have taken another course. The search runs each of them later. */
+  /** The alternative choices of the client with which this run would have taken another course. The search runs each of them later. */
   readonly openVariants = new Set<ClientVariant>();
   readonly sequel: string | undefined;
   readonly isSequelEarly: boolean;
@@ -175,7 +175,7 @@ export class RunContext {
   }
 
   /**
-   * True while the client's next action is to overtake the background work: from the fault until that action has its response. Meanwhile the client
+   * True while the client's next action is to come before the background work: from the fault until that action has its response. Meanwhile the client
    * waits for no background work, and no job begins.
    */
   get isOvertaking(): boolean {

@@ -39,16 +39,16 @@ export interface RunOptions {
   readonly pollingTransactions?: readonly string[] | undefined;
   /** The schedule's outage lasts longer than usual, so that the program gives up. */
   readonly isOutageLong?: boolean;
-  /** How long the client waits before each of its steps, counted in changes of the program (`history/gaps.ts`). By default they are those of `root`. */
+  /** How long the client waits before each of its steps, counted in changes of the program (`history/gaps.ts`). The default is that of `root`. */
   readonly gaps?: Gaps | undefined;
-  /** One of those gaps is longer than it has to be. A hold may then have expired, and a request may rightly be refused. */
+  /** One of those waits is longer than it has to be. A hold may then have expired, and a request may rightly be refused. */
   readonly isClientLate?: boolean | undefined;
   /** The client lets time pass before it gives up on a request. */
   readonly isPatient?: boolean;
   readonly variant?: ClientVariant | undefined;
   /** The action or verb with which the order goes on after its fault. */
   readonly sequel?: string;
-  /** True if the sequel is sent before the background work that follows the fault. */
+  /** True if the follow-up is sent before the background work that follows the fault. */
   readonly isSequelEarly?: boolean;
   /** How large the steps of the clock are. */
   readonly grain?: Grain;
@@ -65,7 +65,7 @@ export interface Baseline {
   readonly hasBackground: boolean;
   /** The shapes of its successful responses (see `response-shapes.ts`), and the forms of key that the server took. */
   readonly answers: readonly string[];
-  /** How long responses took on the program's clock: by action or resource, under `WEBHOOK` or `PROGRAM`, or by a place at a port. */
+  /** How long responses took on the program's clock: by action or resource, under `WEBHOOK_REQUEST_NAME` or `PROGRAM`, or by a place at a port. */
   readonly requestMs?: Readonly<Record<string, number>> | undefined;
   /** For each effect, the orders that a script asked for. */
   readonly orders: Readonly<Record<string, readonly string[]>>;

@@ -18,6 +18,7 @@ import type { Polls } from './polls.ts';
 import type { Baseline } from './run-options.ts';
 import type { Watchdog } from './watchdog.ts';
 
+/** `until` rejects once the run is over, `pause` sleeps in real time, and `disturbed(ms)` extends the time limit for a fault of that length. */
 export interface RunParts extends CommandContext, Pick<Watchdog, 'until' | 'pause' | 'disturbed' | 'signal'> {
   readonly schedule: FaultSchedule;
   /** What the run without faults has found. It is undefined during that run itself. */

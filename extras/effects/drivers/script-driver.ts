@@ -1,7 +1,7 @@
 /**
  * Drives a script, which is a program that makes its calls and exits. Its exit code or its output is its *claim*, such as
- * `done` or `failed`. While the claim is `unknown`, as after a kill, the script is started again. Then its worker, late calls
- * and `recover` get their time, and the lists of its own stores are read.
+ * `done` or `failed`; `ended` says only that the work is over, and `escalated` hands it to a person. While the claim is `unknown`, as after a kill, the
+ * script is started again. Then its worker, late calls and `recover` get their time, and the lists of its own stores are read.
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
@@ -43,10 +43,11 @@ const NOT_STARTED = [126, 127];
  * The start has changed nothing, and has met an error that a provider has stored under its key. Every restart would do the
  * same.
  */
-const wasInVain = (events: readonly Event[]): boolean =>
+const isRestartPointless = (events: readonly Event[]): boolean =>
   hasStoredError(events) && events.flatMap(changesIn).length === 0;
 
 export class ScriptDriver implements Driver {
+  /** A script names the order of a call in the field that the effects file gives as `same`. */
   readonly subjectOf = sameOf;
   private readonly context: RunContext;
   /** What each start has claimed. The last one counts. */
@@ -115,7 +116,7 @@ export class ScriptDriver implements Driver {
       if (claim !== 'unknown' || watchdog.problem !== undefined) return;
       /** A start that a fault has cut short does not count against the program. */
       if (faults.injectedCount > faultsBefore) continue;
-      if (wasInVain(events.slice(firstEvent))) return;
+      if (isRestartPointless(events.slice(firstEvent))) return;
       const delayMs = retryDelaysOf(spec)[restarts] ?? 0;
       if (time !== undefined) await time.pass(delayMs);
       else if (scheduler.isVirtual) await scheduler.advance({ mostMs: delayMs, grain, shown: 'always' });
@@ -192,7 +193,7 @@ export class ScriptDriver implements Driver {
     const exit = `${program.exit?.text}${claim === claimed ? '' : ' after the cut'}, which means "${claim}"`;
     const text = program.error === undefined ? exit : `${exit}; stderr: ${program.error}`;
     log.record({ type: 'note', kind: 'other', party: PROGRAM, text, retold: `the program ${exit}` });
-    /** Beside a worker, only luck would say where in a job the cut comes. */
+    /** Beside a worker, only luck would say where in a job the power cut comes. */
     const mayLosePower = claim !== 'unknown' && deployment.machine !== undefined && !hasWorker(spec);
     if (mayLosePower && faults.offer('the outcome', allowed(['restart'], spec)) !== undefined)
       await cutPowerAfter(`it has reported "${claim}"`, this.context);

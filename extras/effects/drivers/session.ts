@@ -3,7 +3,7 @@
  * key until the outcome is *clear*, that is a success or a refusal, and only while a retry is safe. After a `pending` response it waits for the work
  * behind it. Each try becomes an event of the history.
  *
- * Requests belong to an order and a verb (`do`, `prepare`, `commit`, `abort` or `undo`). `context.takes(variant)` asks whether this run makes an
+ * Requests belong to an order and a verb (`do`, `prepare`, `commit`, `abort` or `undo`). `context.choosesVariant` asks whether this run makes an
  * alternative choice, and otherwise tells the search to try it in a further run.
  */
 
@@ -45,7 +45,7 @@ import {
 } from './client.ts';
 import type { ClientOrder, Variation } from './client-order.ts';
 import { WebhookDeliveries } from './deliveries.ts';
-import type { DriverObserver } from './readings.ts';
+import type { DriverRecordAccess } from './readings.ts';
 import { RequestBuilder, requiredRoute } from './request-builder.ts';
 import { isLoggedOut } from './response-meanings.ts';
 import { ResponseReader } from './response-reader.ts';
@@ -55,8 +55,8 @@ import { pauseClient, settle } from './short-waits.ts';
 /** The pause before each try. */
 const RETRY_MS = [0, 20, 100, 300, 800];
 
-/** What the session needs of its driver. The session itself adds `tend`, which restarts the server and delivers webhooks. */
-export interface SessionObserver extends Omit<DriverObserver, 'tend'> {
+/** What the session needs of its driver. */
+export interface SessionObserver extends DriverRecordAccess {
   /** A login may have expired during a long pause. False if there is none. */
   logInAgain?(): Promise<boolean>;
 }
@@ -166,7 +166,7 @@ export class ClientSession {
     return order.outcomes[verb] ?? 'unknown';
   }
 
-  /** Sends the first try of the order's next request (the *sequel*) before the background work of the previous one is done. */
+  /** Sends the first try of the order's next request before the background work of the previous one is done. */
   async overtake(order: ClientOrder, verb: WritingVerb): Promise<void> {
     const { context } = this;
     await settle(context);
@@ -204,7 +204,7 @@ export class ClientSession {
   }
 
   /**
-   * Retries after long pauses if the run asks for that (`isPatient`), since a fault may have left a lock behind, or have opened a circuit breaker.
+   * Retries after long pauses if the run asks for that (`retriesAfterLongPauses`), since a fault may have left a lock behind, or have opened a circuit breaker.
    * No wait helps against an error that is stored under a key. And if two requests have only raced, a 409 is the usual response to the loser.
    */
   private async askAgainLater(order: ClientOrder, verb: WritingVerb): Promise<void> {

@@ -1,6 +1,6 @@
 /**
  * Has the last two steps of a run, which all drivers take: calls that a fault has delayed arrive, and the file's `recover` command repairs what it
- * can. `tracer.step` reads a record for the explanation of a replayed failure, and `settle` waits until the program only polls.
+ * can. The `tracer` exists only in the replay of a failure, and finds out when a record became wrong.
  */
 
 import { PROGRAM } from '../../../conformance/harness/events/events.ts';

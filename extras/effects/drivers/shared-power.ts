@@ -33,8 +33,8 @@ export class SimulatedMachine {
   private lastCommitment: Commitment | undefined;
 
   /**
-   * `folder` was just made by the harness. `supervisor` is the path of the program that traces the writes (`supervisorProgram()`). With a `control`,
-   * the run is a control experiment: its cuts spare some writes, or are plain kills.
+   * `folder` was just made by the harness. `supervisor` is the path of the program that traces the writes (`supervisorProgram()`). With a `control`, the run
+   * tests which lost write has caused a failure: its cuts keep the writes that `spared` selects, or without that are plain kills.
    */
   constructor(folder: string, supervisor: string, control?: ReplayControl) {
     this.control = control;

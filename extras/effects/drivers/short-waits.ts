@@ -1,6 +1,6 @@
 /**
  * Implements the short waits of a run: for the program to become idle, before a retry, and for a rival. `background-work.ts` has the long ones. All
- * are made of waits of the scheduler, which end after `mostMs`, or after `calmMs` in which the program did nothing but poll.
+ * are made of waits of the scheduler, which end after `mostMs`, or after `endsAfterQuietMs` in which the program did nothing but poll.
  */
 import type { RunParts } from './run-parts.ts';
 
@@ -10,8 +10,8 @@ const LEAST_SETTLE_MS = 20;
 const MAX_SETTLES = 10;
 
 /**
- * Lets the program go on until it has done nothing but polls and heartbeats for `limits.settleMs`. It ends early if the client's next action is to
- * overtake the background work (`isOvertaking`).
+ * Lets the program go on until it has done nothing but polls and heartbeats for `limits.settleMs`. It ends early if the client's next action is to come
+ * before the background work.
  */
 export function settle(context: RunParts): Promise<void> {
   const { watchdog, scheduler, provider } = context;

@@ -1,7 +1,8 @@
 /**
  * Each transaction that writes to SQLite has two fault points. Before its first write, the program can be killed, or held for a rival,
  * which then reads what was there before. When it gives up its write lock, the program can be killed. The harness does not see the
- * statements, so a transaction is known only by its number, and is no event of the history.
+ * statements, so a transaction is known only by its number, and is no event of the history. `path.pass` first pauses the thread for a rival if one is due,
+ * then asks `admit` for the possible faults, and calls `open` with the event that has the chosen one.
  */
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
@@ -14,7 +15,7 @@ import type { RunContext } from './run-context.ts';
 import type { SqliteStep } from './sqlite-watch.ts';
 
 /**
- * At most this many transactions of one action are fault points, and at most `MAX_IN_BACKGROUND` of those in the background, where a heartbeat has
+ * At most this many transactions of one action are fault points, and at most `MAX_BACKGROUND_TRANSACTIONS` of those in the background, where a heartbeat has
  * no end.
  */
 export const MAX_TRANSACTIONS = 24;

@@ -3,6 +3,9 @@
  * interleave. So each statement of a step is also held in turn while that second request runs, which is the fault `rival`. Calls to
  * providers are left out, since the client's fault holds those itself. Time may also pass before the rival
  * is sent, at a statement and at a call, so that a lock or a claim has become stale.
+ *
+ * The client's faults that a rival imitates are `overlap` (a duplicate), `race` (a commit against an abort), `overtaken` (the abort before its prepare) and
+ * `overlap-other` (another order).
  */
 
 import { retryWindowOf } from '../../../conformance/harness/effects-file/lifetimes.ts';

@@ -23,7 +23,7 @@ import { settle } from './short-waits.ts';
 interface ExitCircumstances {
   readonly hasWorked: boolean;
   /** The latest step of the clock went past a timer while the process was running. */
-  readonly hasMetSkip: boolean;
+  readonly hadTimerSkipped: boolean;
 }
 
 interface LaunchOptions extends Pick<Handlers, 'linger'> {
@@ -53,8 +53,8 @@ export class Supervisor {
   private readonly readiness = new Map<Program, Promise<boolean>>();
   /** Each is called at the next start of any instance. */
   private readonly startWaiters: (() => void)[] = [];
-  /** The start of the front that the client has greeted last. */
-  private greetedProgram: Program | undefined;
+  /** The start of the front to which the client has connected last. */
+  private connectedProgram: Program | undefined;
   /** Resolves when the latest start of the front responds. */
   private ready: Promise<void> | undefined;
 
@@ -220,10 +220,10 @@ export class Supervisor {
     const started = deployment.instances.filter(({ service, program }) => service.kind !== 'script' && program);
     await Promise.all(started.map((instance) => this.awaitUp(instance)));
     /** An HTTP server that the harness has started is known to be ready by now. */
-    const needsGreeting = spec.kind === 'mcp' || spec.server?.url !== undefined;
+    const needsConnecting = spec.kind === 'mcp' || spec.server?.url !== undefined;
     const { program } = deployment.front;
-    if (needsGreeting && (this.ready === undefined || this.greetedProgram !== program)) {
-      this.greetedProgram = program;
+    if (needsConnecting && (this.ready === undefined || this.connectedProgram !== program)) {
+      this.connectedProgram = program;
       this.ready = until(scheduler.holding(this.greet));
     }
     await this.ready;
@@ -287,8 +287,8 @@ export class Supervisor {
       watchdog.throwIfHalted();
       const hasWorked = now() - startedAt >= MINUTE || firstJobCallIn(events, firstEvent) !== undefined;
       /** No step is made between two starts, so an earlier skip would excuse a crash at every start for ever. */
-      const hasMetSkip = scheduler.hasJustSkipped && deployment.offset > offsetAtStart;
-      if (!program.isKilled) this.noteOwnEnd(instance, program, { hasWorked, hasMetSkip });
+      const hadTimerSkipped = scheduler.hasJustSkipped && deployment.offset > offsetAtStart;
+      if (!program.isKilled) this.noteExitWithoutKill(instance, program, { hasWorked, hadTimerSkipped });
       watchdog.throwIfHalted();
       if (this.isOpeningSystem) await scheduler.hold({ mostMs: backoffAfter(this.crashes.get(instance) ?? 1) });
       watchdog.throwIfHalted();
@@ -301,13 +301,13 @@ export class Supervisor {
   }
 
   /** A worker may crash on a fault. One that keeps crashing, or that crashes beside a server without any fault, ends the run. */
-  private noteOwnEnd(instance: Instance, ended: Program, { hasWorked, hasMetSkip }: ExitCircumstances): void {
+  private noteExitWithoutKill(instance: Instance, ended: Program, { hasWorked, hadTimerSkipped }: ExitCircumstances): void {
     const { spec, isFaultless, log, watchdog, deployment } = this.run;
     /** Many workers exit with 0 after some jobs or minutes, and leave their next start to a supervisor. */
-    const hasRetired = ended.exit?.code === 0 && hasWorked;
+    const hasExitedAfterWork = ended.exit?.code === 0 && hasWorked;
     /** A process may also have a watchdog of its own, which takes a long step of the clock for a hang and ends the process. */
-    const isBlameless = hasRetired || hasMetSkip;
-    /** The report warns of each dead process that is still in `lasting`. */
+    const isBlameless = hasExitedAfterWork || hadTimerSkipped;
+    /** The report warns of each dead process that is still in `longRunning`. */
     if (isBlameless) deployment.longRunning.delete(ended);
     else this.crashes.set(instance, (this.crashes.get(instance) ?? 0) + 1);
     const hasRestartsLeft = (this.crashes.get(instance) ?? 0) <= spec.limits.restarts;
@@ -320,7 +320,7 @@ export class Supervisor {
     const isWithoutCause = isFaultless && spec.server !== undefined;
     const isTolerated = isBlameless || (hasRestartsLeft && !isWithoutCause);
     const how = `${ended.exit?.text}: ${ended.lastOutput}`;
-    if (hasRetired) log.noteAbout(instance, 'ends with 0');
+    if (hasExitedAfterWork) log.noteAbout(instance, 'ends with 0');
     else if (isTolerated) log.noteCrash(how, how, instance);
     else watchdog.halt(new CouldNotRun('target', `${instance.title} ${how}`));
   }

@@ -6,10 +6,10 @@
  * - A call of a job is held, and a copy of the request is sent. It may queue the job again.
  *
  * In a system, a broker's delivery is the first call of a job, and a job may queue the next one. The replicas of a service also race
- * by their timers: a call of one is held until another has had its turn.
+ * by their timers: a call of one is held until another has run too.
  *
  * A *worker* is a process that does only background work, and a *consumer* is one of its loops that take jobs. A service's *routine* is what it
- * sends while it is idle, such as polls. In the scheduler's waits, `calmMs` ends a wait after that long without progress.
+ * sends while it is idle, such as polls.
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
@@ -76,7 +76,7 @@ export class WorkerRaces {
 
   /**
    * Holds a call of a job until the open requests have their responses. The call goes on earlier at `releaseHeldJobs`, or if there
-   * has been no news for `limits.rivalMs`, since a request may be waiting for this very job.
+   * has been no progress for `limits.rivalMs`, since a request may be waiting for this very job.
    */
   async awaitResponses(): Promise<void> {
     const { context, openRequests } = this;
