@@ -1,7 +1,7 @@
 /**
- * Decides for `result.ts` whether a case that no run has violated may count as passed. First, the *writers* of its effect, which are the calls or statements
- * that make the effect, must have got faults. If they have not, the search has a `CoverageGap`. Second, the situation must have arisen in which a wrong program
- * would have violated the rule. If it has not, the case is `unexercised`.
+ * Decides for `result.ts` whether a case that no run has violated may count as passed. First, the calls or statements that make its effect (stored as
+ * `writers`) must have got faults. If they have not, the search has a `CoverageGap`. Second, the situation must have arisen in which a wrong program would
+ * have violated the rule. If it has not, the case is not exercised.
  */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -18,7 +18,10 @@ import { hasSeenTransactions, type RunSummary, type Writer } from './run.ts';
 import { hasExercised } from './run-migration.ts';
 import type { Node } from './tree/tree.ts';
 
-/** For each counted effect of one run, the calls that made it after `firstTriedAt`, when the harness began to inject faults. */
+/**
+ * For each effect that the checker counts, returns the calls that made it after `firstTriedAt`, when the harness began to inject faults. A call's `exposure`
+ * has the id of its fault point, and says whether the user has excluded all its faults.
+ */
 export function writersIn(
   spec: Spec,
   { events }: RunHistory,

@@ -30,7 +30,8 @@ export function withoutNeedlessFaults(points: readonly Point[], context: RunCont
     sentByCallee(call).some((inner) => inner.isStatement === true || leadsToStatement(inner));
 
   return points.map((point) => {
-    // `place` names the call, and `companion` the concurrent request that is sent there. `isAlone` means that no further fault follows this one.
+    // `place` names the call, and `companion` the concurrent request that is sent there. `BEFORE_COMMIT` lies between a prepare and its commit. `isAlone`
+    // means that no further fault follows this one.
     const { place, companion } = parsePoint(point.id);
     if (place === BEFORE_COMMIT) return { ...point, isAlone: true };
     const tries = calls.filter((call) => call.place === place && (call.sort === 'read' || call.sort === 'call'));

@@ -1,7 +1,8 @@
 /**
  * Makes the result of a case that has failed, such as `SAGA-DOUBLE.charge`, for `result.ts`: its shortest schedule, cause, fix and trace, and a list of other
  * schedules that fail in another way. In a finding, `harm` is the text of the violation, and `harmKind` is equal for violations that differ only in details.
- * The *mark* of a violation is the name by which the rows of the trace (`story`) say that they changed its effect.
+ * The *mark* of a violation is the name by which the rows of the trace (`story`) say that they changed its effect. A finding's `reason` has the `code` of its
+ * diagnosis, which begins with `edge/` for a fault between services, and `facts`, of which `seen` says what was observed.
  */
 import { hash } from 'node:crypto';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';

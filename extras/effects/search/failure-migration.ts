@@ -41,12 +41,12 @@ export function currentIdOf(id: string, run: Points): string {
 export async function migratedSchedule(
   saved: FaultSchedule,
   root: RunSummary,
-  play: (schedule: FaultSchedule) => Promise<RunSummary | undefined>,
+  runSchedule: (schedule: FaultSchedule) => Promise<RunSummary | undefined>,
 ): Promise<FaultSchedule> {
   let schedule: FaultSchedule = [];
   for (const step of saved) {
     const isKnownToRoot = schedule.length === 0 && currentIdOf(step.at, root) !== step.at;
-    const run = isOlderId(step.at) && !isKnownToRoot ? await play([...schedule, step]) : root;
+    const run = isOlderId(step.at) && !isKnownToRoot ? await runSchedule([...schedule, step]) : root;
     schedule = [...schedule, { ...step, at: currentIdOf(step.at, run ?? root) }];
   }
   return schedule;

@@ -1,9 +1,9 @@
 /**
- * Decides how long the client waits before each of its requests. That wait is a *gap* (`history/gaps.ts`), and is counted in *turns*, which are pieces of the
- * program's background work. The harness cannot tell whether such work is a job, for which a client waits, or an expiry, before which a client comes. So it
- * tries both orders. The *base gap* of a request is the smallest at which it succeeds, and all faults are tried there. Each later gap gets faults at the calls
- * that no earlier gap has, and single faults at its writes to providers. A refusal at a later gap is no failure, but a duplicate effect is. `root.ts` and
- * `runner.ts` call this file.
+ * Decides how long the client waits before each of its requests. That wait is a *gap* (`history/gaps.ts`), and is counted in *turns*, each of which ends when
+ * the program becomes idle after a change. The gap `last` is the longest wait. The harness cannot tell whether such work is a job, for which a client waits,
+ * or an expiry, before which a client comes. So it tries both orders. All faults are tried at the shortest gap at which the request succeeds. Each later gap
+ * gets faults at the calls that no earlier gap has, and single faults at its writes to providers. A refusal at a later gap is no failure, but a duplicate
+ * effect is. `root.ts` and `runner.ts` call this file.
  */
 
 import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -16,7 +16,7 @@ import type { RunRequest } from './job.ts';
 import type { LaterGap, RunSummary } from './run.ts';
 
 /** Runs the program once. The result is undefined if the search was ended first. */
-export type RunOnce = (part: RunRequest) => Promise<RunSummary | undefined>;
+export type RunOnce = (runRequest: RunRequest) => Promise<RunSummary | undefined>;
 
 /** A request that is refused is tried again after each turn, up to this many turns. */
 const MAX_TURNS = 8;
@@ -33,28 +33,31 @@ function gapsToTry(name: string, spec: Spec): readonly Gap[] {
   return cancelsJob ? ['pending', ...EVERY_GAP] : EVERY_GAP;
 }
 
-/** Makes the run without faults at its base gaps. If a request is refused at every gap, it returns the first run in which that request was refused. */
-export async function runAtBaseGaps(part: RunRequest, spec: Spec, play: RunOnce): Promise<RunSummary | undefined> {
-  const run = await play(part);
-  return run && retryAtLongerGaps(run, part, spec, play);
+/**
+ * Makes the run without faults at the shortest gaps at which its requests succeed. If a request is refused at every gap, it returns the first run in which
+ * that request was refused.
+ */
+export async function runAtBaseGaps(runRequest: RunRequest, spec: Spec, runOnce: RunOnce): Promise<RunSummary | undefined> {
+  const run = await runOnce(runRequest);
+  return run && retryAtLongerGaps(run, runRequest, spec, runOnce);
 }
 
 async function retryAtLongerGaps(
   refused: RunSummary,
-  part: RunRequest,
+  runRequest: RunRequest,
   spec: Spec,
-  play: RunOnce,
+  runOnce: RunOnce,
 ): Promise<RunSummary | undefined> {
   const { firstRefused: name } = refused;
-  const { gaps = {} } = part;
+  const { gaps = {} } = runRequest;
   const mayGapHelp = doesNotWork(refused) && refused.isRefusedAtOnce !== true;
   if (!mayGapHelp || name === undefined || gapBefore(name, gaps) !== 0) return refused;
   for (const gap of gapsToTry(name, spec)) {
-    const later = { ...part, gaps: { ...gaps, [name]: gap } };
-    const run = await play(later);
+    const later = { ...runRequest, gaps: { ...gaps, [name]: gap } };
+    const run = await runOnce(later);
     if (run === undefined) return undefined;
     const isOvercome = run.unjudged === null && (!doesNotWork(run) || run.firstRefused !== name);
-    if (isOvercome) return retryAtLongerGaps(run, later, spec, play);
+    if (isOvercome) return retryAtLongerGaps(run, later, spec, runOnce);
     if (run.isGapTooLong === true) break;
   }
   return refused;
@@ -72,7 +75,7 @@ function stepsOf(action: Action, { sentActions = [] }: RunSummary): readonly str
 
 const gapsAfter = (base: Gap): readonly Gap[] => (typeof base === 'number' ? [base + 1, base + 2, 'last'] : []);
 
-/** A run in which the request `step` of the action's run had a later gap than its base gap. */
+/** A run in which the request `step` of the action's run had a longer gap than it needs. */
 interface LaterGapRun {
   readonly action: Action;
   readonly step: string;
@@ -84,13 +87,13 @@ async function runLaterGaps(
   action: Action,
   step: string,
   root: RunSummary,
-  play: RunOnce,
+  runOnce: RunOnce,
 ): Promise<readonly LaterGapRun[]> {
   const base = gapBefore(step, root.gaps ?? {});
   const tried: LaterGapRun[] = [];
   for (const gap of gapsAfter(base)) {
     const gaps = { ...root.gaps, [step]: gap };
-    const run = await play({ schedule: [], root, action, gaps, isClientLate: true });
+    const run = await runOnce({ schedule: [], root, action, gaps, isClientLate: true });
     if (run === undefined) break;
     tried.push({ action, step, gaps, run });
     /** The whole horizon has passed, so this was the last gap. Something may have expired in the program's memory. */
@@ -117,13 +120,13 @@ export async function withLaterGaps(
   runs: readonly RunSummary[],
   spec: Spec,
   jobs: number,
-  play: RunOnce,
+  runOnce: RunOnce,
 ): Promise<RunSummary> {
   if (!hasWorker(spec) && !root.hasBackground) return root;
   const steps = testedActionsOf(spec, root.gaps).flatMap((action, index) =>
     stepsOf(action, runs[index] ?? root).map((step) => ({ action, step })),
   );
-  const allTried = (await pooled(steps, jobs, ({ action, step }) => runLaterGaps(action, step, root, play))).flat();
+  const allTried = (await pooled(steps, jobs, ({ action, step }) => runLaterGaps(action, step, root, runOnce))).flat();
 
   const doubled = allTried.find(({ run }) => run.harms.some(({ rule }) => rule === 'SAGA-DOUBLE'));
   if (doubled !== undefined) return doubled.run;
@@ -156,19 +159,19 @@ export async function withLaterGaps(
  * The same call to a provider may be made by other code after a job, so a single fault at a write is run at those gaps too.
  */
 export async function runAtItsGaps(
-  part: RunRequest,
+  runRequest: RunRequest,
   isReplay: boolean,
-  play: RunOnce,
+  runOnce: RunOnce,
 ): Promise<RunSummary | undefined> {
-  const at = part.schedule[0]?.at ?? '';
-  const reaching = part.root?.laterGaps?.filter(({ points }) => points.includes(at)) ?? [];
+  const at = runRequest.schedule[0]?.at ?? '';
+  const reaching = runRequest.root?.laterGaps?.filter(({ points }) => points.includes(at)) ?? [];
   const owner = reaching.find(({ ownPoints }) => ownPoints.includes(at));
   const runAt = (later: LaterGap | undefined) =>
-    play(later === undefined ? part : { ...part, gaps: later.gaps, isClientLate: true });
+    runOnce(later === undefined ? runRequest : { ...runRequest, gaps: later.gaps, isClientLate: true });
   const isWrong = (run: RunSummary | undefined) => run === undefined || run.broken.length > 0 || run.unjudged !== null;
 
   const { place, companion } = parsePoint(at);
-  const isAtWrite = part.schedule.length === 1 && companion === undefined && isProviderWrite(place);
+  const isAtWrite = runRequest.schedule.length === 1 && companion === undefined && isProviderWrite(place);
   const others = reaching.filter((each) => each !== owner && (isReplay || (isAtWrite && each.isServedAfterTurn)));
 
   let chosen = await runAt(owner);

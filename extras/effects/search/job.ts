@@ -40,23 +40,7 @@ export type RunRequest = {
   readonly isRealTime?: boolean;
   /** True if the run only checks that a reused program still works. The deployment is then kept whatever the result, so that the check can be repeated. */
   readonly isControl?: boolean;
-} & Pick<
-  RunOptions,
-  | 'schedule'
-  | 'action'
-  | 'beside'
-  | 'isHurried'
-  | 'grain'
-  | 'traced'
-  | 'pollingTransactions'
-  | 'gaps'
-  | 'isClientLate'
-  | 'isOutageLong'
-  | 'isPatient'
-  | 'variant'
-  | 'sequel'
-  | 'isSequelEarly'
->;
+} & Omit<RunOptions, 'spec' | 'deployment' | 'here' | 'root' | 'watcher'>;
 
 export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'> {
   readonly site: Site;
@@ -67,7 +51,10 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
   readonly open?: ((context: RunContext) => Driver) | undefined;
   /** With `--power-loss`, if it can run: the path of the supervisor. */
   readonly supervisor: string | undefined;
-  /** These are the fields of `SqliteSupport`, which change during the run without faults. */
+  /**
+   * `SqliteSupport` changes these fields during the run without faults. They say under which supervisor new processes run, and whether a run must look for a
+   * database at its end.
+   */
   readonly sqlite: { readonly supervisor: string | undefined; readonly isLookedFor: boolean } | undefined;
   readonly processor: Deployment['processor'];
   /** `followers` is undefined in real time. */
@@ -105,31 +92,31 @@ export class Job implements Activity {
   }
 
   /** Runs the schedule in a new process, with a new folder and database. Undefined if the search was ended first. */
-  async runFresh(part: RunRequest): Promise<RunSummary | undefined> {
+  async runFresh(runRequest: RunRequest): Promise<RunSummary | undefined> {
     const { site, spec, newStores, supervisor, sqlite, processor } = this.options;
     await this.clear();
     this.options.resetClock();
-    const followers = part.isRealTime === true ? undefined : this.options.followers();
+    const followers = runRequest.isRealTime === true ? undefined : this.options.followers();
     this.deployment = new Deployment(spec, site, newStores(followers), followers, processor);
     if (supervisor !== undefined)
-      this.deployment.machine = new SimulatedMachine(this.deployment.dir, supervisor, part.control);
+      this.deployment.machine = new SimulatedMachine(this.deployment.dir, supervisor, runRequest.control);
     if (sqlite?.supervisor !== undefined)
       this.deployment.sqlite = new SqliteWatch(this.deployment.dir, sqlite.supervisor);
-    return this.play(this.deployment, part);
+    return this.runOnDeployment(this.deployment, runRequest);
   }
 
   /**
    * Runs the schedule in the process of the last run. Undefined if that process cannot be used, or if work of an earlier run has
    * got into this one.
    */
-  async runReused(part: RunRequest, { restores = true } = {}): Promise<RunSummary | undefined> {
+  async runReused(runRequest: RunRequest, { restores = true } = {}): Promise<RunSummary | undefined> {
     const { deployment } = this;
     const isUsable = deployment?.isServing === true && deployment.followers === this.options.followers();
     const isWatchedAsWanted = (deployment?.sqlite === undefined) === (this.options.sqlite?.supervisor === undefined);
     if (!isUsable || !isWatchedAsWanted) return undefined;
     this.step = 'restoring the stores after a run';
     if (restores && !(await deployment.restore())) return undefined;
-    const run = await this.play(deployment, part);
+    const run = await this.runOnDeployment(deployment, runRequest);
     return deployment.isContaminated ? undefined : run;
   }
 
@@ -141,13 +128,13 @@ export class Job implements Activity {
     await deployment?.end();
   }
 
-  private async play(deployment: Deployment, part: RunRequest): Promise<RunSummary | undefined> {
+  private async runOnDeployment(deployment: Deployment, runRequest: RunRequest): Promise<RunSummary | undefined> {
     const { spec, here, watcher, signal, isKeeping, open = driverFor } = this.options;
     const isSearchEnded = () => signal?.aborted === true;
     if (isSearchEnded()) return undefined;
-    const context = new RunContext({ ...part, spec, here, watcher, deployment });
+    const context = new RunContext({ ...runRequest, spec, here, watcher, deployment });
     this.watchdog = context.watchdog;
-    this.step = `running the schedule "${scheduleText(part.schedule)}"`;
+    this.step = `running the schedule "${scheduleText(runRequest.schedule)}"`;
     const halt = () => context.halt();
     const transactions = new SqlitePoints(context);
     if (deployment.sqlite !== undefined) deployment.sqlite.atStep = transactions.atStep;
@@ -161,12 +148,12 @@ export class Job implements Activity {
       const hasVerdict = context.watchdog.problem === undefined;
       const hasPreparedTransaction = hasVerdict && (await deployment.hasPrepared());
       const history = context.history(recording, hasPreparedTransaction);
-      keepsDeployment = isKeeping && (part.isControl === true || (!context.signal.aborted && hasVerdict));
+      keepsDeployment = isKeeping && (runRequest.isControl === true || (!context.signal.aborted && hasVerdict));
       this.traceOfLastRun = () => traceOfPass(context, history);
-      if (part.isControl === true) this.lastError = lastErrorIn(context);
+      if (runRequest.isControl === true) this.lastError = lastErrorIn(context);
       if (isSearchEnded()) return undefined;
 
-      if (context.isFaultless) context.unseen.push(...transactions.keptLocks, ...innerPortsOf(context));
+      if (context.isFaultless) context.unseen.push(...transactions.keptLocks, ...unnamedPortLinesOf(context));
       const run = { ...summaryOf(context, recording, history), ...this.sqliteIn(deployment, transactions) };
       if (deployment.machine === undefined) return run;
       /** With `--power-loss` the machine is shut down now. The run is halted first, or it would restart its worker. */
@@ -195,7 +182,7 @@ export class Job implements Activity {
 const FIRST_EPHEMERAL_PORT = 32_768;
 
 /** Returns a line for "Not seen" for each port at which a service listens and which the file does not name. Calls to it bypass the harness. */
-function innerPortsOf({ deployment }: RunContext): readonly Unseen[] {
+function unnamedPortLinesOf({ deployment }: RunContext): readonly Unseen[] {
   const tested = deployment.instances.filter(({ service }) => service.hasFaults);
   return tested.flatMap(({ service, pids, host }) =>
     listeningPortsOf(pids)

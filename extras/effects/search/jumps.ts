@@ -1,7 +1,7 @@
 /**
  * Chooses for `runner.ts` how far the fault `time-passes` makes the clock *jump*, which a schedule does not say. The search tries the longest jump. A failure
- * is confirmed with the shortest one that still causes it, so that the report can say "16 minutes pass" for a timeout of 15. `JUMPS` has the lengths to try, in
- * ascending order.
+ * is confirmed with the shortest one that still causes it, so that the report can say "16 minutes pass" for a timeout of 15. `JUMP_LENGTHS_MS` has the
+ * lengths to try, in ascending order.
  */
 
 import { DEFAULT_HORIZON_MS } from '../../../conformance/harness/effects-file/horizon.ts';
@@ -29,26 +29,26 @@ export const hasOpenJump = (schedule: FaultSchedule): boolean =>
  * A long jump can hide a bug, because the caller gives up or a payment page expires on the way. `turnMs` says when that last
  * happened. So if a run passes, a jump that ends just before that moment is tried too.
  */
-export async function searchJumps(schedule: FaultSchedule, play: RunSchedule): Promise<RunSummary | undefined> {
-  const longest = await play(schedule);
+export async function searchJumps(schedule: FaultSchedule, runSchedule: RunSchedule): Promise<RunSummary | undefined> {
+  const longest = await runSchedule(schedule);
   let run = longest;
   for (let tries = 0; tries < MAX_SHORTER_JUMPS && !fails(run); tries++) {
     const turnMs = run?.time?.turnMs ?? 0;
     const ms = JUMPS.findLast((each) => each < turnMs);
     if (ms === undefined) break;
-    run = await play(withJump(schedule, ms));
+    run = await runSchedule(withJump(schedule, ms));
   }
   return run === undefined || fails(run) ? run : longest;
 }
 
 /**
- * Finds the shortest failing jump by cheap runs (`play`), and repeats it by `confirm`, which moves the clock in exact steps. A jump of `failingMs` is known to
- * fail.
+ * Finds the shortest failing jump by cheap runs (`runSchedule`), and repeats it by `confirm`, which moves the clock in exact steps. A jump of `failingMs` is
+ * known to fail.
  */
 export async function confirmShortestJump(
   schedule: FaultSchedule,
   failingMs: number,
-  play: RunSchedule,
+  runSchedule: RunSchedule,
   confirm: RunSchedule,
 ): Promise<RunSummary | undefined> {
   const lengths = [...JUMPS.filter((each) => each < failingMs), failingMs];
@@ -56,7 +56,7 @@ export async function confirmShortestJump(
   while (low < high) {
     /** Most timeouts are short, so the bisection cuts off the lower third. */
     const probe = Math.floor((2 * low + high) / 3);
-    if (fails(await play(withJump(schedule, lengths[probe])))) high = probe;
+    if (fails(await runSchedule(withJump(schedule, lengths[probe])))) high = probe;
     else low = probe + 1;
   }
   const shortest = lengths[high] ?? failingMs;

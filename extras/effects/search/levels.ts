@@ -1,7 +1,7 @@
 /**
  * Gives `result.ts` the verdict on a *level* of the search, which has all schedules with the same number of faults. Each level is a case of the result, such as
- * `single-faults` or `pairs`. It passes if its schedules were run, got their faults, and could be checked. Whether they violated a rule is the matter of other
- * cases.
+ * `single-faults` or `pairs`. It passes if its schedules were run, got their faults, and could be checked. Whether they violated a rule is the matter of
+ * other cases. A run's `blame` says who has caused its lack of a verdict: the `harness`, the program (`target`) or the effects file (`adapter`).
  */
 
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
@@ -20,8 +20,8 @@ export const notJudged = (why: string): CheckVerdict => ({ verdict: 'could not r
 export const isUnreached = (node: Node<RunSummary>): boolean => !isReached(node) && hasPassed(node.run);
 
 /**
- * Whether the schedule's only fault is at a statement of the worker that makes no counted effect. If such a statement does not come again, a timer had sent it,
- * and the program is not taken to differ from run to run.
+ * Whether the schedule's only fault is at a statement of the worker that makes no effect that the checker counts. If such a statement does not come again, a
+ * timer had sent it, and the program is not taken to differ from run to run.
  */
 export const isOfWorkerTimer = ({ schedule }: Node<RunSummary>, root: RunSummary | undefined): boolean =>
   schedule.length === 1 && root?.workerStatements?.includes(schedule[0]?.at ?? '') === true;

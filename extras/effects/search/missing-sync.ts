@@ -8,7 +8,7 @@ import type { ReplayControl } from '../../../conformance/harness/power/supply.ts
 import type { Job, RunRequest } from './job.ts';
 import { hasPassed, type RunSummary } from './run.ts';
 
-/** A `Control` says which unsynced writes a kill loses. With the empty one, it loses none. */
+/** A `ReplayControl` says which unsynced writes a kill loses. With the empty one, it loses none. */
 const PLAIN_KILLS: ReplayControl = {};
 
 /**
@@ -18,7 +18,7 @@ const PLAIN_KILLS: ReplayControl = {};
 export async function withMissingSync(
   run: RunSummary,
   job: Job,
-  part: RunRequest,
+  runRequest: RunRequest,
   culprits: Set<string>,
 ): Promise<RunSummary> {
   const { cuts } = job;
@@ -27,7 +27,7 @@ export async function withMissingSync(
 
   /** A pass counts only if it got as many faults as the failure. */
   const passesWith = async (control: ReplayControl): Promise<boolean> => {
-    const again = await job.runFresh({ ...part, control });
+    const again = await job.runFresh({ ...runRequest, control });
     return again !== undefined && hasPassed(again) && again.struck.length === run.struck.length;
   };
   if (!(await passesWith(PLAIN_KILLS))) return run;

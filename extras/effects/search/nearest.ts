@@ -20,7 +20,7 @@ export function comparisonWithNearestPass(
   failing: Node<RunSummary>,
   nodes: readonly Node<RunSummary>[],
 ): string | undefined {
-  /** A run with faults has the writes of only one action. */
+  /** `deeds` has the writes of each action, and a run with faults has only one action. `polled` has the writes that the idle program repeats. */
   const [action = '', here = []] = Object.entries(failing.run.deeds)[0] ?? [];
   const nearest = nearestPassing(failing.schedule, action, nodes);
   const there = nearest?.run.deeds[action];

@@ -14,14 +14,14 @@ import type { RunSummary } from './run.ts';
  * this function, so a stored schedule need not say which outage it had.
  */
 export async function runWithLongOutageIfNeeded(
-  part: RunRequest,
+  runRequest: RunRequest,
   spec: Spec,
-  play: RunOnce,
+  runOnce: RunOnce,
 ): Promise<RunSummary | undefined> {
-  const usual = await play(part);
-  if (usual === undefined || !needsLongOutage(usual, part, spec)) return usual;
+  const usual = await runOnce(runRequest);
+  if (usual === undefined || !needsLongOutage(usual, runRequest, spec)) return usual;
 
-  const long = await play({ ...part, isOutageLong: true });
+  const long = await runOnce({ ...runRequest, isOutageLong: true });
   if (long === undefined || long.unjudged !== null) return usual;
   /**
    * The limits on time and calls are meant for the usual outage, so a program that reaches one in the long outage is not

@@ -1,7 +1,7 @@
 /**
  * Reads the lines under "Not seen" from a stored plan, as codes with facts. The plans of releases up to 0.6 have only the texts of these lines (`limitations`).
- * Such a text is matched against the templates in `TEXTS`, in which each `{name}` captures a fact. So if a template is reworded, the old text gets the code
- * `other`.
+ * Such a text is matched against the templates in `NOT_SEEN_TEXTS`, in which each `{name}` captures a fact. So if a template is reworded, the old text gets
+ * the code `other`.
  */
 import { CODES, TEXTS, type Unseen, unseen } from '../history/unseen.ts';
 import type { EffectsPlan } from './plan.ts';

@@ -1,7 +1,9 @@
 /**
  * Finds the *problem* that keeps a run from being checked, for `summary.ts`. A violation is not held against the program if the harness, the effects file or
  * the setup may be to blame for it. The user is then told what to change. The first argument of `CouldNotRun` says who is to blame: `adapter` is the effects
- * file, and `target` the program. A *miss* is a name of the file that a run has looked for in vain; a decisive one forbids a pass.
+ * file, and `target` the program. A *miss* is a name of the file that a run has looked for in vain; a decisive one forbids a pass. `context.target` is the
+ * process that the client drives, and `provider.doubt` says why the effects at a real test server are unknown. A violation's `account` has the changes of one
+ * effect for one order.
  */
 
 import { whereOf } from '../../../conformance/harness/effects-file/items.ts';

@@ -1,6 +1,6 @@
 /**
- * Leaves out single faults at the SQL statements of an action that sends many, where they can show nothing new. `search.ts` gives `prunedSingles` to the tree
- * search, and `--all` turns it off. The pruning of pairs is in `tree/tree.ts`.
+ * Leaves out single faults at the SQL statements of an action that sends many, where they can show nothing new. `search.ts` gives `prunedSingleFaults` to the
+ * tree search, and `--all` turns it off. The pruning of pairs is in `tree/tree.ts`.
  */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import type { Point } from '../../../conformance/harness/search/injector.ts';

@@ -1,6 +1,7 @@
 /**
  * Decides for `runner.ts` when a search cannot use the virtual clock, and runs in real time, and words the warnings about that. Each reason in this file
- * completes the sentence "It ran in real time, since …". The *fence* ignores the program's changes to the user's files while the clock is ahead.
+ * completes the sentence "It ran in real time, since …". The *fence* ignores the program's changes to the user's files while the clock is ahead of real time.
+ * A provider's `upstream` is a real server in place of its mock, and `sandbox` is the command by which the harness starts one.
  */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';

@@ -42,9 +42,9 @@ async function runRenumbered(
   steps: FaultSchedule,
   breaks: readonly string[],
   root: RunSummary,
-  play: (schedule: FaultSchedule) => Promise<RunSummary | undefined>,
+  runSchedule: (schedule: FaultSchedule) => Promise<RunSummary | undefined>,
 ): Promise<RunSummary | undefined> {
-  const asSaved = await play(steps);
+  const asSaved = await runSchedule(steps);
   if (asSaved === undefined || !hasPassed(asSaved)) return asSaved;
 
   const known = new Set([scheduleText(steps)]);
@@ -62,7 +62,7 @@ async function runRenumbered(
   for (let tries = 0; tries < MAX_RENUMBERINGS; tries++) {
     const schedule = waiting.shift();
     if (schedule === undefined) break;
-    const run = await play(schedule);
+    const run = await runSchedule(schedule);
     if (run === undefined) return undefined;
     if ([...run.broken, ...run.alsoBroken].some((id) => breaks.includes(id)))
       return withRemark(
@@ -76,14 +76,14 @@ async function runRenumbered(
   return unjudged ?? (waiting.length > 0 ? withRemark(asSaved, remark('faults-left-out', partial)) : asSaved);
 }
 
-/** Wraps `play`, so that it tries other numbers for the schedules of these saved failures. */
+/** Wraps `runSchedule`, so that it tries other numbers for the schedules of these saved failures. */
 export const withRenumbering =
-  (failures: readonly SavedFailure[], play: RunSchedule): RunSchedule =>
+  (failures: readonly SavedFailure[], runSchedule: RunSchedule): RunSchedule =>
   async (schedule, root, ...rest) => {
     const saved = failures.filter(({ steps }) => scheduleText(steps) === scheduleText(schedule));
     const breaks = saved.flatMap((each) => each.breaks);
-    if (saved.length === 0 || root === undefined) return play(schedule, root, ...rest);
-    const replay = (each: FaultSchedule) => play(each, root, ...rest);
+    if (saved.length === 0 || root === undefined) return runSchedule(schedule, root, ...rest);
+    const replay = (each: FaultSchedule) => runSchedule(each, root, ...rest);
     const current = await migratedSchedule(schedule, root, replay);
     return breaks.length === 0 ? replay(current) : runRenumbered(current, breaks, root, replay);
   };

@@ -3,7 +3,9 @@
  * - one for each rule and effect, such as `SAGA-DOUBLE.charge`, which fails if some run has violated it;
  * - one for each level, such as `single-faults`, which says whether its schedules were all run.
  *
- * A case that no run has violated is not passed by that alone. `verdictWithoutFailure` has the other conditions.
+ * A case that no run has violated is not passed by that alone. `verdictWithoutFailure` has the other conditions. A run's `alsoBroken` has the cases that
+ * likely fail only because of those in `broken`, and `unclocked` says why it ran without the clock that its file asks for. A failure is `unrepeated` if its
+ * schedule passed when it was run again.
  */
 
 import { lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
@@ -96,7 +98,7 @@ export function resultOf(
   const blocker = incomplete ?? unchecked ?? misnamed ?? unclocked;
 
   const replayedCases = replayed?.result.cases ?? [];
-  /** A trace without a warning is that of a failure which there was no time to confirm. */
+  /** A trace (`timeline`) without a warning is that of a failure which there was no time to confirm. */
   const hasFailed = ({ verdict, timeline, warning }: CaseResult) =>
     verdict.verdict === 'failed' || (timeline !== undefined && warning === undefined);
   const isConfirmed = (id: string): boolean => failures.some(({ label }) => label === id);

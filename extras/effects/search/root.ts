@@ -1,7 +1,8 @@
 /**
  * Makes the *root* of the search for `runner.ts`: the run without faults, whose calls are the points at which faults can be injected. If the file has actions,
  * each is run by itself, so that a schedule needs to run only one. Those runs are then joined into one root. A *gap* is how long the client waits before a
- * request (`gap-search.ts`). `pooled(items, jobs, work)` runs that many items at once, and leaves out undefined results.
+ * request (`gap-search.ts`); a request with the gap `running` is sent only during another action. `pooled(items, jobs, work)` runs that many items at once,
+ * and leaves out undefined results.
  */
 
 import { undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
@@ -30,7 +31,7 @@ interface RootOptions {
 export async function runRoot(
   spec: Spec,
   jobs: number,
-  play: RunOnce,
+  runOnce: RunOnce,
   options: RootOptions = {},
 ): Promise<RunSummary | undefined> {
   const { gaps = {} } = options;
@@ -38,7 +39,7 @@ export async function runRoot(
   const actions = spec.actions.length === 0 ? [undefined] : testedActionsOf(spec, gaps);
   const runAllActions = (pollingTransactions: readonly string[]) =>
     pooled(actions, jobs, (action) =>
-      runAtBaseGaps({ schedule: [], root: undefined, action, pollingTransactions, gaps }, spec, play),
+      runAtBaseGaps({ schedule: [], root: undefined, action, pollingTransactions, gaps }, spec, runOnce),
     );
   const firstRuns = await runAllActions([]);
   /** A poller is recognized only at the end of a run, when its commits have been numbered as points. So the runs are made again. */
@@ -53,13 +54,13 @@ export async function runRoot(
 
   const failed = runs.find((run) => !hasPassed(run));
   if (failed !== undefined)
-    return (await withCancelAsRival(failed, spec, jobs, play, options)) ?? excusedIfMisspelt(failed, runs, spec);
-  const atBaseGaps = joinRuns(runs);
+    return (await withCancelAsRival(failed, spec, jobs, runOnce, options)) ?? excusedIfMisspelt(failed, runs, spec);
+  const withShortestWaits = joinRuns(runs);
   /** Only the jobs that have run an action are used, since any other would first have to start its own process. */
   const startedJobs = Math.min(jobs, actions.length);
-  const root = atBaseGaps && (await withLaterGaps(atBaseGaps, runs, spec, startedJobs, play));
+  const root = withShortestWaits && (await withLaterGaps(withShortestWaits, runs, spec, startedJobs, runOnce));
   if (root === undefined || !hasPassed(root)) return root;
-  return withPreparedRequests(root, spec, startedJobs, play, options);
+  return withPreparedRequests(root, spec, startedJobs, runOnce, options);
 }
 
 /**
@@ -70,16 +71,16 @@ async function withCancelAsRival(
   failed: RunSummary,
   spec: Spec,
   jobs: number,
-  play: RunOnce,
+  runOnce: RunOnce,
   options: RootOptions,
 ): Promise<RunSummary | undefined> {
   const cancel = testedActionsOf(spec, failed.gaps).find(({ name }) => name === failed.firstRefused);
   if (!doesNotWork(failed) || cancel === undefined) return undefined;
   const gaps: Gaps = { ...failed.gaps, [cancel.name]: 'running' };
   for (const action of spec.actions.filter((each) => undoesAction(cancel, each))) {
-    const trial = await play({ schedule: [], root: undefined, action, beside: cancel.name, gaps });
+    const trial = await runOnce({ schedule: [], root: undefined, action, beside: cancel.name, gaps });
     if (trial?.acceptedActions?.includes(cancel.name) !== true) continue;
-    const root = await runRoot(spec, jobs, play, { ...options, gaps });
+    const root = await runRoot(spec, jobs, runOnce, { ...options, gaps });
     const answers = trial.answers.filter((signature) => signature.startsWith(`${cancel.name}.`));
     const limit = unseen('cancel-as-rival', { cancel: cancel.name, action: action.name });
     return root && { ...root, answers: [...root.answers, ...answers], unseen: [...(root.unseen ?? []), limit] };
@@ -142,7 +143,7 @@ async function withPreparedRequests(
   root: RunSummary,
   spec: Spec,
   jobs: number,
-  play: RunOnce,
+  runOnce: RunOnce,
   { replayedPoints }: RootOptions,
 ): Promise<RunSummary> {
   const isNeeded = (pair: Pair) => replayedPoints?.some((id) => isPointOf(pair, id)) ?? true;
@@ -151,7 +152,7 @@ async function withPreparedRequests(
       .filter((request) => request.faults.length > 0 && needsPreparation(request, action, spec))
       .map((request): Pair => ({ action, request })),
   );
-  const prepared = await pooled(pairs.filter(isNeeded), jobs, (pair) => runPrepared(pair, root, spec, play));
+  const prepared = await pooled(pairs.filter(isNeeded), jobs, (pair) => runPrepared(pair, root, spec, runOnce));
   const isReplaced = (point: Point) => prepared.some(({ pair }) => isPointOf(pair, point.id));
   return {
     ...root,
@@ -165,13 +166,13 @@ async function withPreparedRequests(
  * Runs the action with the preparation for its concurrent request. The result is undefined if the run has no verdict, and the pair then keeps the root's
  * points.
  */
-async function runPrepared(pair: Pair, root: RunSummary, spec: Spec, play: RunOnce): Promise<Prepared | undefined> {
+async function runPrepared(pair: Pair, root: RunSummary, spec: Spec, runOnce: RunOnce): Promise<Prepared | undefined> {
   const { action, request } = pair;
   /** The request may be a webhook that, as the root has shown, never comes. */
   const canBeSent = concurrentRequestsFor(action, spec, root).some(({ name }) => name === request.name);
   if (!canBeSent) return { pair, points: [], tables: {}, warnings: [] };
 
-  const run = await play({ schedule: [], root, action, beside: request.name });
+  const run = await runOnce({ schedule: [], root, action, beside: request.name });
   if (run === undefined || run.unjudged !== null) return undefined;
   const points = run.points.filter(({ id }) => isPointOf(pair, id));
   const neverMet = `${request.name} never met ${action.name}: beside it,`;
@@ -190,7 +191,8 @@ function longestOfEach(records: readonly Readonly<Record<string, number>>[]): Re
 }
 
 /**
- * Joins the runs of all actions, none of which has a violation, into one. A field of `RunSummary` that is not listed here is taken from the first run alone.
+ * Joins the runs of all actions, none of which has a violation, into one. `run.ts` explains the fields. A field of `RunSummary` that is not listed here is
+ * taken from the first run alone.
  */
 function joinRuns(runs: readonly RunSummary[]): RunSummary | undefined {
   const [first] = runs;

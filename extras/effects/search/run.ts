@@ -2,7 +2,7 @@
  * A `RunSummary` is what the search keeps of one run, once its history has been checked. `summary.ts` makes it, and journals store it. Beside the fields below,
  * it has those of `SearchedRun` in `tree/tree.ts`: `points` are the moments at which a fault could be injected, `struck` has the index of the point of each
  * injected fault, `broken` has the ids of the violated cases, and `unjudged` says why the run has no verdict, or is null. In the comments below, "it" is the
- * run. A *gap* is how long the client waits before a request, counted in *turns* of the program's background work.
+ * run. A *gap* is how long the client waits before a request, counted in *turns*, each of which ends when the program becomes idle after a change.
  */
 
 import * as z from 'zod';
@@ -70,7 +70,7 @@ export const runSchema = searchedRunSchema.extend({
   alsoBroken: z.array(z.string()).default([]),
   /** The ids of the cases whose situation arose. */
   exercised: z.array(z.string()).optional(),
-  /** For each counted effect, the calls that made it. */
+  /** For each effect that the checker counts, the calls that made it. */
   writers: z
     .array(z.object({ effect: z.string(), isAtProvider: z.boolean(), calls: z.array(writerSchema) }))
     .optional(),
@@ -85,7 +85,7 @@ export const runSchema = searchedRunSchema.extend({
   /** Only of the run without faults: how long its requests took, and how long the worker took for its jobs. */
   requestMs: z.record(z.string(), z.number()).optional(),
   jobTimes: z.object({ pickupMs: z.number(), workMs: z.number() }).optional(),
-  /** Only of the run without faults: its base gaps, and the later ones that were tried (`gap-search.ts`). */
+  /** Only of the run without faults: the shortest gaps at which its requests succeed, and the longer ones that were tried (`gap-search.ts`). */
   gaps: gapsSchema.optional(),
   laterGaps: z.array(laterGapSchema).optional(),
   /** The program has had fewer turns than one of the run's gaps asks for. */
@@ -100,13 +100,13 @@ export const runSchema = searchedRunSchema.extend({
   invariantsAwaitingPoll: z.array(z.string()).optional(),
   /** The program did not respond, or end, while its job was held. */
   waitsForJob: z.boolean().optional(),
-  /** The fault points at those statements of the worker that make no counted effect. A timer may have sent them. */
+  /** The fault points at those statements of the worker that make no effect that the checker counts. A timer may have sent them. */
   workerStatements: z.array(z.string()).optional(),
   /** A call that the worker has made for a job was a fault point. */
   hasPointInJob: z.boolean().optional(),
   /** A fault has left a request without a clear response, and time can pass before another try. */
   mayAskLater: z.boolean().optional(),
-  /** The other choices of the client, such as a retry before a webhook, with which the run would have taken another course (`sequels.ts`). */
+  /** The other choices of the client, such as a retry before a webhook, with which the run would have taken another course (`follow-ups.ts`). */
   variants: z.array(z.enum(CLIENT_VARIANTS)).optional(),
   /** The actions or verbs with which its order could go on: after the background work that repairs a fault, and (early) before that work. */
   sequels: z.array(z.string()).optional(),
@@ -141,8 +141,9 @@ export const runSchema = searchedRunSchema.extend({
       /** Its transactions were fault points. */
       isWatched: z.boolean(),
       whyNot: z.string().optional(),
-      /** These two are explained in `SqlitePoints`. */
+      /** The server did not read a rival's request while one of its threads was paused. */
       wasRivalUnread: z.boolean().optional(),
+      /** Some transaction got no faults, since the limit on their number was reached. */
       wereTooMany: z.boolean().optional(),
     })
     .optional(),
@@ -157,7 +158,7 @@ export const runSchema = searchedRunSchema.extend({
   unseen: z.array(unseenSchema).optional(),
   /** The trace, only of a run that failed. */
   story: z.array(rowSchema),
-  /** For each action, its changes at providers and its writes, in words. `nearest.ts` compares these between two runs. */
+  /** For each action, its changes at providers and its writes, in words. `similar-passing-run.ts` compares these between two runs. */
   deeds: z.record(z.string(), z.array(z.string())).default({}),
   /** Only of a system: for each action, the writes that took effect and were not rolled back. */
   lastingWrites: z.record(z.string(), z.array(lastingWriteSchema)).optional(),

@@ -1,7 +1,7 @@
 /**
  * `ScheduleRunner` runs a schedule when `search.ts` asks for it. It owns what outlives a run: the jobs (one for each run that may go on at the same time),
  * their ports, virtual clocks and database servers, and a temporary folder. One schedule may take several runs. From the outside in, it goes through
- * `gap-search.ts`, `sequels.ts`, `outages.ts`, `jumps.ts`, `missing-sync.ts` and `reuse.ts`, each of which may run it again, and ends at a `Job`. The search
+ * `gap-search.ts`, `follow-ups.ts`, `outages.ts`, `jumps.ts`, `missing-sync.ts` and `reuse.ts`, each of which may run it again, and ends at a `Job`. The search
  * reuses the running program, and moves the clock in coarse steps (the `grain`). A confirmation has a new start, and exact steps. If the program cannot work
  * under the virtual clock, the runner falls back to real time.
  */
@@ -62,7 +62,7 @@ export interface ScheduleRunnerOptions extends Pick<JobOptions, 'open'> {
 
 /** A run that has failed, with the request that repeats it. */
 interface FailedRun {
-  readonly part: RunRequest;
+  readonly runRequest: RunRequest;
   readonly run: RunSummary;
 }
 
@@ -173,9 +173,9 @@ export class ScheduleRunner {
 
     const failed: FailedRun[] = [];
     const root = await this.runRootIn('coarse', options, (failedRun) => failed.push(failedRun));
-    const part = failed.find(({ run }) => run.harms === root?.harms)?.part;
+    const runRequest = failed.find(({ run }) => run.harms === root?.harms)?.runRequest;
     /** A request counts as refused only if it is refused at every gap, so one run cannot confirm a refusal. */
-    if (root !== undefined && part !== undefined && !doesNotWork(root)) this.failedRunOfRoot = { part, run: root };
+    if (root !== undefined && runRequest !== undefined && !doesNotWork(root)) this.failedRunOfRoot = { runRequest, run: root };
     /** A failure that is blamed on a name in the effects file (`adapter`) needs a confirmation too, and the search will not ask for one. */
     return failed.length > 0 && root?.blame === 'adapter' ? this.confirmRoot(options) : root;
   }
@@ -187,9 +187,9 @@ export class ScheduleRunner {
   ): Promise<RunSummary | undefined> {
     const { spec, jobs = 1, replayedPoints } = this.options;
     const runRootBy = (play: RunOnce) => runRoot(spec, jobs, play, { replayedPoints });
-    const play: RunOnce = async (part) => {
-      const run = await this.runOnJob({ ...part, ...options, grain }, grain === 'exact');
-      if (run?.time !== undefined && run.broken.length > 0) onFailureUnderClock?.({ part, run });
+    const play: RunOnce = async (runRequest) => {
+      const run = await this.runOnJob({ ...runRequest, ...options, grain }, grain === 'exact');
+      if (run?.time !== undefined && run.broken.length > 0) onFailureUnderClock?.({ runRequest, run });
       return run;
     };
     return this.sqlite?.root(runRootBy, play) ?? runRootBy(play);
@@ -198,7 +198,7 @@ export class ScheduleRunner {
   /** Repeats the run that has failed, if it is known, and otherwise all runs without faults in exact steps. */
   private async confirmRoot(options: Partial<RunRequest>, failedRun?: FailedRun): Promise<RunSummary | undefined> {
     const runIn = (grain: Grain) => this.runRootIn(grain, options);
-    const again = await (failedRun === undefined ? runIn('exact') : this.confirm({ ...failedRun.part, ...options }));
+    const again = await (failedRun === undefined ? runIn('exact') : this.confirm({ ...failedRun.runRequest, ...options }));
     if (again === undefined) return undefined;
     if (failedRun !== undefined && isDeepStrictEqual(again.broken, failedRun.run.broken)) {
       const { names, sqlite } = failedRun.run;
@@ -219,35 +219,35 @@ export class ScheduleRunner {
     const action = spec.actions.find(({ name }) => name === scope) ?? spec.actions[0];
     const mayKnowFailedRun = purpose === 'confirm' && request.isRealTime !== true;
     const failedRun = mayKnowFailedRun ? this.failedRuns.get(scheduleText(request.schedule)) : undefined;
-    const again = failedRun && (await this.confirm({ ...failedRun.part, ...request }, failedRun.run));
+    const again = failedRun && (await this.confirm({ ...failedRun.runRequest, ...request }, failedRun.run));
     if (again?.broken.some((id) => failedRun?.run.broken.includes(id))) return again;
 
-    const runRequest: RunOnce = async (part) => {
-      if (purpose === 'confirm') return isDeepStrictEqual(part, failedRun?.part) ? again : this.confirm(part);
-      const run = await this.search(part, purpose === 'reach');
-      if (run !== undefined && run.broken.length > 0) this.failedRuns.set(scheduleText(part.schedule), { part, run });
+    const runForPurpose: RunOnce = async (runRequest) => {
+      if (purpose === 'confirm') return isDeepStrictEqual(runRequest, failedRun?.runRequest) ? again : this.confirm(runRequest);
+      const run = await this.search(runRequest, purpose === 'reach');
+      if (run !== undefined && run.broken.length > 0) this.failedRuns.set(scheduleText(runRequest.schedule), { runRequest, run });
       return run;
     };
-    const runWithOutages: RunOnce = (part) => runWithLongOutageIfNeeded(part, spec, runRequest);
-    return runAtItsGaps({ ...request, action }, this.isReplay, (part) => runWithSequels(part, runWithOutages));
+    const runWithOutages: RunOnce = (runRequest) => runWithLongOutageIfNeeded(runRequest, spec, runForPurpose);
+    return runAtItsGaps({ ...request, action }, this.isReplay, (runRequest) => runWithSequels(runRequest, runWithOutages));
   }
 
-  private search(part: RunRequest, needsNewStart = false): Promise<RunSummary | undefined> {
-    if (hasOpenJump(part.schedule))
-      return searchJumps(part.schedule, (schedule) => this.runOnJob({ ...part, schedule }, needsNewStart));
+  private search(runRequest: RunRequest, needsNewStart = false): Promise<RunSummary | undefined> {
+    if (hasOpenJump(runRequest.schedule))
+      return searchJumps(runRequest.schedule, (schedule) => this.runOnJob({ ...runRequest, schedule }, needsNewStart));
     /** The jump of a saved failure was measured in small steps. */
-    const hasSavedJump = part.schedule.some(({ ms }) => ms !== undefined);
-    return this.runOnJob({ ...part, grain: part.root?.grain ?? (hasSavedJump ? 'medium' : 'coarse') }, needsNewStart);
+    const hasSavedJump = runRequest.schedule.some(({ ms }) => ms !== undefined);
+    return this.runOnJob({ ...runRequest, grain: runRequest.root?.grain ?? (hasSavedJump ? 'medium' : 'coarse') }, needsNewStart);
   }
 
   /** Repeats a run on a new start and in exact steps. `failed` is the run that is to be confirmed. It is absent if that run came from a journal. */
-  private async confirm(part: RunRequest, failed?: RunSummary): Promise<RunSummary | undefined> {
-    const runExactly = (schedule: FaultSchedule) => this.runOnJob({ ...part, schedule, grain: 'exact' }, true);
-    const searched = hasOpenJump(part.schedule) ? (failed ?? (await this.search(part))) : undefined;
+  private async confirm(runRequest: RunRequest, failed?: RunSummary): Promise<RunSummary | undefined> {
+    const runExactly = (schedule: FaultSchedule) => this.runOnJob({ ...runRequest, schedule, grain: 'exact' }, true);
+    const searched = hasOpenJump(runRequest.schedule) ? (failed ?? (await this.search(runRequest))) : undefined;
     const failingMs = hasPassed(searched) ? undefined : searched?.time?.jumpMs;
-    if (failingMs === undefined) return runExactly(part.schedule);
-    const play = (schedule: FaultSchedule) => this.runOnJob({ ...part, schedule }, false);
-    return confirmShortestJump(part.schedule, failingMs, play, runExactly);
+    if (failingMs === undefined) return runExactly(runRequest.schedule);
+    const play = (schedule: FaultSchedule) => this.runOnJob({ ...runRequest, schedule }, false);
+    return confirmShortestJump(runRequest.schedule, failingMs, play, runExactly);
   }
 
   private get isReplay(): boolean {
@@ -263,11 +263,11 @@ export class ScheduleRunner {
     return this.whyRealTime() === undefined ? availableParallelism() : Infinity;
   }
 
-  private async runOnJob(part: RunRequest, needsNewStart: boolean): Promise<RunSummary | undefined> {
+  private async runOnJob(runRequest: RunRequest, needsNewStart: boolean): Promise<RunSummary | undefined> {
     const { slots } = this;
     slots.limit = this.usefulJobs;
     if (!slots.tryTake()) await slots.wait();
-    const running = this.runOnFreeJob(part, needsNewStart);
+    const running = this.runOnFreeJob(runRequest, needsNewStart);
     this.underway.add(running);
     return running.finally(() => {
       this.underway.delete(running);
@@ -275,20 +275,20 @@ export class ScheduleRunner {
     });
   }
 
-  private async runOnFreeJob(part: RunRequest, needsNewStart: boolean): Promise<RunSummary | undefined> {
+  private async runOnFreeJob(runRequest: RunRequest, needsNewStart: boolean): Promise<RunSummary | undefined> {
     if (this.options.signal?.aborted === true) return undefined;
     const job = this.idleJobs.pop() ?? (await (this.spareJobs?.shift() ?? this.newJob()));
     this.spareJobs ??= this.startSpareJobs();
-    const running = this.runOn(job, part, needsNewStart).finally(() => this.idleJobs.push(job));
+    const running = this.runOn(job, runRequest, needsNewStart).finally(() => this.idleJobs.push(job));
     return unlessStalled(running, job, stallTimeOf(this.options.spec));
   }
 
-  private async runOn(job: Job, part: RunRequest, needsNewStart: boolean): Promise<RunSummary | undefined> {
+  private async runOn(job: Job, runRequest: RunRequest, needsNewStart: boolean): Promise<RunSummary | undefined> {
     const run =
-      this.reuse === undefined || part.root === undefined || part.isRealTime === true
-        ? await job.runFresh(part)
-        : await this.reuse.play(job, part, part.root, needsNewStart || this.isReplay);
-    return run && (await withMissingSync(run, job, part, this.culprits));
+      this.reuse === undefined || runRequest.root === undefined || runRequest.isRealTime === true
+        ? await job.runFresh(runRequest)
+        : await this.reuse.play(job, runRequest, runRequest.root, needsNewStart || this.isReplay);
+    return run && (await withMissingSync(run, job, runRequest, this.culprits));
   }
 
   /** The run without faults mostly waits, so the sites and database servers of a search's other jobs are started meanwhile. */

@@ -1,7 +1,7 @@
 /**
  * Derives the part of a plan that follows from the effects file (`Spec`) alone: its cases, and the lines under "Not seen", which say what a pass does not
- * cover. `unseen(code, facts)` makes such a line, and `history/unseen.ts` has the text of each code. `isContained` means that the program runs in a network
- * namespace of its own, and `cutsPower` that `--power-loss` was given.
+ * cover. `notSeenLine(code, facts)` makes such a line, and `history/unseen.ts` has the text of each code. `isContained` means that the program runs in a
+ * network namespace of its own, and `cutsPower` that `--power-loss` was given.
  */
 
 import { lengthText, msOf } from '../../../conformance/harness/effects-file/lengths.ts';

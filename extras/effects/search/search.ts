@@ -220,7 +220,7 @@ async function runPlan(
     (progress.hasFailure && !isOutOfBudget()) || options.isUrgent?.() === true ? Promise.race([work, overdue]) : work;
   try {
     const { isEnough, seen, played } = progress;
-    const following = { isEnough, seen, played, awaitsConfirmations: options.maxFailures !== undefined };
+    const following = { isEnough, seen, played, awaitsConfirmations: options.maxFailures !== undefined } satisfies Partial<TreeOptions<RunSummary>>;
     const tree = await searchTree<RunSummary>({ ...treeOptionsOf(plan), journal, part, jobs, play, ...following });
     const stop = signal?.aborted === true ? { why: String(signal.reason), isBudget: isOutOfBudget() } : progress.stop;
     const tracedTree = await withTracedFailures(tree, { journal, jobs }, (schedule, root, record) =>

@@ -1,8 +1,8 @@
 /**
- * An order does not end with the request that has met a fault. So a schedule that passes is run again with a client that goes on:
- * - After a single fault, the client sends a *sequel*: a later action, an abort or an undo. It does so after the background work
+ * An order does not end with the request that got a fault. So a schedule that passes is run again with a client that goes on:
+ * - After a single fault, the client sends a *follow-up* (stored in `sequels`): a later action, an abort or an undo. It does so after the background work
  *   that repairs the fault, and also *early*, before that work.
- * - If any request, a sequel too, was left without a clear response, a *patient* client asks again after time has passed.
+ * - If any request, a follow-up too, was left without a clear response, the client asks again after time has passed. The run says so by `mayAskLater`.
  * - The run may have met a choice, such as whether a webhook or a retry comes first. The other choice is a *variant*.
  *
  * None of these counts as a fault. Each has a run of its own, since a retry or an undo could cover up what the fault has left.
@@ -15,36 +15,36 @@ import type { RunRequest } from './job.ts';
 import { hasPassed, type RunSummary } from './run.ts';
 
 /** Returns the first run that does not pass. If all pass, it returns the plain run, from whose points longer schedules grow. */
-export async function runWithSequels(part: RunRequest, play: RunOnce): Promise<RunSummary | undefined> {
-  const { schedule } = part;
-  const plain = await play(part);
+export async function runWithSequels(runRequest: RunRequest, runOnce: RunOnce): Promise<RunSummary | undefined> {
+  const { schedule } = runRequest;
+  const plain = await runOnce(runRequest);
   if (plain === undefined || !hasPassed(plain) || plain.struck.length < schedule.length) return plain;
 
   const variants = new Map<ClientVariant, RunSummary>();
   for (const variant of plain.variants ?? []) {
-    const run = await play({ ...part, variant });
+    const run = await runOnce({ ...runRequest, variant });
     if (run === undefined || !hasPassed(run)) return run;
     variants.set(variant, run);
   }
-  /** After `time-passes`, keys and holds may have expired, so no sequel is sent. That fault has its own points for the requests that follow. */
+  /** After `time-passes`, keys and holds may have expired, so no follow-up is sent. That fault has its own points for the requests that follow. */
   if (schedule.some(({ fault }) => fault === 'time-passes')) return joinRuns(plain, [plain, ...variants.values()]);
 
   const isPatient = plain.mayAskLater === true;
-  const answered = isPatient ? await play({ ...part, isPatient }) : plain;
+  const answered = isPatient ? await runOnce({ ...runRequest, isPatient }) : plain;
   if (answered === undefined || !hasPassed(answered)) return answered;
 
   const runs = [answered, ...variants.values()];
   /** A client that goes on must learn the outcome of each accepted request. */
   const variant = 'a repeat of the accepted request';
   const sequels = new Set([answered, variants.get(variant)].flatMap((run) => run?.sequels ?? []));
-  const late = [...sequels].map((sequel): RunRequest => ({ ...part, sequel, isPatient, variant }));
+  const late = [...sequels].map((sequel): RunRequest => ({ ...runRequest, sequel, isPatient, variant }));
   const early = (plain.earlySequels ?? []).map(
-    (sequel): RunRequest => ({ ...part, sequel, isSequelEarly: true, variant }),
+    (sequel): RunRequest => ({ ...runRequest, sequel, isSequelEarly: true, variant }),
   );
   for (const withSequel of schedule.length === 1 ? [...late, ...early] : []) {
-    const first = await play(withSequel);
+    const first = await runOnce(withSequel);
     const needsPatience = !withSequel.isPatient && hasPassed(first) && first?.mayAskLater === true;
-    const run = needsPatience ? await play({ ...withSequel, isPatient: true }) : first;
+    const run = needsPatience ? await runOnce({ ...withSequel, isPatient: true }) : first;
     if (run === undefined || !hasPassed(run)) return run;
     runs.push(run);
   }

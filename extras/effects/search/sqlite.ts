@@ -27,16 +27,16 @@ export class SqliteSupport {
    * Makes the root by `makeRoot`, which uses the function that it is given for each of its runs. If the root fails under the supervisor, it is tried without.
    */
   async root(
-    makeRoot: (play: RunOnce) => Promise<RunSummary | undefined>,
-    play: RunOnce,
+    makeRoot: (runOnce: RunOnce) => Promise<RunSummary | undefined>,
+    runOnce: RunOnce,
   ): Promise<RunSummary | undefined> {
     this.isLookedFor = true;
-    const root = await makeRoot((part) => play(part).then((run) => (this.beginsToWatch(run) ? play(part) : run)));
+    const root = await makeRoot((runRequest) => runOnce(runRequest).then((run) => (this.beginsToWatch(run) ? runOnce(runRequest) : run)));
     this.isLookedFor = false;
     if (root === undefined || this.supervisor === undefined || hasPassed(root))
       return root && this.withSqliteStatus(root);
     this.supervisor = undefined;
-    const unwatched = await makeRoot(play);
+    const unwatched = await makeRoot(runOnce);
     if (hasPassed(unwatched)) this.whyNot = FAILS_UNDER_SUPERVISOR;
     return unwatched && this.withSqliteStatus(unwatched);
   }

@@ -1,7 +1,7 @@
 /**
  * Keeps a search from hanging. A run's watchdog limits only the waits for the program. The harness also waits for helper processes, such as a database server
  * or the process that holds a network namespace open, both in and between runs. If one never answers, the search must end with an error. So `runner.ts` wraps
- * each run in `unlessStalled`.
+ * each run in `rejectIfHarnessStalls`.
  */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';

@@ -1,7 +1,8 @@
 /**
  * Turns a run that has just ended into the `RunSummary` that the search keeps (`run.ts` describes its fields). `job.ts` calls it. The history is checked, the
  * violations are explained, and what later runs need to know about the program is noted, such as its fault points and its polls. A *poll* is a read or a
- * statement that the program repeats even while it is idle, and gets no faults. A call with `isRoutine` is such a poll in a system of services.
+ * statement that the program repeats even while it is idle, and gets no faults. A call with `isRoutine` is such a poll in a system of services. A call's
+ * `exposure.point` is the id of its fault point.
  */
 
 import { createHash } from 'node:crypto';
@@ -178,7 +179,7 @@ const isAtPoll = ({ id, call }: Point, { polls }: RunContext): boolean =>
 
 /**
  * The points of a system at which a slow timer has read, or has ended a transaction that changed nothing. A worker's timer may also
- * have written something, as a job queue does when it tidies its records, if that write neither makes nor precedes a counted effect.
+ * have written something, as a job queue does when it tidies its records, if that write neither makes nor precedes an effect that the checker counts.
  */
 function pointsOfTimers(context: RunContext, history: RunHistory): string[] {
   const { faults, events } = context;
@@ -202,7 +203,7 @@ function isAtOneOf(calls: readonly CallEvent[], pointId: string): boolean {
 const writersOfCountedEffects = ({ spec, polls }: RunContext, { events }: RunHistory): readonly CallEvent[] =>
   countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
 
-/** The points at those statements of a worker that make no counted effect. */
+/** The points at those statements of a worker that make no effect that the checker counts. */
 function workerPointsWithoutEffect(context: RunContext, history: RunHistory): string[] {
   const writers = writersOfCountedEffects(context, history);
   return [...context.faults.ofWorker].filter((id) => {
@@ -315,7 +316,7 @@ function stderrOf(
   return target.error ?? (isUnexplained && target.process.output.stderr.trim() !== '' ? target.lastOutput : undefined);
 }
 
-/** What the run has changed, so that a failing schedule can be compared with the nearest one that passes. */
+/** What the run has changed, so that a failing schedule can be compared with the most similar one that passes. */
 function writesOf(
   { action, polls }: RunContext,
   { events }: RunHistory,

@@ -34,7 +34,7 @@ function courseOf({ broken, ending, harms, story }: RunSummary): unknown {
 export async function withTracedFailures(
   tree: TreeResult<RunSummary>,
   options: DriverOptions,
-  play: RunTraced,
+  runSchedule: RunTraced,
 ): Promise<TreeResult<RunSummary>> {
   /** This driver runs the replays side by side, and keeps each in the journal, so that a merge of shards finds it there. */
   const driver = new Driver(options);
@@ -45,7 +45,7 @@ export async function withTracedFailures(
     const root = schedule.length === 0 ? undefined : tree.levels[0]?.nodes[0]?.run;
     const key = `trace of ${label} in ${scheduleText(schedule)}`;
     const replay = await driver.once({ key, schema: runSchema }, () =>
-      play(withJump(schedule, run.time?.jumpMs), root, finding.effect ?? ''),
+      runSchedule(withJump(schedule, run.time?.jumpMs), root, finding.effect ?? ''),
     );
     const lastChange = replay && findingFor(label, replay)?.lastChange;
     if (!replay || !lastChange || !isDeepStrictEqual(courseOf(replay), courseOf(run))) return failure;

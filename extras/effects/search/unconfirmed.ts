@@ -27,7 +27,7 @@ export function violatingRunText({ label, schedule, run }: ViolatingRun<RunSumma
   return `with ${scheduleText(schedule)}: ${harm}${cause ? `: ${cause}` : ''}`;
 }
 
-const RULES_AGAINST_SURPLUS: readonly RuleId[] = ['SAGA-DOUBLE', 'EFFECT-OVERSOLD', 'EFFECT-EXCLUSIVE'];
+const RULES_AGAINST_EXTRA_EFFECTS: readonly RuleId[] = ['SAGA-DOUBLE', 'EFFECT-OVERSOLD', 'EFFECT-EXCLUSIVE'];
 
 /** A timeout alone can break these rules, and they say nothing about money or stock. */
 const RULES_AGAINST_DELAY: readonly RuleId[] = ['EFFECT-ENDS', 'EFFECT-WORKS'];
@@ -36,15 +36,15 @@ const RULES_AGAINST_DELAY: readonly RuleId[] = ['EFFECT-ENDS', 'EFFECT-WORKS'];
 export function remarkOnSingleFailure(label: string | undefined, text: string): Remark {
   const rule = label === undefined ? undefined : parseCaseId(label).rule;
   if (rule === undefined || RULES_AGAINST_DELAY.includes(rule)) return remark('late-once', text);
-  const name = RULES_AGAINST_SURPLUS.includes(rule) ? 'doubled-once' : 'failed-once';
+  const name = RULES_AGAINST_EXTRA_EFFECTS.includes(rule) ? 'doubled-once' : 'failed-once';
   return remark(name, text, { subject: label, rules: [rule] });
 }
 
-export function remarkOnUnrepeated(sighting: ViolatingRun<RunSummary>): Remark {
-  const lateTimers = sighting.run.time === undefined ? '' : ', timers that were late';
+export function remarkOnUnrepeated(violatingRun: ViolatingRun<RunSummary>): Remark {
+  const lateTimers = violatingRun.run.time === undefined ? '' : ', timers that were late';
   const suspects = `a rare race, a busy machine${lateTimers}, or what earlier orders have left`;
-  const text = `a run failed once, and not again on a new start, ${violatingRunText(sighting)}. That may come from ${suspects}`;
-  return remarkOnSingleFailure(sighting.label, text);
+  const text = `a run failed once, and not again on a new start, ${violatingRunText(violatingRun)}. That may come from ${suspects}`;
+  return remarkOnSingleFailure(violatingRun.label, text);
 }
 
 export function traceOf({ label, run }: ViolatingRun<RunSummary>): Pick<CaseResult, 'schedule' | 'timeline'> {

@@ -33,7 +33,7 @@ type Replay<Run extends SearchedRun> = (schedule: FaultSchedule, number: number)
 export class Confirmations<Run extends SearchedRun> {
   /** The confirming runs that have failed. */
   readonly confirmed: Repeat<Run>[] = [];
-  /** The first runs for which `seen` was called, in that order. */
+  /** The first runs for which `onNewFailure` was called, in that order. */
   readonly announced: ViolatingRun<Run>[] = [];
   /** The violations of first runs that their confirming runs did not have. */
   readonly unrepeated: ViolatingRun<Run>[] = [];

@@ -79,7 +79,7 @@ export interface TreeResult<Run extends SearchedRun> {
   readonly unconfirmed: readonly ViolatingRun<Run>[];
   /** The first runs whose failure did not happen again. `levels` has the later runs in their place. */
   readonly unrepeated: readonly ViolatingRun<Run>[];
-  /** The first runs for which `seen` was called, in that order. */
+  /** The first runs for which `onNewFailure` was called, in that order. */
   readonly announced: readonly ViolatingRun<Run>[];
 }
 
@@ -87,7 +87,7 @@ export async function searchTree<Run extends SearchedRun>(options: TreeOptions<R
   const driver = new Driver(options);
   const tree = new TreeStrategy(driver, options);
   const failures = await driver.each(await tree.explore(), (label) => tree.examine(label));
-  const unconfirmed = tree.firstSightings.filter(({ label }) => !failures.some((each) => each.label === label));
+  const unconfirmed = tree.firstViolations.filter(({ label }) => !failures.some((each) => each.label === label));
   const { unrepeated, announced } = tree.confirmations;
   return { levels: tree.levels, failures, unconfirmed, unrepeated, announced };
 }
@@ -108,7 +108,7 @@ class TreeStrategy<Run extends SearchedRun> {
   async explore(): Promise<readonly string[]> {
     await this.runLevel(0, 1, [[]]);
     if (this.root !== undefined) await this.grow(this.root);
-    return this.firstSightings.map(({ label }) => label);
+    return this.firstViolations.map(({ label }) => label);
   }
 
   /** Chooses the schedule to report for a case. The simplest need not be the one that was met first, and is shown only if it is confirmed too. */
@@ -116,15 +116,15 @@ class TreeStrategy<Run extends SearchedRun> {
     const { confirmations, options } = this;
     const fails = ({ run }: Node<Run>) => run.broken.includes(label);
     const failing = this.nodes.filter(fails);
-    const [plainest] = steadiestFirst(options.telling?.(label, failing) ?? failing);
-    const again = plainest && (await confirmations.repeat(await this.shortest(plainest.schedule, fails)));
+    const [simplest] = steadiestFirst(options.telling?.(label, failing) ?? failing);
+    const again = simplest && (await confirmations.repeat(await this.shortest(simplest.schedule, fails)));
     const shown = again !== undefined && fails(again) ? again : confirmations.confirmed.find(fails);
     if (shown === undefined) return undefined;
     const { schedule, run, plays } = shown;
     return { schedule, run, label, count: failing.length, reproduced: [2, plays] };
   }
 
-  get firstSightings(): readonly ViolatingRun<Run>[] {
+  get firstViolations(): readonly ViolatingRun<Run>[] {
     const byLabel = new Map<string, ViolatingRun<Run>>();
     for (const node of this.nodes)
       for (const label of node.run.broken) if (!byLabel.has(label)) byLabel.set(label, { ...node, label });
@@ -164,15 +164,15 @@ class TreeStrategy<Run extends SearchedRun> {
 
   /** Whether this shard runs the schedule. Each pair goes to one shard, with all that grows from it. Every shard needs the single faults to know the pairs. */
   private readonly isMine = (schedule: FaultSchedule): boolean => {
-    const dealt = Math.min(this.options.depth, 2);
-    return schedule.length < dealt || this.driver.isMine(seededNumberOf('', schedule.slice(0, dealt)));
+    const shardedLength = Math.min(this.options.depth, 2);
+    return schedule.length < shardedLength || this.driver.isMine(seededNumberOf('', schedule.slice(0, shardedLength)));
   };
 
   private async runLevel(faults: number, possible: number, planned: readonly FaultSchedule[]): Promise<void> {
     const { isEnough, played, comesLast, awaitsConfirmations } = this.options;
     let done = 0;
     const nodes = await this.driver.each(inTurns(planned, comesLast), async (schedule) => {
-      /** After a turn of the event loop, the callback `played` has got the confirmed result, so `isEnough` is up to date. */
+      /** After a turn of the event loop, the callback `onScheduleDone` has got the confirmed result, so `isEnough` is up to date. */
       if (awaitsConfirmations === true) await this.confirmations.underway.then(() => setImmediate());
       if (faults > 0 && isEnough?.() === true) return undefined;
       const node = await this.confirmations.settle(this.reached(schedule));

@@ -29,7 +29,7 @@ export interface SearchedRun {
   readonly ending: string;
   /** A digest of every try and effect, without the faults. It is equal in two runs that are expected to react alike to a further fault. */
   readonly history: string;
-  /** If this run was joined from several, one for each action: the `shapeOf` each of them. */
+  /** If this run was joined from several, one for each action: the `callSequenceOf` each of them. */
   readonly shapes?: readonly string[] | undefined;
 }
 
@@ -80,22 +80,23 @@ export function shapeOf({ points, ending }: SearchedRun): string {
 
 /**
  * The children of a level that three heuristics keep:
- * 1. Behind a fault that a retry healed, only that retry gets another fault.
+ * 1. After a fault that a retry has repaired, only that retry gets another fault.
  * 2. Of the faults at one call that led to the same history, only the first is extended.
- * 3. Only calls that the run without faults never makes get every fault; the others get those that are marked `inPairs`.
+ * 3. Only calls that the run without faults never makes get every fault; the others get those whose `inPairs` says `always`, or `at a retry` if the call got
+ *    the previous fault.
  */
 export function prunedChildren(level: readonly Node[], root: SearchedRun): readonly FaultSchedule[] {
   const usual = new Set(root.points.map(({ call }) => call));
   const seen = new Set<string>();
   return level.filter(canGrow).flatMap((node) => {
     const { schedule, run } = node;
-    const twin = JSON.stringify([schedule.map(({ at }) => at), run.history]);
-    if (seen.has(twin)) return [];
-    seen.add(twin);
+    const historyKey = JSON.stringify([schedule.map(({ at }) => at), run.history]);
+    if (seen.has(historyKey)) return [];
+    seen.add(historyKey);
     const hit = run.points[run.struck.at(-1) ?? -1]?.call;
-    const isHealed = (root.shapes ?? [shapeOf(root)]).includes(shapeOf(run));
+    const isRepairedByRetry = (root.shapes ?? [shapeOf(root)]).includes(shapeOf(run));
     return laterPoints(node)
-      .filter(({ call }) => !isHealed || call === hit)
+      .filter(({ call }) => !isRepairedByRetry || call === hit)
       .flatMap((point) => {
         const isKept = (fault: FaultName) => {
           const { inPairs } = faultNamed(fault);
@@ -126,7 +127,7 @@ export function likeliestFirst(
   return schedules.toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** Each of these finds mistakes that those before it do not. Most other faults are variants of one of them. */
+/** The faults that are tried first. Each of these finds mistakes that those before it do not. Most other faults are variants of one of them. */
 const LEADING: readonly FaultName[] = [
   'repeat',
   'webhook-twice',
@@ -140,7 +141,7 @@ const LEADING: readonly FaultName[] = [
   'restart',
   'webhook-late',
 ];
-/** In `inTurns`, a leading fault gets this many turns for each turn of another fault. */
+/** In `interleavedByFaultKind`, a leading fault gets this many turns for each turn of another fault. */
 const LEAD = 3;
 const LAST_ROUND = Number.MAX_SAFE_INTEGER;
 
