@@ -34,11 +34,12 @@ export const EFFECTS = {
   file: EFFECTS_FILE,
   faults: FAULT_NAMES,
   syncFaults: SYNC_FAULT_NAMES,
+  /** Derives from an effects file the cases of its plan, and what a pass would not cover. */
   scopeOf,
   flowPartsOf,
   whyNotContained,
   search: searchEffects,
-  /** Combines the results of several searches into one. */
+  /** Makes the result of a search from the journal of its shards. */
   merged: mergedEffects,
   isComposeFile,
   needForOwnHosts,
@@ -46,5 +47,6 @@ export const EFFECTS = {
   learnScript,
   learnServer,
   recordingIn,
+  /** Runs the command under the file's `client`, and derives the steps and actions from its requests. */
   withClientPlayed,
 } as const;

@@ -1,5 +1,7 @@
 /**
- * Relays one connection to RabbitMQ. Whatever login and virtual host the program names, it gets those of the harness.
+ * Relays one connection to RabbitMQ. Whatever login and virtual host the program names, it gets those of the harness. The base class queues each direction in
+ * order. For a command of the program it calls `labelOf`, then `forward` as it passes the command on, and then `awaitBrokerHandled` if the response is to be
+ * lost.
  *
  * The broker is told that there are no heartbeats, and the client gets them from the harness. So neither side gives up when the
  * clock jumps, or while a message is held.

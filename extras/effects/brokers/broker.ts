@@ -24,12 +24,12 @@ export interface Broker {
    */
   restart(): Promise<void>;
   /**
-   * Carries one connection of the program, and waits first if the broker is restarting. `deal` is awaited for each message, in order,
-   * and nothing passes behind that message in its direction meanwhile. A message that `deal` does not send is dropped.
+   * Carries one connection of the program, and waits first if the broker is restarting. `onMessage` is awaited for each message, in order,
+   * and nothing passes behind that message in its direction meanwhile. A message that `onMessage` does not send is dropped.
    *
-   * It resolves when the connection is over. If the broker is gone or `deal` throws, it cuts the connection and rejects.
+   * It resolves when the connection is over. If the broker is gone or `onMessage` throws, it cuts the connection and rejects.
    */
-  pass(near: Socket, deal: (message: BrokerMessage) => Promise<void>): Promise<void>;
+  pass(near: Socket, onMessage: (message: BrokerMessage) => Promise<void>): Promise<void>;
   /** Notes what exists once the system has started. Until `clear`, a second call does nothing. */
   keep(): Promise<void>;
   /**
@@ -67,10 +67,10 @@ export interface BrokerMessage {
   /** The message's body, and for a delivery of AMQP its routing key too. The content tells a heartbeat from work in the same queue. */
   readonly content?: string;
   /**
-   * Passes the message on. If `isHeard` is false, the program receives nothing more on this connection, and the promise resolves once the broker has
+   * Passes the message on. If `deliversResponses` is false, the program receives nothing more on this connection, and the promise resolves once the broker has
    * handled the message. That simulates a lost confirmation.
    */
-  send(isHeard: boolean): Promise<void>;
+  send(deliversResponses: boolean): Promise<void>;
   /** Breaks the connection on both sides. The broker still reads what was passed on, and requeues what is unacknowledged. */
   cut(): void;
 }

@@ -1,6 +1,7 @@
 /**
  * Relays one connection to NATS. Whatever credentials the program has, the server gets those of the harness. The base class in
- * `relayed-connection.ts` keeps the order of the messages, and explains the methods that this class implements.
+ * `relayed-connection.ts` keeps the order of the messages. For an operation of the program it calls `labelOf`, then `forward` as it passes the operation on,
+ * and then `awaitBrokerHandled` if the response is to be lost.
  */
 import { attempt } from '../../../conformance/io/launch/tree.ts';
 import { lineOf, type NatsOperation, onOperations, publicationOf } from './nats-frames.ts';

@@ -68,7 +68,7 @@ const configuration = (port: number, { username, password }: Login): string => `
 const RESOLVER = '{lookup, [file]}.\n{host, {127,0,0,1}, ["localhost"]}.\n';
 
 export async function launchRabbitMq(
-  site: BrokerWorkspace,
+  workspace: BrokerWorkspace,
   port: number,
   login: Login,
   setting: BrokerSetting,
@@ -78,12 +78,12 @@ export async function launchRabbitMq(
   const script = installedPath('rabbitmq-server', [...withoutWrappers, PACKAGE_FOLDER]);
   const erlang = installedPath('erl', [dirname(script), ...folders]);
   const epmd = installedPath('epmd', [dirname(erlang), dirname(realpathSync(erlang))]);
-  const absentFile = join(site.folder, 'absent');
-  const server = site.start(script, ['-noinput', '-eval', AFTER_BOOT], {
+  const absentFile = join(workspace.folder, 'absent');
+  const server = workspace.start(script, ['-noinput', '-eval', AFTER_BOOT], {
     ...setting.clock,
     LANG: 'C.UTF-8',
-    ERL_EPMD_PORT: String(await launchEpmd(site, epmd, setting)),
-    ERL_INETRC: site.write('inetrc', RESOLVER),
+    ERL_EPMD_PORT: String(await launchEpmd(workspace, epmd, setting)),
+    ERL_INETRC: workspace.write('inetrc', RESOLVER),
     ERL_CRASH_DUMP_SECONDS: '0',
     /** With this, the script becomes the server, and leaves no shell behind. */
     RABBITMQ_ALLOW_INPUT: 'true',
@@ -92,18 +92,18 @@ export async function launchRabbitMq(
     RABBITMQ_CONF_ENV_FILE: absentFile,
     RABBITMQ_CONFIG_FILE: absentFile,
     RABBITMQ_CONFIG_FILES: absentFile,
-    RABBITMQ_ADVANCED_CONFIG_FILE: site.write('advanced.config', configuration(port, login)),
-    RABBITMQ_ENABLED_PLUGINS_FILE: site.write('plugins', '[].\n'),
-    RABBITMQ_MNESIA_BASE: join(site.folder, 'data'),
-    RABBITMQ_LOG_BASE: site.folder,
+    RABBITMQ_ADVANCED_CONFIG_FILE: workspace.write('advanced.config', configuration(port, login)),
+    RABBITMQ_ENABLED_PLUGINS_FILE: workspace.write('plugins', '[].\n'),
+    RABBITMQ_MNESIA_BASE: join(workspace.folder, 'data'),
+    RABBITMQ_LOG_BASE: workspace.folder,
   });
   await awaitStart('RabbitMQ', server, async () => server.output.stdout.includes(`\n${READY}\n`));
 }
 
 /** RabbitMQ does not boot without Erlang's directory of nodes. This one is its own, and needs no clock. Returns its port. */
-async function launchEpmd(site: BrokerWorkspace, path: string, { network }: BrokerSetting): Promise<number> {
-  const port = await site.freePort();
-  const epmd = site.start(path, ['-port', String(port), '-address', '127.0.0.1']);
+async function launchEpmd(workspace: BrokerWorkspace, path: string, { network }: BrokerSetting): Promise<number> {
+  const port = await workspace.freePort();
+  const epmd = workspace.start(path, ['-port', String(port), '-address', '127.0.0.1']);
   const isListening = async () => {
     const socket = await network.connect(port).catch(() => undefined);
     socket?.destroy();

@@ -22,7 +22,7 @@ export class RabbitMq extends BrokerServer<AmqpWire> {
   private readonly declared: Declared = { queues: new Set(), exchanges: new Set() };
   private admin: RabbitMqAdmin | undefined;
 
-  /** While no queue has a timer and no command is recent, the virtual clock may ignore the server's timers (`idle`). */
+  /** While no queue has a timer and no command is recent, the virtual clock may ignore the server's timers (`idle`). Otherwise it heeds them (`published`). */
   get timers(): 'idle' | 'published' {
     return this.declared.hasTimers !== true && [...this.wires].every(({ isQuiet }) => isQuiet) ? 'idle' : 'published';
   }

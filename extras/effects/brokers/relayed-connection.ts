@@ -1,6 +1,6 @@
 /**
  * The base class for one connection that the harness relays between the program (`near`) and a broker (`far`). A subclass parses its protocol into
- * units, and calls `takeFromProgram` or `takeFromBroker` with each. A unit with a label is a message, and goes to the callback `deal`, which may
+ * units, and calls `takeFromProgram` or `takeFromBroker` with each. A unit with a label is a message, and goes to the callback `onBrokerMessage`, which may
  * pause it, drop it or send it. Every other unit is passed on, in order.
  */
 import type { Socket } from 'node:net';
@@ -26,7 +26,7 @@ const LEAVING_MS = 30_000;
 export abstract class RelayedConnection<Unit extends { readonly bytes: Buffer }> {
   /** Resolves when both sides are closed. */
   readonly closed: Promise<unknown>;
-  /** What `deal` has thrown. */
+  /** What `onBrokerMessage` has thrown. */
   failure: unknown;
   /** True once the program's side is gone. */
   isLeaving = false;
@@ -104,7 +104,7 @@ export abstract class RelayedConnection<Unit extends { readonly bytes: Buffer }>
     this.toBroker.enqueue(unit.bytes.length, () => this.offer(this.labelOf(unit), send));
   }
 
-  /** A barrier sees the unit at once, even if a delivery before it is held. */
+  /** `awaitResponseMatching` sees the unit at once, even if a delivery before it is held. */
   protected takeFromBroker(unit: Unit, label: Label | undefined): void {
     for (const look of this.awaited) look(unit);
     this.toProgram.enqueue(unit.bytes.length, () => this.offer(label, () => this.writeToProgram(unit.bytes)));

@@ -1,6 +1,7 @@
 /**
  * The base class of `Nats` and `RabbitMq`. It starts, restarts and ends the server, tracks the relayed connections (`wires`), and decides when the
- * broker can be reset for the next run. `broker.ts` documents the public methods. `site` has the server's folder and processes.
+ * broker can be reset for the next run. `keep` notes whether the started system has left the broker empty, `restore` removes the messages of a run, and
+ * `clear` removes everything. `workspace` has the server's folder and processes.
  */
 import type { Socket } from 'node:net';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
@@ -13,9 +14,9 @@ import { BrokerWorkspace } from './workspace.ts';
 const PORT_TAKEN = /eaddrinuse|address already in use|failed to bind/i;
 const MAX_STARTS = 3;
 
-type AnyPassage = Pick<RelayedConnection<never>, keyof RelayedConnection<never>>;
+type AnyConnection = Pick<RelayedConnection<never>, keyof RelayedConnection<never>>;
 
-export abstract class BrokerServer<Wire extends AnyPassage> implements Broker {
+export abstract class BrokerServer<Wire extends AnyConnection> implements Broker {
   abstract readonly timers: Broker['timers'];
   abstract readonly hasDeadLetterRoute: boolean;
   protected readonly setting: BrokerSetting;
@@ -91,7 +92,7 @@ export abstract class BrokerServer<Wire extends AnyPassage> implements Broker {
     await this.site.close();
   }
 
-  /** Starts the server with the data of the site, and resolves when it takes connections at this port. */
+  /** Starts the server with the data in its workspace, and resolves when it takes connections at this port. */
   protected abstract launch(port: number): Promise<void>;
 
   protected abstract newWire(ends: Ends): Wire;

@@ -1,5 +1,5 @@
 /**
- * Finds the scheduled jobs of an effects file: the commands that cron would run in production, which the harness runs while time passes. `watchJob`
+ * Finds the scheduled jobs of an effects file: the commands that cron would run in production, which the harness runs while time passes. `watchWhetherJobActs`
  * also notes whether a job ever does anything. If one never does, `lookups.miss` warns the user, since the test then says nothing about that job.
  */
 

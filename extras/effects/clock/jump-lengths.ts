@@ -16,7 +16,7 @@ export const JUMPS: readonly number[] = [
 
 /**
  * The program's scheduled jobs run at these offsets from the start of a jump, and at its end. Jobs take most of the time of a run, so a run in
- * coarse steps has `FEW_STOPS`, and only a run in finer ones has all `STOPS`.
+ * coarse steps has `COARSE_JOB_OFFSETS_MS`, and only a run in finer ones has all `JOB_OFFSETS_MS`.
  */
 export const FEW_STOPS: readonly number[] = [6 * MINUTE, 61 * MINUTE];
 export const STOPS: readonly number[] = [

@@ -1,6 +1,6 @@
 /**
  * Implements the two ways in which time can pass for a program: on a virtual clock that the harness moves, or in real time. `scheduler.ts` uses
- * either through `Pace`. The program is *at rest* when all its processes only wait.
+ * either through `TimeSource`. The program is *at rest* when all its processes only wait.
  *
  * `Followers` tracks the processes on the virtual clock, and their timers. The `Fence` keeps the program away from data outside the test while the
  * clock is ahead, since a clean-up job might take that data for old and delete it.

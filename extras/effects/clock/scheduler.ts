@@ -2,11 +2,11 @@
  * The scheduler has the one wait of a run: it lets the program come to rest, takes a step of time, and repeats. So a run of real processes goes like
  * one of a simulator, and a slow program or a busy machine only makes it take longer.
  * Several waits may be under way at once, as when a call is held for a rival during the client's wait for a response. They are ordered by *holds*.
- * The harness opens a hold whenever the program may be waiting for the harness itself, and time passes only for the waits of the newest hold. The
- * client's waits belong to no hold, so they go on when all holds are over.
+ * The harness opens a hold, by `withClockHeld`, whenever the program may be waiting for the harness itself, and time passes only for the waits of the newest
+ * hold. The client's waits belong to no hold, so they go on when all holds are over.
  *
- * The program is *at rest* when all its processes only wait. A `WaitProgress` tracks how much time has passed in one wait, and how large its next
- * step may be.
+ * The program is *at rest* when all its processes only wait. A `WaitProgress` tracks how much time has passed in one wait, and how large its next step may
+ * be. A wait's option `shown` says which of its steps the history shows; only long waits set it.
  */
 
 import type { Event } from '../../../conformance/harness/events/events.ts';
@@ -60,6 +60,7 @@ const GRACE_MS = 50;
 export class Scheduler implements Waiter {
   /** True if the latest step has gone past a timer. */
   hasJustSkipped = false;
+  /** Shortens a step that would skip a sleep which the program may be counting. */
   readonly loops: SleepLoops;
   private readonly run: SchedulerContext;
   private readonly pace: Pace;
@@ -178,7 +179,7 @@ export class Scheduler implements Waiter {
       const areSameWaits = due.length === waits.length && due.every((each) => waits.includes(each));
       if (!areSameWaits) continue;
       if (isAtRest) await this.serve(waits);
-      else if (preciseTime() > giveUpAt) this.giveUpRest(waits);
+      else if (preciseTime() > giveUpAt) this.stopWaitingForRest(waits);
     }
     this.isDriving = false;
   }
@@ -203,7 +204,7 @@ export class Scheduler implements Waiter {
     return this.pace.rest(() => run.signal.aborted || preciseTime() > giveUpAt || haveWaitsChanged());
   }
 
-  private giveUpRest(waits: readonly Pending[]): void {
+  private stopWaitingForRest(waits: readonly Pending[]): void {
     const mayEnd = waits.filter(({ progress }) => progress.wait.mayEndRestless === true);
     for (const each of mayEnd) each.resume(false);
     if (mayEnd.length > 0) return;

@@ -43,7 +43,7 @@ const areAlike = (oneMs: number, otherMs: number): boolean => Math.abs(oneMs - o
  * A thread that ends up in long sleeps has no loop of shorter ones. Those came from timers that fire once, such as the one that closes
  * an unused connection, and must not hide a new loop of the same length.
  */
-function withoutOutgrown(lengthsMs: readonly number[]): readonly number[] {
+function withoutOneTimeSleeps(lengthsMs: readonly number[]): readonly number[] {
   const finalMs = Math.min(...lengthsMs.slice(-2));
   return lengthsMs.filter((ms) => ms >= finalMs || areAlike(ms, finalMs));
 }
@@ -53,12 +53,12 @@ class IdleSleeps {
   /** For each thread, the lengths of its sleeps that were skipped, in their order. */
   private readonly skippedByThread = new Map<number, number[]>();
   /** The threads that still had a timer in the last of the long steps, at the end of the horizon. */
-  private lastingTids: readonly number[] = [];
+  private threadsWithTimerAtEnd: readonly number[] = [];
   private longestStepMs = 0;
 
   get lengthsMs(): number[] {
     const distinct: number[] = [];
-    for (const ms of this.lastingTids.flatMap((tid) => withoutOutgrown(this.skippedByThread.get(tid) ?? [])))
+    for (const ms of this.threadsWithTimerAtEnd.flatMap((tid) => withoutOneTimeSleeps(this.skippedByThread.get(tid) ?? [])))
       if (!distinct.some((known) => areAlike(ms, known))) distinct.push(Math.round(ms));
     return distinct;
   }
@@ -67,7 +67,7 @@ class IdleSleeps {
     for (const { tid, lengthMs } of skipped)
       this.skippedByThread.set(tid, [...(this.skippedByThread.get(tid) ?? []), lengthMs]);
     this.longestStepMs = Math.max(this.longestStepMs, stepMs);
-    if (stepMs >= this.longestStepMs / 2) this.lastingTids = timers.map(({ tid }) => tid);
+    if (stepMs >= this.longestStepMs / 2) this.threadsWithTimerAtEnd = timers.map(({ tid }) => tid);
   }
 }
 

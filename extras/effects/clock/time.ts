@@ -1,7 +1,7 @@
 /**
  * Injects the fault `time-passes`, which makes the virtual clock jump while something waits, such as a request on its way to a provider. It also
- * runs the file's scheduled jobs during such a jump, and at the end of a run. `at` offers the fault to the schedule, and `hold`, `crash` or `jump`
- * carries it out.
+ * runs the file's scheduled jobs during such a jump, and at the end of a run. `offerDelay` offers the fault to the schedule, and `hold`, `killAndKeepDown` or
+ * `jump` carries it out.
  *
  * A point before a second request combines two faults: `time-passes`, and the one that sends that request (`rival`, `followed` or `together`). If
  * either is left out, so is the point. The names of the delays are part of the ids of points in saved failures, and must not change.
@@ -119,30 +119,30 @@ export class Time {
   }
 
   /** Holds a call during the jump, or until its caller `isGone`. */
-  hold(what: string, isGone?: () => boolean, most = Infinity): Promise<void> {
-    const holdMs = Math.min(most, longestMessageDelayOf(this.run.spec));
+  hold(what: string, isGone?: () => boolean, mostDelayMs = Infinity): Promise<void> {
+    const holdMs = Math.min(mostDelayMs, longestMessageDelayOf(this.run.spec));
     return this.run.scheduler.holding((waiter) => this.jump(`holds ${what}`, holdMs, { isOver: isGone }, waiter));
   }
 
   /** Kills the instance, which stays down during the jump. `hangUp` ends its call, which may hold a lock. */
   crash(hangUp: () => void, caller = this.run.deployment.front): Promise<void> {
-    const most = longestDowntimeOf(this.run.spec);
+    const mostDelayMs = longestDowntimeOf(this.run.spec);
     this.downtime = this.run.scheduler.holding(async (waiter) => {
       await this.run.killCaller(caller);
       hangUp();
-      await this.jump(`keeps ${caller.title} down`, most, {}, waiter);
+      await this.jump(`keeps ${caller.title} down`, mostDelayMs, {}, waiter);
     });
     return this.downtime;
   }
 
-  jump(why: string, most = Infinity, hooks: Hooks = {}, waiter?: Waiter): Promise<void> {
-    return this.jumpBy(Math.min(this.length, most), why, hooks, waiter);
+  jump(why: string, mostDelayMs = Infinity, hooks: Hooks = {}, waiter?: Waiter): Promise<void> {
+    return this.jumpBy(Math.min(this.length, mostDelayMs), why, hooks, waiter);
   }
 
-  /** Lets up to `most` ms pass, or less if the schedule says so. `why` is the text of the note in the history. */
-  async jumpBy(most: number, why: string, hooks: Hooks, waiter: Waiter = this.run.scheduler): Promise<void> {
+  /** Lets up to `mostDelayMs` ms pass, or less if the schedule says so. `why` is the text of the note in the history. */
+  async jumpBy(mostDelayMs: number, why: string, hooks: Hooks, waiter: Waiter = this.run.scheduler): Promise<void> {
     const { run } = this;
-    const ms = Math.min(run.schedule.find((step) => step.ms !== undefined)?.ms ?? Infinity, most);
+    const ms = Math.min(run.schedule.find((step) => step.ms !== undefined)?.ms ?? Infinity, mostDelayMs);
     const isFirst = this.jumpMs === undefined;
     this.jumpMs ??= ms;
     const delay: NoteEvent = { type: 'note', kind: 'other', party: CLOCK, text: why, delayMs: 0 };
@@ -150,12 +150,12 @@ export class Time {
     /** From now on no job is held for a response, and that must not depend on whether it has begun already. */
     run.races.releaseHeldJobs();
     this.isJumping = true;
-    const { passed, turn } = await this.pass(ms, hooks, waiter);
+    const { passed, lastChangeMs } = await this.pass(ms, hooks, waiter);
     this.isJumping = false;
     delay.delayMs = passed;
     delay.endedAt = preciseTime();
     if (!isFirst) return;
-    this.turnMs = passed < ms || hooks.isOver?.() === true ? passed : turn;
+    this.turnMs = passed < ms || hooks.isOver?.() === true ? passed : lastChangeMs;
     this.jumpMs = Math.min(ms, JUMPS.find((each) => each >= passed) ?? ms);
   }
 
@@ -170,7 +170,7 @@ export class Time {
   }
 
   /**
-   * Lets up to `ms` pass, and runs the scheduled jobs at each stop. Returns how much has `passed`, and as `turn` the offset at which a provider last
+   * Lets up to `ms` pass, and runs the scheduled jobs at each stop. Returns how much has `passed`, and as `lastChangeMs` the offset at which a provider last
    * changed.
    */
   async pass(
@@ -178,18 +178,18 @@ export class Time {
     hooks: Hooks = {},
     waiter: Waiter = this.run.scheduler,
     sparedFromMs = 0,
-  ): Promise<{ readonly passed: number; readonly turn: number | undefined }> {
+  ): Promise<{ readonly passed: number; readonly lastChangeMs: number | undefined }> {
     const { run } = this;
     const before = this.passed;
     const running = new Map<string, Program>();
     const jobs = [...new Map(jobsOf(run.spec).map((job) => [job.command, job])).values()];
     const stops = [...this.stops.filter((each) => each < ms), ms];
-    let turn: number | undefined;
+    let lastChangeMs: number | undefined;
     let reviewedCount: number | undefined;
     const afterWork = async (progress: WaitProgress, hasActed: boolean) => {
       await hooks.atRest?.(progress);
       const events = run.events.slice(reviewedCount ?? run.events.length);
-      if (events.some((each) => each.type === 'late' || changesIn(each).length > 0)) turn = progress.passedMs;
+      if (events.some((each) => each.type === 'late' || changesIn(each).length > 0)) lastChangeMs = progress.passedMs;
       reviewedCount = run.events.length;
       progress.reviewAndHidePolls(hasActed);
     };
@@ -211,10 +211,10 @@ export class Time {
       nextStopMs,
     });
     this.activeWaits.delete(progress);
-    return { passed: progress.passedMs, turn };
+    return { passed: progress.passedMs, lastChangeMs };
   }
 
-  /** A job that sleeps, or waits for a lock, goes on while time passes. One that fails has its next turn. True if it has acted. */
+  /** A job that sleeps, or waits for a lock, goes on while time passes. One that fails is started again at the next stop. True if it has acted. */
   private async runJob(job: ScheduledJob, running: Map<string, Program>, waiter: Waiter): Promise<boolean> {
     const { run } = this;
     const { name, place, command } = job;

@@ -1,17 +1,16 @@
 /**
- * `WaitProgress` tracks one wait of the scheduler: how much time has passed, and how large the next step may be. Steps are small just after *news*
- * (an event that is no poll or heartbeat), since a retry may follow soon. They grow with the time since then, `calmMs`, so that two idle days take
- * few steps.
+ * `WaitProgress` tracks one wait of the scheduler: how much time has passed, and how large the next step may be. Steps are small just after *progress* (an
+ * event that is no poll or heartbeat), since a retry may follow soon. They grow with the time since then, so that two idle days take few steps.
  */
 import { type Grain, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Event } from '../../../conformance/harness/events/events.ts';
 import { isChange, newsIn } from '../history/news.ts';
 import { isClockStep } from '../history/time.ts';
 
-/** What to wait for. The wait ends at the first of `mostMs`, `calmMs`, `until` and `isOver`. */
+/** What to wait for. The wait ends at the first of `mostMs`, `endsAfterQuietMs`, `until` and `isOver`. */
 export interface WaitOptions {
   readonly mostMs: number;
-  /** The wait ends once there has been no news for this long. */
+  /** The wait ends once there has been no progress for this long. */
   readonly calmMs?: number;
   /** The wait ends at once when this promise settles, even if the program is at work. */
   readonly until?: Promise<unknown> | undefined;
@@ -23,7 +22,7 @@ export interface WaitOptions {
   readonly nextStopMs?: (() => number) | undefined;
   /** How fast the steps grow. The default is `fine`, which is the slowest. */
   readonly grain?: Grain;
-  /** Whether the history shows its steps: all of them, or only those that news has followed. By default it shows none. */
+  /** Whether the history shows its steps: all of them, or (`before news`) only those that progress has followed. By default it shows none. */
   readonly shown?: 'always' | 'before news';
   /** If the program never comes to rest, the wait just ends. A rival may be spinning on a lock that a held call has. */
   readonly mayEndRestless?: boolean;
@@ -31,27 +30,27 @@ export interface WaitOptions {
 
 /** Timers that are so close to each other fire in one step. */
 const LEAST_STEP_MS = 250;
-/** For so long after the latest news, fine steps skip no timer, so that a loop of short sleeps takes as long as it really does. */
+/** For so long after the latest progress, fine steps skip no timer, so that a loop of short sleeps takes as long as it really does. */
 const EXACT_MS = 5 * SECOND;
 const LEAST_EXACT_STEP_MS = 10;
 /** While a call is open, a heartbeat may be keeping a lease. So fine and medium steps stay below this for half an hour. */
 const HEARTBEAT_MS = 4 * SECOND;
-/** After so many steps with news, the steps grow although there is more. */
+/** After so many steps with progress, the steps grow although there is more. */
 const MAX_STEP_RESETS = 30;
 
 export class WaitProgress {
   readonly wait: WaitOptions;
   passedMs = 0;
-  /** The time since the latest news. The steps grow with it, and so are small again for a retry. */
+  /** The time since the latest progress. The steps grow with it, and so are small again for a retry. */
   calmMs = 0;
-  /** How many reviews have found a change among the news. */
+  /** How many reviews have found a change among the new events. */
   changeCount = 0;
   private readonly events: readonly Event[];
   /** True if a request is open, or a call of the program is paused. */
   private readonly isInCall: boolean;
   private readonly knownCalls = new Set<string>();
   private reviewedCount: number;
-  private stepsSinceNews: Event[] = [];
+  private stepsSinceProgress: Event[] = [];
   private activityCount = 0;
 
   /** `events` is the run's list, which grows. */
@@ -67,7 +66,7 @@ export class WaitProgress {
     return this.passedMs >= mostMs || this.calmMs >= calmMs || isOver?.() === true;
   }
 
-  /** The smallest next step. It is a share of the time since the latest news, and the timers within it fire together. */
+  /** The smallest next step. It is a share of the time since the latest progress, and the timers within it fire together. */
   get leastStepMs(): number {
     const { calmMs, isInCall } = this;
     const grain = this.wait.grain === 'exact' ? 'fine' : (this.wait.grain ?? 'fine');
@@ -95,8 +94,8 @@ export class WaitProgress {
   }
 
   /**
-   * Looks at what has happened since the last review, and returns the events of which nothing was news. `hasActed` says that the
-   * program has done something that no event shows.
+   * Looks at what has happened since the last review, and returns those events if none of them showed progress, without the steps of the clock. `hasActed`
+   * says that the program has done something that no event shows.
    */
   review(hasActed = false): readonly Event[] {
     const events = this.events.slice(this.reviewedCount);
@@ -107,23 +106,23 @@ export class WaitProgress {
       this.noteActivity();
       return [];
     }
-    this.stepsSinceNews.push(...events.filter(isClockStep));
+    this.stepsSinceProgress.push(...events.filter(isClockStep));
     return events.filter((event) => !isClockStep(event));
   }
 
-  /** Like `review`, and keeps the polls out of the report if there was no news. */
+  /** Like `review`, and sets `isIdle` on the polls, which keeps them out of the report, if there was no progress. */
   reviewAndHidePolls(hasActed = false): void {
     for (const event of this.review(hasActed)) event.isIdle = true;
   }
 
   /** Notes that the program has done something, which makes the steps small again. */
   noteActivity(): void {
-    this.stepsSinceNews = [];
+    this.stepsSinceProgress = [];
     if (this.activityCount++ < MAX_STEP_RESETS) this.calmMs = 0;
   }
 
-  /** Hides the steps after the last news from the report, if the wait asks for that. */
+  /** Hides the steps after the last progress from the report, if the wait asks for that. */
   end(): void {
-    if (this.wait.shown === 'before news') for (const step of this.stepsSinceNews) step.isIdle = true;
+    if (this.wait.shown === 'before news') for (const step of this.stepsSinceProgress) step.isIdle = true;
   }
 }

@@ -1,7 +1,8 @@
 /**
- * Relays the program's connections to one message broker, and hands each publication, delivery and acknowledgement to `passOnEdge`, which makes it a
+ * Relays the program's connections to one message broker, and hands each publication, delivery and acknowledgement to `relayWithFaults`, which makes it a
  * fault point. It lives as long as one deployment (an installation of the program), and serves one run after another. `host` is the current run, and
- * `near` is the socket to the program.
+ * `near` is the socket to the program. The deployment calls `open` before each run, `keep` once the services have started, and `restore` between runs.
+ * `value` fills placeholders such as `{broker.url}`.
  */
 import type { Socket } from 'node:net';
 import { threadIdsOf } from '../../../conformance/harness/clock/threads.ts';

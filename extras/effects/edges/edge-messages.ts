@@ -3,7 +3,9 @@
  * its faults, whatever its protocol. What a service sends again and again before the first request, such as a heartbeat, is its *routine*, and gets
  * no faults.
  *
- * The *place* of a message, such as `orders>wallet POST /debit`, is stored in saved failures, and must be the same in every run.
+ * The *place* of a message, such as `orders>wallet POST /debit`, is stored in saved failures, and must be the same in every run. `path.pass` may first pause
+ * the message for a rival. It then asks `admit` for the possible faults, and injects one through the `Transport` that `open` returns. Of the faults, `down`
+ * is an outage in which no try arrives, `deaf` one in which the responses are lost, and `late` makes a call arrive after its caller was cut off.
  */
 import { hash } from 'node:crypto';
 import type { CallEvent, Field, MessageSort } from '../../../conformance/harness/events/events.ts';
@@ -73,6 +75,7 @@ export async function passOnEdge(context: EdgeContext, message: EdgeMessage): Pr
   /** Messages are recorded while faults are being tried, during background work or `recover` (a `phase`), and when a driver asks for it. */
   const isRecorded = context.isTrying || context.phase !== undefined || context.isRecordingStatements;
   if (!isRecorded || context.signal.aborted) {
+    // The message passes at once, and its caller gets the real response.
     const transport = open(path.eventOf(message));
     await transport.carryOut('now', 'prompt');
     await transport.answer('true');

@@ -1,5 +1,5 @@
 /**
- * Relays an HTTP request from one of the user's services to another, and its response back. `passOnEdge` chooses the fault, and `HttpCall` carries
+ * Relays an HTTP request from one of the user's services to another, and its response back. `relayWithFaults` chooses the fault, and `HttpCall` carries
  * out its steps. Each try has a connection of its own to the callee, so a fault that breaks one try affects no other.
  */
 import { type IncomingMessage, request, type ServerResponse } from 'node:http';
@@ -103,7 +103,7 @@ class HttpCall implements Transport {
     const receiver = await context.supervisor.reach(event.to);
     this.receiver = receiver;
     event.receiver = receiver.name;
-    /** `holding` keeps the virtual clock still while the harness connects. */
+    /** `withClockHeld` keeps the virtual clock still while the harness connects. */
     const socket = await context.scheduler.holding(() => receiver.connect(this.exchange.port));
     /** A callee sees it when its caller hangs up, and may then stop its work. */
     if (isPrompt) outgoing.once('close', () => socket?.destroy());

@@ -1,7 +1,7 @@
 /**
  * Accepts the connections that the other services make to one of the user's services, and relays them. The first bytes tell the protocol. HTTP/1 is
  * split into requests (`http-calls.ts`). Any other protocol is relayed by a `Connection`, which knows only the sizes of the messages and whether
- * they have the order's id. `near` is the socket to the caller, and `far` the socket to the service. `scheduler.holding` keeps the virtual clock
+ * they have the order's id. `near` is the socket to the caller, and `far` the socket to the service. `scheduler.withClockHeld` keeps the virtual clock
  * still while the harness itself waits.
  */
 import { createServer, type IncomingMessage } from 'node:http';

@@ -40,8 +40,8 @@ export const hasStoredError = (events: readonly Event[]): boolean =>
   callsIn(events).some(({ failure }) => failure === 'internal');
 
 /**
- * Returns the last call that the program made for a request, if that call found a lock taken that never expires (`lasts`). Calls with a `phase` are
- * background work or part of `recover`, and so belong to no request.
+ * Returns the last call that the program made for a request, if that call found a lock taken that never expires (its `lock` is `lasts`). Calls with a `phase`
+ * are background work or part of `recover`, and so belong to no request.
  */
 export function lockedOutAt(events: readonly Event[]): CallEvent | undefined {
   const last = callsIn(events).findLast((call) => isOwnCall(call) && call.phase === undefined);

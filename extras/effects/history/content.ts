@@ -1,6 +1,6 @@
 /**
  * Reads the content of a message between services, for two purposes. `shownValues` picks the harmless values, such as `amount=10`, that a report may
- * print without leaking a secret. `meaningOf` makes a fingerprint, which tells a retry from a different message on the same route.
+ * print without leaking a secret. `contentFingerprintOf` makes a fingerprint, which tells a retry from a different message on the same route.
  */
 
 import type { Field } from '../../../conformance/harness/events/events.ts';

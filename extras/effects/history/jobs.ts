@@ -2,7 +2,7 @@
  * Infers from the recorded calls where a worker (a process for background work) took each job from its queue, and where it acknowledged the job. It
  * knows no queue library, only statements. For example, `BRPOPLPUSH jobs active` takes a job, and a later `LREM active` acknowledges it.
  *
- * A call with `isRoutine` is one that the idle program also sends, such as a poll. `isBookkeeping` holds for statements such as `BEGIN`. A *start*
+ * A call with `isRoutine` is one that the idle program also sends, such as a poll. A *start*
  * is one incarnation of a worker, from its launch to its next restart.
  */
 import { type CallEvent, callsIn, type Event, isCrash } from '../../../conformance/harness/events/events.ts';

@@ -1,6 +1,6 @@
 /**
- * While the harness lets time pass, it must know whether the program still makes progress. An event that shows progress is *news*, unlike the polls
- * and heartbeats of an idle program (`isRoutine`). The scheduler takes small steps after news, and reports hide what is none.
+ * While the harness lets time pass, it must know whether the program still makes progress. The polls and heartbeats of an idle program (`isRoutine`) are no
+ * progress. The scheduler takes small steps after progress, and reports hide the other events.
  *
  * A call is one of four kinds: a statement (`isStatement`), a message to a service or a broker (it has a `sort`), bytes of an unknown protocol (it
  * has an `exchange`, which is `order` if they contain the order's id, and `push` if the server sent them unasked), or else an HTTP call, such as one
@@ -28,8 +28,8 @@ export function isChange(event: Event): boolean {
   return isOkWithoutCount || reportsChangedRows(response) || (event.type === 'call' && hasChangedRows(event));
 }
 
-/** A call without a fault and without a change at a provider can be news the first time that it comes. */
-function isNewsOnce(call: CallEvent): boolean {
+/** A call without a fault and without a change at a provider can show progress the first time that it comes. */
+function showsProgressOnce(call: CallEvent): boolean {
   if (call.exchange !== undefined) return call.exchange === 'order' || call.exchange === 'push';
   if (call.sort !== undefined) return call.isRoutine !== true;
   if (call.isStatement !== true) return call.verb !== null;
@@ -37,13 +37,13 @@ function isNewsOnce(call: CallEvent): boolean {
   return isChange(call) || (isJobCall(call) && !hasFoundNothing(call));
 }
 
-/** Returns the events that are news. `knownCalls` has the calls that have been news before, and this function adds the new ones to it. */
+/** Returns the events that show progress. `knownCalls` has the calls that have shown it before, and this function adds the new ones to it. */
 export function newsIn(events: readonly Event[], knownCalls: Set<string>): readonly Event[] {
   return events.filter((event) => {
     if (event.type !== 'call') return event.type === 'late' || event.kind !== 'other';
     if (!isOwnCall(event) || event.fault !== null || event.changes.length > 0) return true;
     const call = `${event.to} ${event.label} ${event.reply}`;
-    if (knownCalls.has(call) || !isNewsOnce(event)) return false;
+    if (knownCalls.has(call) || !showsProgressOnce(event)) return false;
     knownCalls.add(call);
     return true;
   });

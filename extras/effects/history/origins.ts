@@ -57,7 +57,7 @@ export const openRequests = (events: readonly Event[], at: number): readonly Cal
   callsIn(events).filter((call) => call.to === PROGRAM && timeOf(call) < at && at < closeOf(call, events));
 
 /**
- * Returns the origin of each request and each call. `backgroundKinds` has the calls, by `kindOfCall`, that the run without faults made while no
+ * Returns the origin of each request and each call. `backgroundKinds` has the calls, by `stableNameOfCall`, that the run without faults made while no
  * request was open. `asides` are the spans in which the harness ran steps or commands of its own.
  */
 export function originsOf(
@@ -139,7 +139,7 @@ class Attribution {
 
   assignAll(): ReadonlyMap<CallEvent, CallOrigin> {
     const origins = new Map<CallEvent, CallOrigin>(this.handlers.map((handler) => [handler.request, handler]));
-    /** A transaction belongs to one origin from its first statement to its last. */
+    /** A transaction belongs to one origin from its first statement to its last. The kind `upkeep` is that of statements such as `BEGIN` and `ROLLBACK`. */
     const ownerByConnection = new Map<number | undefined, CallOrigin | undefined>();
     for (const call of this.calls) {
       const { connection, isInTransaction, kind } = call.access ?? {};

@@ -1,6 +1,7 @@
 /**
  * What a pass says nothing about, which a report lists under "Not seen". Each line is a code with facts, and `{name}` in its text
- * stands for a fact. A code keeps its meaning once it is released. A report has the lines in the order of this file.
+ * stands for a fact. Results store the codes, and reports print the texts, in which a *double* is a duplicate effect. A code keeps its meaning once it is
+ * released. A report has the lines in the order of this file.
  */
 import * as z from 'zod';
 import { OF_STORED_RUNS } from './unseen-migration.ts';
