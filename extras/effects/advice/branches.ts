@@ -1,7 +1,7 @@
 /**
  * Explains a violation by the branches of a distributed (XA) transaction, which must all commit or all roll back. `explanation.ts` tries this before any other
- * pattern. It finds a branch that was prepared and left in doubt, or two branches of which one committed and one rolled back. `branchAttemptsIn` gives each branch with
- * its statements and its outcome.
+ * pattern. It finds a branch that was prepared and left in doubt, or two branches of which one committed and one rolled back. `branchAttemptsIn` gives each
+ * branch with its statements and its outcome.
  */
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
@@ -30,10 +30,10 @@ export function whyBranchesDiffer(
       .map((call) => `${failure.name(failure.originOf(call))} ${failure.describe(call)}`)
       .join('; then ');
 
-  const fates = branchAttemptsIn(events);
-  const inDoubt = fates.findLast(({ outcome }) => outcome === 'in doubt');
+  const attempts = branchAttemptsIn(events);
+  const inDoubt = attempts.findLast(({ outcome }) => outcome === 'in doubt');
   if (inDoubt !== undefined && hasPreparedTransaction) {
-    const refused = refusedDecisionOf(inDoubt, fates, calls);
+    const refused = refusedDecisionOf(inDoubt, attempts, calls);
     const seen = describeSteps(inDoubt.prepare, refused ?? inDoubt.decision);
     const isMisnamed = refused !== undefined && !namesBranch(refused, inDoubt);
     if (refused === undefined) return advise('left/prepared', { seen });
@@ -61,14 +61,14 @@ const namesBranch = ({ access }: CallEvent, { start }: BranchAttempt): boolean =
  * that no branch has yet. A recovery that decides another branch once more gets an error too, which is no mistake.
  */
 function refusedDecisionOf(
-  fate: BranchAttempt,
+  attempt: BranchAttempt,
   all: readonly BranchAttempt[],
   calls: readonly CallEvent[],
 ): CallEvent | undefined {
-  const decisions = calls.filter((call) => decidesBranch(call) && timeOf(call) > timeOf(fate.start));
-  const own = decisions.filter((call) => namesBranch(call, fate));
+  const decisions = calls.filter((call) => decidesBranch(call) && timeOf(call) > timeOf(attempt.start));
+  const own = decisions.filter((call) => namesBranch(call, attempt));
   const namesEarlierBranch = (call: CallEvent) =>
     all.some((each) => timeOf(each.start) < timeOf(call) && namesBranch(call, each));
-  const misnamed = decisions.filter((call) => call.to === fate.start.to && !namesEarlierBranch(call));
+  const misnamed = decisions.filter((call) => call.to === attempt.start.to && !namesEarlierBranch(call));
   return firstErrorsIn(own)[0] ?? firstErrorsIn(misnamed)[0];
 }

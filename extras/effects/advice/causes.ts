@@ -9,6 +9,9 @@
  *
  * A code names what was seen, and its cause says no more than that. A row has a fix only if a test shows a program that it
  * repairs. Stored results contain their own sentences, so a row may be removed.
+ *
+ * The prefix of a code is its family: `twice` for a duplicate, `left` for a leftover, `phantom` for an undo of nothing, `served` for what the program does as
+ * a server, and `ends` for a program without an outcome. "recover" is the file's repair command.
  */
 
 import { EDGES } from './edge-causes.ts';

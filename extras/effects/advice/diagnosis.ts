@@ -2,6 +2,9 @@
  * The first step of the advice. It looks for one response that explains a violation, such as a 500 after which the program sent
  * its call again under a new key. It hands each rule to the `why-*.ts` file for it. If no response explains the violation, the
  * reason is `unexplained`, and `why-seen.ts` then retells the run. So a new rule needs nothing here.
+ *
+ * An `account` sets what happened to one effect of one order beside what the client expects, and its `promise` says why the client expects that. An invariant
+ * with `eventually` must hold only after the horizon. An effect with `harmlessHold` may be left held.
  */
 
 import { EVENTS_PATH, formOf, hasWorker, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';

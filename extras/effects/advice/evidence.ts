@@ -1,6 +1,9 @@
 /**
  * The `Evidence` is what a run shows about one effect of one order: the program's calls for it, the client's requests, and what came
  * between them. The `why-*.ts` files ask it questions such as "was there a lookup between these two calls?".
+ *
+ * A call's `failure` is the reason for which the mock has refused it: `key_reused` means that its idempotency key had come with another payload. A note's
+ * `passedMs` is the length of a step of the clock.
  */
 
 import { isCreating, isRead, isReverting } from '../../../conformance/harness/effects-file/spec.ts';

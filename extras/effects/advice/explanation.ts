@@ -2,6 +2,9 @@
  * `explain` is the entry of the advice, and `../search/judgement.ts` calls it for each run. It gives each violation a cause and a fix, and makes the rows of
  * the trace. It cannot change the verdict. For each violation, `diagnose` gives a first reason, a pattern may replace that, and a replay may add when the
  * affected record last changed. Recordings of the tests store the fields of `Circumstances`, so those keep their names.
+ *
+ * `history.asides` are the spans in which the harness ran steps of its own. A *delivery* is one attempt of a worker at a job. A *lasting write* is one that
+ * was not rolled back. A call `isRoutine` if the program also sends it while idle.
  */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -34,7 +37,7 @@ const MAX_ERRORS = 4;
 
 /** What is known about a run beside its history. */
 export interface Circumstances {
-  /** What the run without faults has shown about work outside requests: the kinds of calls that it made there, and whether it had any such work. */
+  /** What the run without faults has shown about work outside requests: the kinds of calls that it made there (`jobs`), and whether it had any such work. */
   readonly root: { readonly jobs: readonly string[]; readonly hasBackground: boolean } | undefined;
   /** In a system, the lasting writes that this action makes without faults. */
   readonly usualWrites?: readonly LastingWrite[] | undefined;
@@ -74,19 +77,19 @@ export function explain(
     writesMeanwhile(event);
   const shown = [...shownEvents(spec, history, violations).filter(isWorthShowing), ...printed];
   const events = isAcrossServices ? shown.map(asNoteOfSystem) : shown;
-  const lanes = isAcrossServices ? originsByInstance(events) : originsOf(events, root?.jobs, history.asides);
+  const originByCall = isAcrossServices ? originsByInstance(events) : originsOf(events, root?.jobs, history.asides);
   const essential = new Set<Event>([...jobSteps.keys(), ...errors]);
   const marks: [CallEvent, string][] = [];
 
   const findings = violations.map((violation) => {
     const finding = diagnose(violation, spec, history);
-    const failure = new FailureContext(finding, events, lanes, spec, eventTimeBeforeChange(violation, history));
+    const failure = new FailureContext(finding, events, originByCall, spec, eventTimeBeforeChange(violation, history));
     const isSum = finding.reason.code === 'invariant/sum';
     const isStuck = ACCEPTED_IN_VAIN.includes(finding.reason.code) && isStuckAtCall(failure.calls);
-    const isOfEdges = isSum || isStuck || (isAcrossServices && finding.reason.code === 'unexplained');
+    const needsSystemPatterns = isSum || isStuck || (isAcrossServices && finding.reason.code === 'unexplained');
     const pattern =
       whyBranchesDiffer(failure, history) ??
-      (isOfEdges
+      (needsSystemPatterns
         ? whyAcrossEdges(failure, usualWrites, violation, history)
         : (whyJobIsUndone(failure, deliveries) ?? explainByOrigins(failure)));
     const explanation = withAdviceOnFailedJobs(pattern, failure, history);
@@ -95,7 +98,7 @@ export function explain(
     /** If the violation was over by the end, the last change of its record is the one that ended it, and explains nothing. */
     const lastsUntilEnd = violation.seenIn === undefined;
     const lastChange =
-      lastsUntilEnd && !isOfEdges
+      lastsUntilEnd && !needsSystemPatterns
         ? lastChangeFor(failure, explanation, history, replay, root?.hasBackground === true)
         : {};
 
@@ -107,7 +110,7 @@ export function explain(
   });
 
   const rows = traceOf(events, {
-    origins: lanes,
+    origins: originByCall,
     essential,
     marks,
     jobSteps,

@@ -4,6 +4,9 @@
  * - An *origin* is one part of the program, such as the handler of one request (`history/origins.ts`).
  * - The *affected record* is the book, list or invariant that the finding is about. A statement touches it if it names a table
  *   that occurs in the record's query.
+ *
+ * A call has an `exchange` if it is a burst of bytes in an unknown protocol: `order` if the program sends an order's id, and `push` if the server sends one
+ * unasked. A call `isRoutine` if the program also sends it while idle.
  */
 
 import { isRead, type RouteSpec, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';

@@ -2,6 +2,9 @@
  * Explains for `explanation.ts` why the work of a queued job is not done, or is done only in part. A `Delivery` is one attempt of the worker at a job: the
  * statement by which it has `taken` the job, its `calls`, and the statement by which it has `acknowledged` the job. Three patterns look at the last delivery,
  * and each returns undefined unless it fits.
+ *
+ * `isJobCall` holds for a call that the worker makes only when it has a job. An operation's `claims` are the states that its success promises. A note with
+ * `isInjection` tells of a fault that belongs to no call.
  */
 
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';

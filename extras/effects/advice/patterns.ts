@@ -1,6 +1,6 @@
 /**
  * Has the predicates that the patterns in `races.ts`, `sequences.ts` and `why-seen.ts` share. A request's `subject` is its order, and one with a `variation`
- * differs on purpose from the first, as by its payload. `kindOfCall` gives a name that is equal for two tries of one call.
+ * differs on purpose from the first, as by its payload.
  */
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { kindOfCall } from '../history/origins.ts';

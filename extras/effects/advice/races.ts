@@ -1,8 +1,8 @@
 /**
  * Explains a violation as a race between two origins, that is, two parts of the program such as the handlers of two requests. There
  * are two patterns, and each returns undefined unless the run shows it:
- * - `staleRead`: pay#1 reads "unpaid", pay#2 writes "paid", and pay#1 then charges all the same.
- * - `overlap`: no such read is seen, but one request began while another was at work.
+ * - `staleReadPattern`: pay#1 reads "unpaid", pay#2 writes "paid", and pay#1 then charges all the same.
+ * - `overlapPattern`: no such read is seen, but one request began while another was at work.
  */
 import { lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
@@ -16,7 +16,7 @@ import { advise, type FailureAdvice } from './reasons.ts';
 import { describeTurns } from './turns.ts';
 
 /** A statement that takes a lock or a claim. A program that sends one has already tried what the fix for races asks for. */
-const GUARD = /\bfor (no key )?(update|share)\b|advisory|get_lock|^lock|NX\b|^EVAL/i;
+const TAKES_LOCK = /\bfor (no key )?(update|share)\b|advisory|get_lock|^lock|NX\b|^EVAL/i;
 
 interface StaleRead {
   /** One origin reads a table. */
@@ -106,7 +106,7 @@ function raceAdvice(
   haveBothActed: boolean,
   call: CallEvent | undefined,
 ): FailureAdvice {
-  const isUnguarded = haveBothActed && isUndisturbed(failure) && !failure.calls.some(({ label }) => GUARD.test(label));
+  const isUnguarded = haveBothActed && isUndisturbed(failure) && !failure.calls.some(({ label }) => TAKES_LOCK.test(label));
   const codeWithFix = isDuplicate(one.request, other.request) ? 'met/copy' : 'met/rival';
   const advice = advise(isUnguarded ? codeWithFix : 'seen/overlap', { seen });
   // Results store these facts. `partner` is the concurrent request.
@@ -125,9 +125,9 @@ interface Overlap {
 }
 
 export function firstOverlap(failure: FailureContext): Overlap | undefined {
-  const { origins: lanes, events, calls } = failure;
+  const { origins, events, calls } = failure;
   if (events.some(isDelay)) return undefined;
-  for (const second of lanes) {
+  for (const second of origins) {
     const { request } = second;
     if (request === undefined) continue;
     const spansRequest = (from: number, to: number) => from < timeOf(request) && timeOf(request) < to;
@@ -135,7 +135,7 @@ export function firstOverlap(failure: FailureContext): Overlap | undefined {
       (call) =>
         spansRequest(sentAt(call), endOf(call)) && call.incarnation === request.incarnation && !failure.isPoll(call),
     );
-    const openOrigin = lanes.find(
+    const openOrigin = origins.find(
       (origin) => origin.request && spansRequest(timeOf(origin.request), endOf(origin.request)),
     );
     const first = openOrigin ?? (paused && failure.originOf(paused));

@@ -1,6 +1,6 @@
 /**
  * Has the patterns by which `why-seen.ts` explains a violation that needs no race: the program went wrong in steps that came one after another. Each exported
- * function is one pattern, and returns undefined unless the run shows it. The last, `inSequence`, always applies, and just retells the run.
+ * function is one pattern, and returns undefined unless the run shows it. The last, `retellWithoutPattern`, always applies, and just retells the run.
  */
 import {
   type CallEvent,
@@ -72,8 +72,8 @@ export function swallowedError(failure: FailureContext): Explanation | undefined
 
 /** A request or a webhook that had succeeded comes again, and is carried out again. Nothing else has gone wrong. */
 export function duplicateCarriedOut(failure: FailureContext): Explanation | undefined {
-  const { origins: lanes, events, writes, finding } = failure;
-  const requests = lanes.flatMap(({ request }) => request ?? []);
+  const { origins, events, writes, finding } = failure;
+  const requests = origins.flatMap(({ request }) => request ?? []);
   const originalOf = (request: CallEvent) =>
     requests.find((each) => timeOf(each) < timeOf(request) && each.outcome === 'ok' && isDuplicate(each, request));
   const duplicate = requests.findLast(originalOf);
@@ -104,13 +104,13 @@ export function duplicateCarriedOut(failure: FailureContext): Explanation | unde
  * the marker, takes the work for done, and succeeds.
  */
 export function skippedByRetry(failure: FailureContext): Explanation | undefined {
-  const { origins: lanes, calls, events } = failure;
+  const { origins, calls, events } = failure;
   if (!failure.isMissing || events.some(isDelay)) return undefined;
   const marker = calls.findLast((call) => failure.hasChanged(call));
   if (marker === undefined || failure.touchesAffectedRecord(marker)) return undefined;
 
   const firstTry = failure.originOf(marker);
-  const retry = lanes.find(({ request }) => request?.outcome === 'ok' && isDuplicate(firstTry.request, request));
+  const retry = origins.find(({ request }) => request?.outcome === 'ok' && isDuplicate(firstTry.request, request));
   const lookup = retry && lastRelevantCall(retry.calls, failure);
   if (retry === undefined || lookup === undefined || firstTry.request?.outcome === 'ok') return undefined;
 
@@ -146,11 +146,11 @@ function wholeRunText(failure: FailureContext): string {
 
 /** Returns the last of the finding's writes, if another origin made an earlier one, and no request and no failed call came after it. */
 function finalOverwrite(failure: FailureContext): CallEvent | undefined {
-  const { writes, origins: lanes, calls, events } = failure;
+  const { writes, origins, calls, events } = failure;
   const last = writes.at(-1);
   if (last === undefined || events.some(isDelay)) return undefined;
   const origin = failure.originOf(last);
-  const hasLaterRequest = lanes.some(({ request }) => request !== undefined && timeOf(request) >= timeOf(last));
+  const hasLaterRequest = origins.some(({ request }) => request !== undefined && timeOf(request) >= timeOf(last));
   const hasLaterTrouble = calls.some((call) => isFaultedOrFailed(call) && timeOf(call) > timeOf(last));
   const followsOtherOrigin = isAttributed(origin) && writes.some((write) => failure.originOf(write) !== origin);
   return followsOtherOrigin && !hasLaterRequest && !hasLaterTrouble ? last : undefined;

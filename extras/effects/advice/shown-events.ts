@@ -2,6 +2,9 @@
  * Chooses for `explanation.ts` the events of a failing run that a report shows, and adds notes on what the program's records said in the end. Each form of
  * effects file (script, resource or actions) has a function for that. The harness's own queries and idle time are then left out for all of them. A violation
  * with `seenIn` shows only in that earlier snapshot of the records, and was over by the end.
+ *
+ * A *note* is an event that is no call, such as a kill or a step of the clock. An event `isIdle` if it is a poll that came while time was passing. `asides`
+ * are the spans in which the harness ran steps or queries of its own.
  */
 
 import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';

@@ -1,6 +1,9 @@
 /**
  * Converts the rows of a trace into the two forms that a result has: a list of steps for the terminal, and a timeline, which the HTML
  * report draws as a sequence diagram. `mark` names the effect of the violation, and the rows that have it are highlighted.
+ *
+ * A row's `changed` has its marks, `isTelling` says that even a short report shows it, and `call` is a number that the rows of one call share. A timeline's
+ * `properties` and `charts` are for runs of models, and stay empty here.
  */
 
 import { CLIENT, NO_REPLY, PROGRAM } from '../../../conformance/harness/events/events.ts';

@@ -3,6 +3,9 @@
  * gets its response. All moments are sorted by time. Those of one call become one row again if nothing came between them, so a call takes several rows only
  * where it overlaps with something else. Last, identical retries are folded, and a long trace is cut. In a row (`rows.ts`), `lane` is the origin of the call,
  * and `isTelling` means that even a short report shows the row.
+ *
+ * A call has a `sort` if it goes to another service or a broker. A fault's record (`faultNamed`) says whether it `lasts` through the retries, when the call
+ * takes `effect`, and which `reply` the caller gets. `lock: 'lapses'` marks a command that met a lock which the harness then let expire.
  */
 
 import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
@@ -164,7 +167,7 @@ function beginsFault(call: CallEvent, events: readonly Event[]): boolean {
 }
 
 /** Says whether the response reached the caller. The result is undefined if none was sent. */
-function fateOfResponse({ fault, reply }: CallEvent): TraceRow['reply'] {
+function deliveryOfResponse({ fault, reply }: CallEvent): TraceRow['reply'] {
   if (reply === HUNG_UP) return 'lost';
   if (fault === null || fault === 'restart') return reply === '' || reply === NO_REPLY ? undefined : 'arrives';
   const { reply: whatCallerGets, effect } = faultNamed(fault);
@@ -241,14 +244,14 @@ function momentsOfCall(
   const effects = joined([...changes.map(changeText), call.isReplay ? 'no new effect, the key is known' : '']);
   const takingEffect = { ...atReceiver, at: doneAt(call), result: effects, changed: marksOf(changes) };
 
-  const fate = fateOfResponse(call);
-  /** A call that is merely unanswered has no `fate`, but its row still stands at its end. One that a fault has broken off does not. */
-  const endsWithResponse = isRequest ? call.reply !== NO_REPLY : fault === null || fate === 'arrives';
+  const delivery = deliveryOfResponse(call);
+  /** A call that is merely unanswered has no `delivery`, but its row still stands at its end. One that a fault has broken off does not. */
+  const endsWithResponse = isRequest ? call.reply !== NO_REPLY : fault === null || delivery === 'arrives';
   const responding = {
     ...atReceiver,
     at: endsWithResponse ? Math.max(doneAt(call), endOf(call)) : doneAt(call),
     result: joined([isRequest || isLateCall ? '' : faultText(call), responseText(call)]),
-    reply: isRequest && !endsWithResponse ? undefined : fate,
+    reply: isRequest && !endsWithResponse ? undefined : delivery,
     changed: isRequest ? marks : [],
   };
   return effects === '' ? [sending, responding] : [sending, takingEffect, responding];

@@ -1,7 +1,9 @@
 /**
  * Retells a stretch of a run for the cause of a failure: "pay#1 ran …; then the program was killed; then pay#2 read …". Each clause is a *turn*: what one
  * origin (one part of the program) does before another does anything, or one event that concerns all, such as a kill. The patterns of `races.ts` and
- * `sequences.ts` call `describeTurns`. A note's `retold` is its wording for such a clause.
+ * `sequences.ts` call `retellRunBetween`. A note's `retold` is its wording for such a clause.
+ *
+ * `isClockStep` holds for a note on time that has passed, and `isDelay` for the note of the fault `time-passes`, which comes just before its steps.
  */
 import {
   type CallEvent,

@@ -1,8 +1,12 @@
 /**
- * Explains a failure of a system of several services, for `explanation.ts`. An *edge* is a caller with its callee. A cause has up to three parts: what each
- * fault did, the pattern that followed it, and how the lasting writes (those that were not rolled back) differ from those of the run without faults. The first
- * pattern that the trace shows is named. A call's `sort` is `call` or `read` between services, and `publish`, `deliver` or `ack` at a broker. `writesFor` gives
- * the writes that a message's handler made, and `areTriesOfOneMessage` whether two messages are tries of the same one.
+ * Explains a failure of a system of several services, for `explanation.ts`. The reason codes begin with `edge/`, where an *edge* is a caller with its callee.
+ * A cause has up to three parts: what each fault did, the pattern that followed it, and how the lasting writes (those that were not rolled back) differ from
+ * those of the run without faults. The first pattern that the trace shows is named. A call's `sort` is `call` or `read` between services, and `publish`,
+ * `deliver` or `ack` at a broker. `writesFor` gives the writes that a message's handler made, and `areTriesOfOneMessage` whether two messages are tries of the
+ * same one.
+ *
+ * A note with `isInjection` tells of a fault that belongs to no call, such as a concurrent request. A violation's `movedAt` names the services and stores
+ * whose terms of a `sum` have changed. A delivery is recorded `from` its consumer `to` the broker.
  */
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -152,7 +156,7 @@ function faultsIn(events: readonly Event[]): string {
   return [...new Set(sentences)].join('. Then ');
 }
 
-const isHandled = ({ sort }: CallEvent): boolean => sort === 'call' || sort === 'read' || sort === 'deliver';
+const hasHandler = ({ sort }: CallEvent): boolean => sort === 'call' || sort === 'read' || sort === 'deliver';
 
 /** Whether the message's handler has made one of these writes, or has passed work on to another service before one of them. */
 function leadsTo(writes: readonly CallEvent[], message: CallEvent, events: readonly Event[]): boolean {
@@ -189,7 +193,7 @@ function carriedOutTwice({ events, calls, suspects, surplus }: Trace): Pattern |
   if (orderCountIn(events) > 1) return undefined;
   const harmful = surplus.filter((write) => suspects.includes(write));
   const handled = calls
-    .filter(isHandled)
+    .filter(hasHandler)
     .flatMap((message) => writesFor(message, events).map((write) => ({ message, write })))
     .filter(({ write }) => write.isStatement && surplus.includes(write))
     .toSorted((one, other) => timeOf(one.write) - timeOf(other.write));

@@ -2,6 +2,9 @@
  * Explains for `diagnosis.ts` why an effect or a hold is left although the program said that nothing is (SAGA-LEAK). The last call for the effect tells most:
  * either it was an undo that did not go through, or the program has stopped without any undo. A call `isUnclear` if its response does not say whether it took
  * effect.
+ *
+ * A call's `failure` is the reason for which the mock has refused it, and the outcome `busy` means "not now", as a 429 does. `isRecovered` says that the
+ * expectation comes from the program's own list after its `recover` command.
  */
 import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';

@@ -2,6 +2,9 @@
  * Finds a response of the provider that was not final, and that the program took for final: "pending", "key in use", a stored 500,
  * or a search whose index lags. Such a reason is more specific than those of the other `why-*.ts` files, so it is looked for first.
  * Each function returns undefined if it finds none.
+ *
+ * A call's `failure` is the reason for which the mock has refused it, and `internal` is a 500 after the effect. Its `incarnation` changes with each restart
+ * of the program. Under the fault `pending` the provider decides later, and under `error-stored` it repeats its 500 for every retry with the key.
  */
 import { changesIn } from '../../../conformance/harness/events/events.ts';
 import { begins, type Evidence, replyOf, undoes } from './evidence.ts';

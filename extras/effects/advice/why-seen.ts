@@ -59,7 +59,7 @@ const byPattern = (failure: FailureContext): Explanation =>
 
 /** A reason about single calls is too narrow if several origins, or time, had a part in them. */
 function isDiagnosisTooNarrow(failure: FailureContext): boolean {
-  const { finding, writes, calls, events, origins: lanes, spec } = failure;
+  const { finding, writes, calls, events, origins, spec } = failure;
   const { code } = finding.reason;
   if (!ABOUT_CALLS.test(code)) return false;
   const writingOrigins = new Set(writes.map((call) => failure.originOf(call)));
@@ -67,7 +67,7 @@ function isDiagnosisTooNarrow(failure: FailureContext): boolean {
   /** A provider may rightly refuse what a concurrent request has made pointless. */
   const mayBeDueToOverlap =
     /^(left|missing)/.test(code) &&
-    lanes.length > 1 &&
+    origins.length > 1 &&
     calls.every(({ fault }) => fault === null) &&
     firstOverlap(failure) !== undefined;
   const mayHaveForgottenKey = code === 'twice/same-key' && spec.clock !== undefined && events.some(isClockStep);

@@ -2,6 +2,9 @@
  * Makes the accounts that `check.ts` gives to the rules. An *account* sets what happened to one effect of one order beside what the client was led to expect.
  * For example: the provider has applied `charge` for order 1, and the client expects it to be reverted, because the program reported failure. Most rules only
  * compare these two sides. An effect with `at` lies at that provider, and one without lies in the program's own records.
+ *
+ * An operation *claims* a state for an effect. An event of the type `late` is the moment at which an earlier call takes effect after all.
+ * `hasErrorStoredUnderKey` says that a provider has stored a 500 under a key, so that no retry can learn the outcome. `recover` is the file's repair command.
  */
 import { type EffectSpec, formOf, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import {
@@ -95,7 +98,7 @@ export function changesAt(
   return withoutAllowedCopies(effect, changes);
 }
 
-/** A partial capture leaves a *rest* of a hold, which the account's `changes` omit. This returns the last change of each such rest. */
+/** A partial capture leaves a remainder of a hold (`isRest`), which the account's `changes` omit. This returns the last change of each remainder. */
 export function restsOf({ effect, order }: Account, { events }: RunHistory): readonly EffectChange[] {
   const changes = events.flatMap(changesIn).filter((change) => isAbout(effect, order, change));
   const lastChanges = new Map(changes.map((change) => [change.id, change]));

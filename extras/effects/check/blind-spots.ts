@@ -1,6 +1,6 @@
 /**
  * Warns where an effects file says too little for a bug to be seen, whatever the program does. `../search/job.ts` calls it in the run without faults. Each
- * warning goes to `lookups.miss(path, text, isDecisive)` with its path in the file, and with `false`, since it does not prevent a pass.
+ * warning goes to `lookups.noteMissed(path, text, isDecisive)` with its path in the file, and with `false`, since it does not prevent a pass.
  */
 import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
 import {

@@ -56,8 +56,8 @@ export const mayBeRepairedLater = (violation: Violation): boolean =>
   isUnfinished(violation) || violation.rule === 'EFFECT-INVARIANT';
 
 /**
- * A run with `lostCases` had failed those cases permanently, so it did not wait for all the program's work. This drops the other violations that such work
- * could have repaired.
+ * `lostCases` are the ids of cases that had already failed beyond repair during the run, so the run did not wait for all the program's work. This drops the
+ * other violations that such work could have repaired.
  */
 function withoutRepairable(violations: readonly Violation[], { lostCases = [] }: RunHistory): readonly Violation[] {
   const isLost = ({ rule, name }: Violation) => lostCases.includes(caseId(rule, name));

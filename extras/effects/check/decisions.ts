@@ -4,6 +4,9 @@
  *
  * A resource names them `commit` and `abort`. For actions they are inferred: if `authorize` holds a charge, and `capture` makes it
  * and `void` undoes it, both after `authorize`, then `capture` is the commit and `void` the abort.
+ *
+ * A hold that a step of the file's `given` makes exists before the first action. An operation `isUnpaid` if it has only shown a payment page. An action's
+ * `sum` is its amount.
  */
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';
 import { type Action, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';

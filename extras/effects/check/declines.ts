@@ -11,7 +11,7 @@ import type { RunHistory } from '../history/history.ts';
 
 /** `PROVIDER_FAULTS` are the faults that only some providers have. They count as the provider's decision too. */
 export const isDeclined = ({ fault }: CallEvent): boolean =>
-  fault === 'refused' || PROVIDER_FAULTS.some((quirk) => quirk === fault);
+  fault === 'refused' || PROVIDER_FAULTS.some((providerFault) => providerFault === fault);
 
 /** Returns the calls that are, or may be, for this order. A call's `subject` is the order that it names, and is empty if it names none. */
 function callsFor(order: string | null, { events, orders }: RunHistory): readonly CallEvent[] {

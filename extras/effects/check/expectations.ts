@@ -7,6 +7,9 @@
  *   pay succeeded, and then refund succeeded    it must be reverted
  *   both succeeded, and ran concurrently        it may be applied or reverted (`settled`)
  *   pay got no clear response                   nothing is promised (`open`)
+ *
+ * `precedes(a, b)` says that `a` surely came before `b`. The outcome `ended` claims only that no hold is left. An operation `isRepeat` if its customer has
+ * sent it before.
  */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { EffectState } from '../../../conformance/harness/events/events.ts';

@@ -44,7 +44,7 @@ export function isFailureRecorded(
   );
 }
 
-/** Names the places at which a job that was given up may be kept, for the text of a warning. */
+/** Names the places that may keep a job, for a warning: the servers that the harness starts (`installed`), and those at the ports under `allow`. */
 export function storesOf({ installed, allow = [] }: Spec): readonly string[] {
   const servers = [...installed.map(({ name }) => name), ...allow.map((port) => `the server at ${port}`)];
   return servers.length > 0 ? servers : ['the data folder'];

@@ -4,6 +4,9 @@
  *
  * The rules look only at what is left in the end. Here every call for an effect is translated into the observations of a saga,
  * so that the monitors of `properties/saga` can check the way there.
+ *
+ * In a saga, an *inverse* is the undo of a step, and `step.resolved` says that a lookup has settled an unknown outcome. An effect with `atLeastOnce` may have
+ * duplicates.
  */
 
 import {

@@ -20,7 +20,7 @@ export type SagaRule = 'SAGA-DOUBLE' | 'SAGA-PHANTOM' | 'SAGA-SUCCESS' | 'SAGA-L
 export type Observed = readonly [body: ObservationBody, step?: string];
 
 /** These settings make the monitors use the reference reading of the rules, and treat the observations as a complete run. */
-const JUDGEMENT = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
+const MONITOR_SETTINGS = { ...monitorSettingsFor(REFERENCE_SWITCHES, 'harness'), isComplete: true };
 /** In a saga, these observations come from the service that carries out a step, and all others from the coordinator. */
 const BY_CHILD = /\.(committed|answered|resolved)$/;
 
@@ -30,7 +30,7 @@ export function violatedBySaga(
   steps: readonly string[],
   observations: readonly Observed[],
 ): readonly PropertyId[] {
-  const recorder = new Recorder(properties.map(property), JUDGEMENT);
+  const recorder = new Recorder(properties.map(property), MONITOR_SETTINGS);
   const started: Observed = [{ type: 'saga.started', steps: steps.map((step) => ({ step })) }];
   const ended: Observed = [{ type: 'saga.ended', quiet: true }];
   for (const [body, step] of [started, ...observations, ended]) {

@@ -2,6 +2,9 @@
  * Excuses violations that another customer's action may rightly have caused, for `check.ts` and `rules/oversold.ts`. When two customers send different actions
  * concurrently (`meetsOtherAction`), the file may not say enough to blame the program. A rental that is paid on its return frees the bike, a request that names
  * no customer may expire the holds of all, and a buyout ends the bids of others. Such a violation is only a warning.
+ *
+ * A step of the file's `given` that has `once` runs for all customers together, and its `keep` saves values of its response under names. An action that
+ * `leaves` an effect does not change it.
  */
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { keptNamesOf } from '../../../conformance/harness/effects-file/spec.ts';

@@ -1,8 +1,11 @@
 /**
  * Decides what a response promises if its work is left for later. A `pending` response or a 202 promises that the job is not lost, so `outcomes.ts` demands its
- * effects as after a success (`isPromisedJob`). There are two *excuses* for a missing effect (`excuseFor`): the provider has declined the job, or the program
- * has given up after errors. A job that is given up must leave a record, which this file calls a trace (`vanished-jobs.ts`). A call's `sort` is `call` or
- * `read` if it goes to another service of the system.
+ * effects as after a success (`isPromisedJob`). There are two *excuses* for a missing effect (`excuseForUndoneJob`): the provider has declined the job, or the
+ * program has given up after errors. A job that is given up must leave a record, such as a row in the state "failed" (`vanished-jobs.ts`). A call's `sort` is
+ * `call` or `read` if it goes to another service of the system.
+ *
+ * `isCallByProgram` holds for the calls that the program makes, and `isToStoreOrOwnService` for those of them that go to a store, a broker or another service.
+ * A call's `place` is equal for all its tries. A fault that `lasts` is an outage, which hits the retries too. `isDelay` finds the fault `time-passes`.
  */
 
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';
@@ -27,7 +30,10 @@ const ACCEPTED = 202;
 export const isPromisedJob = (operation: ClientOperation, spec: Spec, history: RunHistory): boolean =>
   demandOnPending(operation, spec, history) === 'its effects';
 
-/** Returns what the checker can demand of an operation that is still `pending`. A kill, or a fault at a statement, is no reason to lose a job. */
+/**
+ * Returns what the checker can demand of an operation that is still `pending`. A kill, or a fault at a statement, is no reason to lose a job. The result `'a
+ * trace that cannot be read'` means that the job may have been given up, with a record that the harness cannot see.
+ */
 export function demandOnPending(
   operation: ClientOperation,
   spec: Spec,
@@ -35,7 +41,7 @@ export function demandOnPending(
 ): 'its effects' | 'a trace that cannot be read' | 'nothing' {
   if (operation.isPending !== true || operation.hasLateWebhooks) return 'nothing';
   if (history.operations.some((other) => mayCompete(other, operation, spec))) return 'nothing';
-  if (hasWorker(spec) && isUpToWorker(operation, spec, history)) return 'its effects';
+  if (hasWorker(spec) && onlyWorkerCanHaveFailed(operation, spec, history)) return 'its effects';
   if (mayHaveEndedRightly(operation, spec, history)) return 'nothing';
 
   const errors = callsIn(history.events).filter(isErrorSeenByProgram);
@@ -56,7 +62,7 @@ function isErrorSeenByProgram(call: CallEvent): boolean {
 }
 
 /** Whether nothing but the worker can have stopped the job: no time has passed, no provider has failed the server, and no saga was aborted. */
-function isUpToWorker(operation: ClientOperation, _spec: Spec, history: RunHistory): boolean {
+function onlyWorkerCanHaveFailed(operation: ClientOperation, _spec: Spec, history: RunHistory): boolean {
   const calls = callsIn(history.events);
   const hasFaultOutsideJob = calls.some((call) => call.fault !== null && !call.isOfWorker && !isInternal(call));
   const hasSignOfAbort = calls.some(isFailedCallOfService) || isBookedAsFailed(operation, history);
@@ -64,7 +70,7 @@ function isUpToWorker(operation: ClientOperation, _spec: Spec, history: RunHisto
   return !history.hasClockJumped && !hasFaultOutsideJob && !mayHaveAbortedSaga;
 }
 
-/** Whether the job was declined by a provider or by another service, waits for a customer, or has left its trace in the books. */
+/** Whether the job was declined by a provider or by another service, waits for a customer, or is recorded in the books as failed. */
 function mayHaveEndedRightly(operation: ClientOperation, spec: Spec, history: RunHistory): boolean {
   const isClientLate = history.hasClockJumped && !history.events.some(isDelay);
   const isRefusedByService = callsIn(history.events).some(

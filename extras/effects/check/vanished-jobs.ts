@@ -4,6 +4,9 @@
  * 2. The job has left no other record.
  *
  * Whatever the harness cannot read, such as a script of Redis, counts as a record.
+ *
+ * A call's `sort` is `call` if it goes to another service, and `publish`, `deliver` or `ack` at a broker. It `isRoutine` if the program also sends it while
+ * idle. The harness cannot read the servers under the file's `allow`. Of a write's verbs, `clears` removes all items, and `changes` adds none.
  */
 import { formOf, isRead, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import {

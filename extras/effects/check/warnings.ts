@@ -2,6 +2,9 @@
  * Gives `check.ts` the warnings and notes about a run, which are worth knowing even if it violates no rule: it ended well only by luck, an accepted job was not
  * done, the client could not learn an outcome, or effects could not be compared. `remark(id, text, details)` makes one, and its id decides whether it is a
  * warning.
+ *
+ * An order `isAmbiguous` if a call to a provider may have been for it or for another order. An effect's `same` is the field by which its calls name their
+ * order. `hasErrorStoredUnderKey` says that a provider repeats a stored 500 for every retry.
  */
 
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';

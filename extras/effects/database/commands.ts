@@ -1,6 +1,6 @@
 /**
  * Names and classifies the commands of Redis for `redis.ts`. A command's *shape* is its name as a fault point, such as `SET lock:{order} NX`. Saved
- * failures store shapes, so a shape must be the same in every run and release. `Words` are a command and its arguments.
+ * failures store shapes, so a shape must be the same in every run and release. `RedisCommandWords` are a command and its arguments.
  */
 import { createHash } from 'node:crypto';
 import type { StatementResponse } from '../../../conformance/harness/events/events.ts';

@@ -23,10 +23,12 @@ export interface StoreContext {
   /** The listeners and the network in which the program runs. */
   readonly site: Site;
   readonly schedule: readonly { readonly at: string; readonly fault: FaultName }[];
+  /** `credentials` are hidden in reports, and `callerOf` returns the replica that has opened a connection. */
   readonly deployment: {
     readonly credentials: { add(secret: string): void };
     callerOf(socket: Socket): Instance;
   };
+  /** `unrecordedCount` counts the statements that have passed without being recorded. */
   readonly outputs: { unrecordedCount: number };
   /** The lines that the report lists under "Not seen". */
   readonly unseen: Unseen[];
@@ -34,7 +36,9 @@ export interface StoreContext {
   readonly lookups: Lookups;
   /** The fault points of the run without faults. It is undefined during that run itself. */
   readonly root: { readonly points: readonly Point[] } | undefined;
+  /** Records each message, and injects its fault. */
   readonly path: FaultPath;
+  /** Decides when time passes for the program. */
   readonly scheduler: Scheduler;
   /** Set during background work and `recover`, for which no request waits. */
   readonly phase: Phase | undefined;

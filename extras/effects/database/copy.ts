@@ -1,6 +1,9 @@
 /**
  * A `DatabaseCopy` is one clone of the template database, which one deployment of the program uses. The harness saves, restores and inspects it
- * through this class, whose connections (`Link`) bypass the relay and so meet no faults. `Engine` has what differs between PostgreSQL and MySQL.
+ * through this class, whose connections (`HarnessConnection`) bypass the relay and so meet no faults. `Engine` has what differs between PostgreSQL and MySQL.
+ *
+ * A *prepared* transaction has voted in a two-phase commit, and keeps its locks until it is decided. An *xid* is its id. `DatabaseAccount` is a login at the
+ * server.
  */
 
 import type { Account, Engine, Link } from '../../../conformance/harness/stores/engine.ts';

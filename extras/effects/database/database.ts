@@ -3,8 +3,11 @@
  * template once, and each deployment gets a copy of that, and of each *further database* that the setup has created. A connection that names a
  * further database gets it. Any other name leads to the *first* database.
  *
- * `host` is the current run, whose `refuse` ends it without a verdict. `server.tenancy` is set if the server is the user's own. A `Guard` then
- * refuses statements that would reach beyond the test's databases. An *xid* is the id of a distributed transaction.
+ * `currentRun.refuse` ends the run without a verdict, and `currentRun.isTrying` is true while faults may be injected. `server.tenancy` is set if the server is
+ * the user's own. A `StatementGuard` then refuses statements that would reach beyond the test's databases. An *xid* is the id of a distributed transaction.
+ *
+ * The base class `Store` calls `begin` once, accepts the connections, and has `relayStatement`, which injects the faults. The harness calls `keep` to save
+ * the rows when the program is first ready, and `restore` between two runs. A `HarnessConnection` is a connection of the harness that bypasses the relay.
  */
 
 import type { Socket } from 'node:net';
@@ -131,51 +134,51 @@ export class Database extends Store {
   private guard(): Guard | undefined {
     return this.server.tenancy?.guard(this.first, (why) => {
       this.refusal = why;
-      if (this.host?.isTrying || this.server.tenancy?.lackOfRights !== undefined)
-        this.host?.refuse(new CouldNotRun('adapter', why));
+      if (this.currentRun?.isTrying || this.server.tenancy?.lackOfRights !== undefined)
+        this.currentRun?.refuse(new CouldNotRun('adapter', why));
       else this.server.tenancy?.warnings.add(why);
     });
   }
 
-  protected async begin(host: StoreContext): Promise<void> {
+  protected async begin(currentRun: StoreContext): Promise<void> {
     const { server } = this;
     const account = await server.account();
-    const entrance = this.listen(host, account.address, (near, far) => this.pass(near, far));
+    const entrance = this.listen(currentRun, account.address, (near, far) => this.pass(near, far));
     const names = await server.copy(async (template) => {
-      await this.makeFirst(template, entrance, host);
-      await this.setUp(host);
+      await this.makeFirst(template, entrance, currentRun);
+      await this.setUp(currentRun);
     });
     const [first = '', ...further] = names;
     this.copies = names.map((name) => new DatabaseCopy(name, server.engine, account));
     this.further = further;
-    await this.makeFirst(first, entrance, host);
+    await this.makeFirst(first, entrance, currentRun);
   }
 
   /** Makes this database the first, and gives the placeholders their values. */
-  private async makeFirst(name: string, entrance: Entrance, host: StoreContext): Promise<void> {
+  private async makeFirst(name: string, entrance: Entrance, currentRun: StoreContext): Promise<void> {
     const { user, password } = await this.server.login();
     /** A password such as `postgres` is the user's, and is hidden with the URL that has it. */
-    if (!/^[a-z]*$/.test(password)) host.deployment.credentials.add(password);
+    if (!/^[a-z]*$/.test(password)) currentRun.deployment.credentials.add(password);
     const who = [user, password]
       .filter((part) => part !== '')
       .map(encodeURIComponent)
       .join(':');
     const url = `${this.server.engine.scheme}://${who}@${entrance.host}:${entrance.port}/${name}`;
-    for (const part of Object.entries({ url, ...entrance, name, user, password })) this.parts.set(...part);
+    for (const part of Object.entries({ url, ...entrance, name, user, password })) this.placeholderValues.set(...part);
     this.first = name;
   }
 
-  private async setUp(host: StoreContext): Promise<void> {
+  private async setUp(currentRun: StoreContext): Promise<void> {
     const { setup, name } = this.service;
     const title = `setup of ${name}`;
     this.isSettingUp = true;
     try {
-      if (setup !== undefined) await host.helper(title, setup, undefined, SETUP_TIMEOUT_FACTOR);
+      if (setup !== undefined) await currentRun.helper(title, setup, undefined, SETUP_TIMEOUT_FACTOR);
     } catch (error) {
       if (this.refusal === undefined || !(error instanceof CouldNotRun)) throw error;
       throw new CouldNotRun(error.fault, `${this.refusal}. Then ${error.message}`);
     }
-    await this.drained();
+    await this.awaitClosedConnections();
     this.hangUp();
     this.isSettingUp = false;
   }
@@ -206,7 +209,7 @@ export class Database extends Store {
         const copy = this.copies.find(({ name }) => name === database);
         if (branchStepOf(statement.text) !== undefined) copy?.xids.add(xidIn(statement.text) ?? '');
         const named = (run: StoreContext) => this.named(statement, transaction, copy, run);
-        const event = await this.deal(transaction.add(statement), near, named);
+        const event = await this.relayStatement(transaction.add(statement), near, named);
         if (event !== undefined && DUPLICATE_XID.test(event.response?.text ?? ''))
           this.refuseSharedXid(statement, copy);
         return event;
@@ -217,12 +220,12 @@ export class Database extends Store {
   /** Two databases that became one would share their tables, such as that of the migrations. */
   private refuseMergedNames(asked: string): void {
     const isKnown = [this.first, ...this.further, ...OF_EVERY_SERVER].includes(asked);
-    if (isKnown || this.isSettingUp || this.host === undefined) return;
+    if (isKnown || this.isSettingUp || this.currentRun === undefined) return;
     this.aliasOfFirst ??= asked;
     if (asked === this.aliasOfFirst) return;
     const names = [this.aliasOfFirst, asked].toSorted().join(' and ');
     const remedy = 'Describe each as a service of its own, or create both in its "setup"';
-    this.host.refuse(
+    this.currentRun.refuse(
       new CouldNotRun('adapter', `the services use the databases ${names} of ${this.service.name}. ${remedy}`),
     );
   }
@@ -231,7 +234,7 @@ export class Database extends Store {
   private refuseSharedXid({ text }: Statement, own: DatabaseCopy | undefined): void {
     const xid = xidIn(text);
     if (xid !== undefined && this.copies.some((copy) => copy !== own && copy.xids.has(xid)))
-      this.host?.refuse(new CouldNotRun('adapter', SHARED_XID));
+      this.currentRun?.refuse(new CouldNotRun('adapter', SHARED_XID));
   }
 
   private async named(
@@ -242,7 +245,7 @@ export class Database extends Store {
   ): Promise<NamedStatement> {
     const routines = await copy?.routines().catch((error: unknown) => {
       copy.forgetRoutines();
-      this.unreachable(error);
+      this.reportUnreachable(error);
       throw error;
     });
     /** A worker that is starting may still be running its migrations. */

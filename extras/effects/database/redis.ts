@@ -2,8 +2,12 @@
  * Starts an empty Redis for one deployment (an installation of the program), and relays the program's commands to it, each as a fault point. It also
  * tracks locks that are set by `SET … NX`, and jobs that a worker pops by a blocking command.
  *
- * `host` is the current run, and `near` is the socket to the program. A *shape* is a command or key without ids. `send(false)` passes a command on
+ * `near` is the socket to the program. A *shape* is a command or key without ids. `send(false)` passes a command on
  * and drops its response.
+ *
+ * The base class `Store` calls `begin` once, accepts the connections, and has `relayStatement`, which injects the faults. The harness calls `keep` to save
+ * the keys, and `restore` between two runs. `RedisCommandWords` are a command and its arguments. An injected error imitates a failover: the connection acts as
+ * one to a replica, which refuses writes.
  */
 
 import type { Socket } from 'node:net';
@@ -49,7 +53,7 @@ export class Redis extends Store {
   private readonly workersWithPoppedJob = new Set<string>();
   private readonly scripts = new Scripts();
   private path = '';
-  private kept: Promise<boolean> | undefined;
+  private isSaved: Promise<boolean> | undefined;
 
   private readonly clock: object | undefined;
 
@@ -59,15 +63,15 @@ export class Redis extends Store {
   }
 
   async keep(): Promise<void> {
-    this.kept ??= this.carriesOut(['SAVE']);
-    await this.kept;
+    this.isSaved ??= this.commandSucceeds(['SAVE']);
+    await this.isSaved;
   }
 
   async restore(): Promise<boolean> {
-    await this.drained();
+    await this.awaitClosedConnections();
     this.holders.clear();
     this.workersWithPoppedJob.clear();
-    return (await this.kept) === true && this.carriesOut(['DEBUG', 'RELOAD', 'NOSAVE']);
+    return (await this.isSaved) === true && this.commandSucceeds(['DEBUG', 'RELOAD', 'NOSAVE']);
   }
 
   /** Answers come in order, so a request that shares a connection with the one that is held has to wait for it. */
@@ -81,12 +85,12 @@ export class Redis extends Store {
     if (this.path !== '') removeFolder(dirname(dirname(this.path)));
   }
 
-  protected async begin(host: StoreContext): Promise<void> {
+  protected async begin(currentRun: StoreContext): Promise<void> {
     const { password = '' } = this.service;
     const { processes, clock } = this;
-    this.path = await startRedis(dirname(host.site.folder), { password, settings: SETTINGS, processes, clock });
-    const entrance = this.listen(host, { path: this.path }, async (near, far) => {
-      await this.drained(near);
+    this.path = await startRedis(dirname(currentRun.site.folder), { password, settings: SETTINGS, processes, clock });
+    const entrance = this.listen(currentRun, { path: this.path }, async (near, far) => {
+      await this.awaitClosedConnections(near);
       const arrived = (words: Words) => {
         if (this.busy.has(near) && kindOfCommands([words]) !== 'upkeep') this.busy.set(near, true);
       };
@@ -94,10 +98,10 @@ export class Redis extends Store {
     });
     const login = password === '' ? '' : `:${encodeURIComponent(password)}@`;
     const url = `redis://${login}${entrance.host}:${entrance.port}`;
-    for (const part of Object.entries({ url, ...entrance })) this.parts.set(...part);
+    for (const part of Object.entries({ url, ...entrance })) this.placeholderValues.set(...part);
   }
 
-  private carriesOut(words: Words): Promise<boolean> {
+  private commandSucceeds(words: Words): Promise<boolean> {
     return sendRedisCommand(this.path, this.service.password, words);
   }
 
@@ -115,12 +119,12 @@ export class Redis extends Store {
     const failed = async () => {
       this.busy.delete(near);
       /** A pipeline may come in pieces. Once the program is at rest, it has sent them all. */
-      await this.host?.scheduler.hold({ mostMs: 0 });
+      await this.currentRun?.scheduler.hold({ mostMs: 0 });
       request.becomeReplica();
       return refuse(true);
     };
     this.busy.set(near, false);
-    const event = await this.deal(
+    const event = await this.relayStatement(
       { text, isInTransaction: false, send: sent, fail: failed },
       near,
       ({ withNames, deployment }) => {
@@ -154,18 +158,18 @@ export class Redis extends Store {
 
   /** A blocking command is no fault point, since it may have been sent long before. A report must still show that it took a job. */
   private recordIfJobTaken([words = []]: readonly Words[], response: StatementResponse, near: Socket): void {
-    const { host } = this;
-    const isWatched = host !== undefined && (host.isTrying || host.phase !== undefined || host.isRecordingStatements);
+    const { currentRun } = this;
+    const isWatched = currentRun !== undefined && (currentRun.isTrying || currentRun.phase !== undefined || currentRun.isRecordingStatements);
     const keys = keysAwaitedBy(words);
     if (!isWatched || keys.length === 0 || response.kind !== 'value') return;
-    const caller = host.deployment.callerOf(near);
+    const caller = currentRun.deployment.callerOf(near);
     if (!caller.isWorker) return;
-    const tables = keys.map((key) => shapeOfKey(host.scrubbed(key)));
+    const tables = keys.map((key) => shapeOfKey(currentRun.scrubbed(key)));
     /** Some libraries shuffle their queues, and add keys for priorities that cannot be printed. */
     const label = `${words[0]} ${tables.filter((key) => key !== '?').toSorted()[0] ?? '?'}`;
-    const event = host.path.eventOf({ caller, callee: this.service.name, label });
+    const event = currentRun.path.eventOf({ caller, callee: this.service.name, label });
     if (removesItem(event)) this.workersWithPoppedJob.add(event.from);
-    host.record({
+    currentRun.record({
       ...event,
       isStatement: true,
       access: {
@@ -186,11 +190,11 @@ export class Redis extends Store {
 
   /** A key is a lock if the program removes it again in the run without faults. */
   private isLock(key: string): boolean {
-    const shape = shapeOfKey(this.host?.withNames(key) ?? key);
+    const shape = shapeOfKey(this.currentRun?.withNames(key) ?? key);
     const removed = (call: string) => [
       ...call.matchAll(/(?:\(|; |>\S+ )(?:DEL|DELEX|DELIFEQ|UNLINK|GETDEL|EVAL \w+) ([^ ;)]+)/g),
     ];
-    return this.host?.root?.points.some(({ call }) => removed(call).some(([, each]) => each === shape)) === true;
+    return this.currentRun?.root?.points.some(({ call }) => removed(call).some(([, each]) => each === shape)) === true;
   }
 
   /** A lock whose release has not reached the server has no holder any more. */
@@ -204,7 +208,7 @@ export class Redis extends Store {
    * shows what follows. The event's `lock` is `lasts` for a key without an expiry, and `lapses` for such a deleted one.
    */
   private async watchLock(key: string, event: CallEvent, near: Socket, ask: RedisRequest['ask']): Promise<void> {
-    const caller = this.host?.deployment.callerOf(near);
+    const caller = this.currentRun?.deployment.callerOf(near);
     if (event.fault !== null || event.response?.kind === 'ok')
       return void this.holders.set(
         key,

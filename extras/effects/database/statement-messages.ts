@@ -2,8 +2,13 @@
  * Turns a statement to a database or to Redis into a message for `FaultPath`: it decides whether the statement is a fault point, which faults it can
  * get, and how they look on the connection. `store.ts` calls `passStatement` for each statement.
  *
- * `host` is the current run (`context.ts` explains its fields). The program's *routine* is what it sends while it is idle, such as polls, which get
- * no faults. The kind `upkeep` means statements such as `BEGIN` and `SET`. `statement.send(false)` passes a statement on and drops its response.
+ * `currentRun.isTrying` is true while faults may be injected, and its `root` is the run without faults. The program's *routine* is what it sends while it is
+ * idle, such as polls, which get no faults. The kind `upkeep` means statements such as `BEGIN` and `SET`. `statement.send(false)` passes a statement on and
+ * drops its response.
+ *
+ * `FaultPath` may first pause the message (`mayBeHeld`, or one of the `waits` of the fault `time-passes`). It then calls `admit` for the possible faults,
+ * `open` with the event, and the transport's `carryOut` and `answer`. `meet` pauses a statement while a rival runs, and `lookups.noteFound` notes that the
+ * file's store is in use.
  */
 import type { Socket } from 'node:net';
 import { type InstalledService, routeOf } from '../../../conformance/harness/effects-file/spec.ts';
@@ -23,7 +28,7 @@ import type { NamedStatement, StoreContext } from './context.ts';
 import { faultsAt, isDurable, type StatementFault } from './statement-faults.ts';
 
 export interface RelayedStatement {
-  readonly host: StoreContext;
+  readonly currentRun: StoreContext;
   readonly service: InstalledService;
   /** Statements get only the faults that can make a difference. */
   readonly isPruned: boolean;
@@ -36,19 +41,19 @@ export interface RelayedStatement {
 /** Passes a statement on, with its fault. Returns its event, or undefined if it is not recorded. */
 export async function passStatement(
   relayed: RelayedStatement,
-  nameStatement: (host: StoreContext) => NamedStatement | Promise<NamedStatement>,
+  nameStatement: (currentRun: StoreContext) => NamedStatement | Promise<NamedStatement>,
 ): Promise<CallEvent | undefined> {
-  const { host, service, statement, near } = relayed;
+  const { currentRun, service, statement, near } = relayed;
   const isIgnored = service.ignore?.some((part) => statement.text.includes(part)) === true;
-  if (host.isTrying && isIgnored) host.lookups.find(service.place);
-  const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
-  const mayBeRoutine = host.polls.isLearningRoutine;
-  if (isIgnored || !isRecorded) host.outputs.unrecordedCount++;
+  if (currentRun.isTrying && isIgnored) currentRun.lookups.find(service.place);
+  const isRecorded = currentRun.isTrying || currentRun.phase !== undefined || currentRun.isRecordingStatements;
+  const mayBeRoutine = currentRun.polls.isLearningRoutine;
+  if (isIgnored || !isRecorded) currentRun.outputs.unrecordedCount++;
   if (isIgnored || !(isRecorded || mayBeRoutine)) return void (await statement.send(true));
 
-  const caller = host.deployment.callerOf(near);
-  const asSent = host.path.eventOf({ caller, callee: service.name, label: '' });
-  const plain = await host.scheduler.holding(() => nameStatement(host));
+  const caller = currentRun.deployment.callerOf(near);
+  const asSent = currentRun.path.eventOf({ caller, callee: service.name, label: '' });
+  const plain = await currentRun.scheduler.holding(() => nameStatement(currentRun));
   const named = withCallerAndStore(plain, caller, service);
   const { label, kind, tables, databases, branch, fields, scriptCalls, states, plainWrites } = named;
   const access = {
@@ -62,11 +67,11 @@ export async function passStatement(
     ...(plainWrites && { plainWrites }),
   };
   let event: CallEvent = { ...asSent, label, fields, scriptCalls, states, isStatement: true, access, outcome: 'ok' };
-  if (host.isTrying && kind !== 'upkeep') host.lookups.find(service.place);
-  if (isRecorded) event = (await host.path.pass(messageOf(relayed, named, caller, event))) ?? event;
+  if (currentRun.isTrying && kind !== 'upkeep') currentRun.lookups.find(service.place);
+  if (isRecorded) event = (await currentRun.path.pass(messageOf(relayed, named, caller, event))) ?? event;
   else noteResponse(event, await statement.send(true));
   if (mayCommit(relayed, named) && statement.hasEndedTransaction?.()) access.isInTransaction = false;
-  if (mayBeRoutine) learnRoutine(host, named, event);
+  if (mayBeRoutine) learnRoutine(currentRun, named, event);
   return isRecorded ? event : undefined;
 }
 
@@ -93,12 +98,12 @@ const nameInRoutine = ({ transaction, identity, call }: NamedStatement): string 
  * Notes a statement that came before the first request. A service may find its first job in the rows of the setup, so a write is not taken for
  * routine at once.
  */
-function learnRoutine(host: StoreContext, named: NamedStatement, event: CallEvent): void {
+function learnRoutine(currentRun: StoreContext, named: NamedStatement, event: CallEvent): void {
   const name = nameInRoutine(named);
   const mayHaveWritten = named.kind === 'commit' || (named.kind === 'write' && isToRedis(event));
-  if (mayHaveWritten || hasChangedRows(event)) host.polls.noticeIdleWrite(name);
+  if (mayHaveWritten || hasChangedRows(event)) currentRun.polls.noticeIdleWrite(name);
   else {
-    host.polls.learnRoutine(name);
+    currentRun.polls.learnRoutine(name);
     Object.assign(event, { isRoutine: true });
   }
 }
@@ -112,27 +117,27 @@ function messageOf(
   caller: Instance,
   facts: CallEvent,
 ): InterceptedMessage {
-  const { host, service, statement, near } = relayed;
+  const { currentRun, service, statement, near } = relayed;
   const { call: place, label, kind, commit } = named;
   const arrival: PendingMessage = { caller, place, label, isWrite: kind !== 'read', isGone: () => !near.readable };
-  const isRoutine = isOfRoutine(host, named);
+  const isRoutine = isOfRoutine(currentRun, named);
   /** A stored failure may name a statement that the search leaves out, such as `XA START`. */
-  const isLeftOut = kind === 'upkeep' && !host.schedule.some(({ at }) => isAtStatement(at, place));
-  const isPoint = !isCommitOfPoll(host, named) && !isRoutine && !isLeftOut;
-  const isWatched = host.isTrying || facts.phase !== undefined;
+  const isLeftOut = kind === 'upkeep' && !currentRun.schedule.some(({ at }) => isAtStatement(at, place));
+  const isPoint = !isCommitOfPoll(currentRun, named) && !isRoutine && !isLeftOut;
+  const isWatched = currentRun.isTrying || facts.phase !== undefined;
   const waits =
     isDurable(kind, statement.isInTransaction) || mayCommit(relayed, named)
       ? CALL_DELAYS
       : (['a slow request'] as const);
   const open = (event: CallEvent) => {
     /** One sender's routine does not make a poll of another's statement. */
-    if (event.fault === null && (!isRoutine || named.transaction !== undefined)) noticeRepeat(host, named);
+    if (event.fault === null && (!isRoutine || named.transaction !== undefined)) noticeRepeat(currentRun, named);
     const mayMeetBeforeCommit =
       commit !== undefined && event.fault === null && !statement.isInTransaction && !isRoutine;
-    if (mayMeetBeforeCommit && host.isTrying && service.kind === 'mysql')
-      host.unseen.push(unseen('unheld-statement', { statement: label }));
+    if (mayMeetBeforeCommit && currentRun.isTrying && service.kind === 'mysql')
+      currentRun.unseen.push(unseen('unheld-statement', { statement: label }));
     const beforeCommit = mayMeetBeforeCommit
-      ? () => host.meet({ ...arrival, place: commit.call, label: commit.label, isWrite: true })
+      ? () => currentRun.meet({ ...arrival, place: commit.call, label: commit.label, isWrite: true })
       : undefined;
     return transportOf(relayed, event, beforeCommit);
   };
@@ -196,8 +201,8 @@ function noticeRepeat({ polls }: StoreContext, { call, commit, transaction }: Na
 }
 
 /** A stored failure may name a statement of the worker's routine, which then stays a fault point. */
-function isOfRoutine(host: StoreContext, named: NamedStatement): boolean {
-  const { polls, schedule, root } = host;
+function isOfRoutine(currentRun: StoreContext, named: NamedStatement): boolean {
+  const { polls, schedule, root } = currentRun;
   const isStored = schedule.some(
     ({ at }) => isAtStatement(at, named.call) && !root?.points.some(({ id }) => id === at),
   );
@@ -210,13 +215,13 @@ function faultsFor(
   isOfJob: boolean,
   isOfWorker: boolean,
 ): readonly StatementFault[] {
-  const { host, service, statement, isPruned } = relayed;
+  const { currentRun, service, statement, isPruned } = relayed;
   const kind = mayCommit(relayed, named) ? 'commit' : named.kind;
   /** A stored failure may name a fault that pruning leaves out. */
   const isScheduled = (name: StatementFault) =>
-    host.schedule.some(({ at, fault }) => fault === name && isAtStatement(at, named.call));
+    currentRun.schedule.some(({ at, fault }) => fault === name && isAtStatement(at, named.call));
   /** In Redis, most commands of a worker are the bookkeeping of its library. */
-  const isBookkeeping = isOfWorker && service.kind === 'redis' && !writesRecord(host, named);
+  const isBookkeeping = isOfWorker && service.kind === 'redis' && !writesRecord(currentRun, named);
   /** The statement that takes a job is the worker's routine, and gets no kill after it. So a worker is also killed before its writes. */
   const isKilledBefore = isOfJob && !isBookkeeping && isDurable(kind, statement.isInTransaction);
   const faults = new Set([

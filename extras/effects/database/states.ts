@@ -21,7 +21,7 @@ function isState(literal: string): boolean {
 
 /** Returns the state literals of a statement in their order, such as `'paid', 'open'`, or undefined if it has none. */
 export function statesIn(text: string, dialect: DatabaseKind): string | undefined {
-  /** `TOKEN` splits SQL into tokens, and its second group is a literal. A literal just after a column such as `password` is never shown. */
+  /** `SQL_TOKEN` splits SQL into tokens, and its second group is a literal. A literal just after a column such as `password` is never shown. */
   const states = [...text.matchAll(TOKEN[dialect])].flatMap(({ 2: literal, index }) =>
     literal !== undefined && isState(literal) && !SECRET_COLUMN.test(text.slice(Math.max(0, index - 40), index))
       ? literal

@@ -1,7 +1,7 @@
 /**
  * `Store` is the base class of `Database` and `Redis`. It listens at a port of the harness, connects each of the program's connections to the real
  * server, and hands each statement to `passStatement`, which may inject a fault. A store belongs to one deployment (an installation of the program),
- * and serves one run after another. `host` is the current run.
+ * and serves one run after another. A subclass starts its server in `begin`, which `open` calls once, and there calls `listen` and fills `placeholderValues`.
  */
 import { connect, type Socket } from 'node:net';
 import type { InstalledService } from '../../../conformance/harness/effects-file/spec.ts';
@@ -31,9 +31,9 @@ export interface InstalledServer {
 export abstract class Store implements InstalledServer {
   readonly service: InstalledService;
   /** The run that it serves, or has served last. */
-  protected host: StoreContext | undefined;
+  protected currentRun: StoreContext | undefined;
   /** The values that `value` returns. */
-  protected readonly parts = new Map<string, unknown>();
+  protected readonly placeholderValues = new Map<string, unknown>();
   /** Statements get only the faults that can make a difference. */
   private readonly isPruned: boolean;
   /** The socket to the server for each socket to the program. */
@@ -49,24 +49,24 @@ export abstract class Store implements InstalledServer {
   abstract keep(): Promise<void>;
   abstract restore(): Promise<boolean>;
   abstract isBlocked(): Promise<boolean>;
-  protected abstract begin(host: StoreContext): Promise<void>;
+  protected abstract begin(currentRun: StoreContext): Promise<void>;
 
   value(part: string): unknown {
-    return this.parts.get(part);
+    return this.placeholderValues.get(part);
   }
 
   /** Hands the store to a run, and starts it the first time. `missStore` prepares a warning for the case that no statement ever comes. */
-  open(host: StoreContext): Promise<void> {
-    this.host = host;
+  open(currentRun: StoreContext): Promise<void> {
+    this.currentRun = currentRun;
     const { name, place } = this.service;
-    this.opening ??= this.begin(host).then(() => host.lookups.missStore(place, name));
+    this.opening ??= this.begin(currentRun).then(() => currentRun.lookups.missStore(place, name));
     return this.opening;
   }
 
   async close(): Promise<void> {
     /** The first run may be ended while the server starts. The search then ends the server. */
     if (this.isListening) await this.opening?.catch(() => {});
-    this.host?.site.topology.accept(this.service.name, undefined);
+    this.currentRun?.site.topology.accept(this.service.name, undefined);
     this.hangUp();
   }
 
@@ -86,7 +86,7 @@ export abstract class Store implements InstalledServer {
         socket.on('close', () => near.destroyed && far.destroyed && this.sockets.delete(near));
       }
       const fail = (error: unknown) => {
-        if (near.readable) this.unreachable(error);
+        if (near.readable) this.reportUnreachable(error);
         this.hangUp([near]);
       };
       far.once('error', fail).once('connect', () => pass(near, far.off('error', fail)).catch(fail));
@@ -95,8 +95,8 @@ export abstract class Store implements InstalledServer {
   }
 
   /** Ends the run without a verdict, since the program is not to blame for an unreachable server. */
-  protected unreachable(error: unknown): void {
-    this.host?.refuse(
+  protected reportUnreachable(error: unknown): void {
+    this.currentRun?.refuse(
       new CouldNotRun('adapter', `the ${this.service.name} cannot be reached: ${Object(error).message}`),
     );
   }
@@ -105,7 +105,7 @@ export abstract class Store implements InstalledServer {
    * Waits until the server has handled all that came on connections which the program has closed. With `before`, it waits only for the connections
    * older than that one.
    */
-  protected async drained(before?: Socket): Promise<void> {
+  protected async awaitClosedConnections(before?: Socket): Promise<void> {
     for (const [near, far] of [...this.sockets]) {
       if (near === before) return;
       if (!near.readable && !far.destroyed) await new Promise((done) => far.once('close', done));
@@ -117,13 +117,13 @@ export abstract class Store implements InstalledServer {
   }
 
   /** Returns the statement's event, unless it is not recorded. `named` is called only if its name is needed. */
-  protected async deal(
+  protected async relayStatement(
     statement: Statement,
     near: Socket,
-    named: (host: StoreContext) => NamedStatement | Promise<NamedStatement>,
+    named: (currentRun: StoreContext) => NamedStatement | Promise<NamedStatement>,
   ): Promise<CallEvent | undefined> {
-    const { host, service, isPruned } = this;
-    if (host === undefined) return void (await statement.send(true));
-    return passStatement({ host, service, isPruned, statement, near, hangUp: () => this.hangUp([near]) }, named);
+    const { currentRun, service, isPruned } = this;
+    if (currentRun === undefined) return void (await statement.send(true));
+    return passStatement({ currentRun, service, isPruned, statement, near, hangUp: () => this.hangUp([near]) }, named);
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Reads an OpenAPI 3 or Swagger 2 document for `openapi.ts` and `id-makers.ts`: its operations, and the fields of their requests and responses. A `Node` is any
- * object of the document. Fields come as pairs of a dotted name and an example (`leavesOf`), and `has(PATTERN)(operation)` tests the word that says what an
- * operation does.
+ * Reads an OpenAPI 3 or Swagger 2 document for `openapi.ts` and `id-makers.ts`: its operations, and the fields of their requests and responses. A
+ * `OpenApiNode` is any object of the document. Fields come as pairs of a dotted name and an example (`leavesOf`), and `hasActionWord(PATTERN)(operation)`
+ * tests the word that says what an operation does.
  */
 
 import { filledText, isObject, leavesOf, pointedAt } from '../../../conformance/io/values.ts';

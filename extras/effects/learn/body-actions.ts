@@ -1,7 +1,7 @@
 /**
  * Splits an operation of an OpenAPI document that takes its action in its body, such as `{ "step": "CONFIRM" }`, into one operation for each action.
- * `api-document.ts` calls it. Each resulting operation has a `Choice`: the field and the value that ask for its action, which come from an `enum` or `const` of
- * the schema.
+ * `api-document.ts` calls it. Each resulting operation has a `ActionInBody`: the field and the value that ask for its action, which come from an `enum` or
+ * `const` of the schema.
  */
 import type { ApiOperation, Choice, Node } from './operations.ts';
 import { listOf, type Schemas } from './schemas.ts';

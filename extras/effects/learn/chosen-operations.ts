@@ -1,6 +1,6 @@
 /**
  * Chooses for `openapi.ts` the few operations of an OpenAPI document that a first draft sends. A document may have hundreds, so those are preferred whose names
- * promise an effect, such as `POST /payments`. `has(PATTERN)` tests an operation's name against a pattern of `words.ts`.
+ * promise an effect, such as `POST /payments`. `hasActionWord(PATTERN)` tests an operation's name against a pattern of `words.ts`.
  */
 import { type ApiOperation, has, parentOf } from './operations.ts';
 import { ABORTS, COMMITS, HOLDS, MAKES, UNDOES } from './words.ts';

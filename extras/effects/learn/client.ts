@@ -2,6 +2,9 @@
  * Completes an effects file that has the field `client`, which is a script or a test of the user's. Before the search, `withClientPlayed` watches that client
  * once, repeats its requests to prove that the harness can send them, and writes them as `given` steps and `actions`. Fields that the user has written win over
  * derived ones.
+ *
+ * A *sketch* has the steps and actions that were derived, and its `doubts` say why they may not do what the client did. `refused(pointer, reason, remedy)`
+ * makes the failed form of a `Parsed` result. The *front* is the first service, which gets the requests.
  */
 
 import { readSpec, withProblemsInSource } from '../../../conformance/harness/effects-file/reader/read.ts';

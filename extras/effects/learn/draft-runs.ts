@@ -1,7 +1,10 @@
 /**
- * Has the two kinds of runs, both without faults, from which `sketch.ts` drafts the file of a server. `watch` runs the user's client through a proxy, and
- * records its requests. `rehearse` lets the harness send the generalized requests itself, and notes what each changes at the providers, and what the reads then
- * show. `driverOfWork` wraps either as the driver of a run.
+ * Has the two kinds of runs, both without faults, from which `sketch.ts` drafts the file of a server. `recordThroughProxy` runs the user's client through a
+ * proxy, and records its requests. `replayRequests` lets the harness send the generalized requests itself, and notes what each changes at the providers, and
+ * what the reads then show. `driverOfWork` wraps either as the driver of a run.
+ *
+ * A `ClientSession` sends the harness's requests during one run, and its `deliveries` send the providers' webhooks. `deployment.front` is the instance that
+ * gets the requests.
  */
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';

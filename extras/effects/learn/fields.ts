@@ -1,6 +1,6 @@
 /**
  * Has the patterns by which `templates.ts` guesses what a value in a recorded request is. Most match the name of a field or a header; `DIGEST`, `UUID`,
- * `HIDDEN` and `USUAL_TYPE` match a value. A narrower `SECRET` or `HIDDEN` can let a real secret into a draft.
+ * `SECRET_LOOKING_VALUE` and `USUAL_CONTENT_TYPE` match a value. A narrower `SECRET` or `SECRET_LOOKING_VALUE` can let a real secret into a draft.
  */
 
 /** A field with such a name may have the client's own name for its order. */

@@ -2,6 +2,9 @@
  * Sorts a client's requests, which `templates.ts` has generalized, into the *flow* of a draft: the steps of `given`, which only prepare, the actions, which get
  * faults, and the reads. For example, a login and `POST /carts` become steps, and `POST /carts/{cart}/checkout` an action. It also works out which action comes
  * after which, and what each *claims*: the state in which it leaves each effect. `sketch.ts` calls it.
+ *
+ * A template's `gives` are the values that later requests take from its response, and its `session` counts the client's sessions. It `isLookup` if it is a
+ * POST that only asks, and `isNamed` if the user's file has an action of its name.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { WrittenAction, WrittenStep } from '../../../conformance/harness/effects-file/flow-schema.ts';
@@ -36,7 +39,7 @@ export interface Flow {
   readonly notes: readonly string[];
 }
 
-const resourcesOf = ({ uses }: Template) => [...uses].filter(({ namesResource: isThing }) => isThing);
+const resourcesOf = ({ uses }: Template) => [...uses].filter(({ namesResource }) => namesResource);
 const namedBy = (template: Template) => [...template.gives, ...resourcesOf(template)];
 export const isAboutResource = ({ template }: FlowRequest): boolean => resourcesOf(template).length > 0;
 

@@ -3,6 +3,9 @@
  * example, `POST /holds` and `POST /holds/7/capture` become one effect with a `prepare` and a `commit`. `learner.ts` calls it after each run. A *preset* is the
  * built-in mock of a known provider, such as Stripe. An effect's `same` names the field that says which order a request is for. Each guess gets a line under
  * `guessed`.
+ *
+ * A preset's `kinds` are its kinds of resource, and a payment provider's first kind is the payment. A service with
+ * `upstream` is a real test server, and `has` lists the faults that only some providers have.
  */
 
 import { PAYMENT_PRESETS } from '../../../conformance/harness/effects-file/provider-schema.ts';

@@ -1,7 +1,7 @@
 /**
  * Finds the *maker* of an id in an OpenAPI document: the operation that a client must send first in order to get that id. For example, `POST /carts` is the
  * maker for `/carts/{id}/checkout`. The document does not say so, and so this is a guess from paths and field names. `openapi.ts` uses it to put its made-up
- * requests in order. `has(PATTERN)` tests an operation's word, and `isLater` whether a word commits, aborts or undoes.
+ * requests in order. `hasActionWord(PATTERN)` tests an operation's word, and `commitsAbortsOrUndoes` whether a word commits, aborts or undoes.
  */
 
 import { leavesOf } from '../../../conformance/io/values.ts';

@@ -2,6 +2,9 @@
  * Finds out which providers a program calls, for `script.ts` and `server.ts`. The `Learner` runs the program against the draft so far, which refuses every call
  * that it does not name. `guess.ts` adds the refused calls to the draft, and the program is run again, until the draft stops growing. In the result of a run,
  * `harms` are the violations, and `unjudged` says why it has no verdict, or is null.
+ *
+ * `root` is the run without faults, and its `points` are the calls at which a fault can be injected. `here` is the folder of the draft, and `open` makes the
+ * driver of a run.
  */
 
 import { specOf } from '../../../conformance/harness/effects-file/reader/defaults.ts';

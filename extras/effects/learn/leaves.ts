@@ -1,6 +1,6 @@
 /**
  * Makes up a number or a string for a field of an OpenAPI document, for `schemas.ts`. It prefers a value that suits the field's name, such as 900 for `amount`
- * or "EUR" for `currency`, if the schema allows that. Otherwise it asks the library `openapi-sampler`. `attempt` turns an exception into undefined.
+ * or "EUR" for `currency`, if the schema allows that. Otherwise it asks the library `openapi-sampler`.
  */
 import { attempt } from '../../../conformance/io/launch/tree.ts';
 import { bundledLibrary } from '../../../conformance/io/libraries/bundled.ts';

@@ -1,7 +1,7 @@
 /**
  * Makes up a recording from an OpenAPI 3 or Swagger 2 document, for `source.ts`: the requests and responses of a client that logs in, and then makes one order
  * for each chosen operation. Each made-up id appears in a response and in the later requests that need it, so `templates.ts` can treat the result like a real
- * recording. `has(PATTERN)` tests an operation's word against a pattern of `words.ts`.
+ * recording. `hasActionWord(PATTERN)` tests an operation's word against a pattern of `words.ts`.
  */
 
 import { isObject, leavesOf, pointedAt, withField } from '../../../conformance/io/values.ts';

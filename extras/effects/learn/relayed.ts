@@ -1,7 +1,7 @@
 /**
  * Drafts `failed` and `pending` for an action whose server hands a provider's response on to its client. If Stripe's `{ "status": "processing" }` comes back
- * with a 200, the server has claimed no success. So the action gets the response matchers of that provider's preset, whose `words` list the values for each
- * meaning.
+ * with a 200, the server has claimed no success. So the action gets the response matchers of that provider's preset, whose `nonSuccessStatuses` list the
+ * values for each meaning.
  */
 
 import type { WrittenAction } from '../../../conformance/harness/effects-file/flow-schema.ts';

@@ -2,6 +2,9 @@
  * `finality learn` for a server. It gets a recording, or makes one by watching a client. It then looks for the server's webhook route, repeats the requests to
  * learn their effects (`sketch.ts`), declines each call once to find the undos, and writes the effects file. Without a command for the server nothing is run,
  * and the effects are guessed from the words in the routes.
+ *
+ * A sketch's `doubts` say why the draft may not do what the client did, and its `matchers` recognize a provider's failure that the server passes on.
+ * `refused(pointer, reason, remedy)` makes the failed form of a `Parsed` result.
  */
 
 import { PAYMENT_PRESETS } from '../../../conformance/harness/effects-file/provider-schema.ts';
@@ -36,7 +39,7 @@ const NO_BOOKS = {
 
 /** Writes the file. What the actions claim comes from their changes at providers if there were any, and otherwise from their words. */
 function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: WrittenOwnService): EffectsFile {
-  const { templates, flow, changes, samples, matchers: signs } = sketch;
+  const { templates, flow, changes, samples, matchers } = sketch;
   const hasProviderChanges = [...changes.values()].flat().length > 0;
   const claims = hasProviderChanges ? claimsBy(flow, changes) : claimsByWords(flow, Object.keys(effects)[0]);
   const claimed = [...new Set([...claims.values()].flatMap((each) => [...each.keys()]))];
@@ -55,10 +58,10 @@ function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: 
     ...(Object.keys(books).length > 0 && { books }),
   });
   const relaying = flow.actions.filter(
-    ({ template }) => Object.keys(signs.get(template) ?? {}).length > 0 && Boolean(claims.get(template)?.size),
+    ({ template }) => Object.keys(matchers.get(template) ?? {}).length > 0 && Boolean(claims.get(template)?.size),
   );
   for (const { name, template } of relaying)
-    members.actions[name] = { ...signs.get(template), ...members.actions[name] };
+    members.actions[name] = { ...matchers.get(template), ...members.actions[name] };
   const claimTexts = Object.entries(members.actions).flatMap(([name, action]) =>
     (['holds', 'makes', 'undoes'] as const).flatMap((verb) =>
       action[verb] === undefined ? [] : `${name} ${verb} ${[action[verb]].flat().join(' and ')}`,

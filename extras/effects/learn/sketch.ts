@@ -1,6 +1,9 @@
 /**
  * Turns a recording into a *sketch*, which has the steps and actions of a draft, for `server.ts` and `client.ts`. `templates.ts` generalizes the requests, and
- * `flow.ts` sorts them. `rehearsed` also proves that the harness can send them in the client's place, and learns what each changes at the providers.
+ * `flow.ts` sorts them. `sketchProvenByReplay` also proves that the harness can send them in the client's place, and learns what each changes at the providers.
+ *
+ * A template's `flaws` say why the harness cannot send it as the client did. `key` says where a request has its idempotency key, and `keyForm` how that is
+ * spelt. A run's `unjudged` says why it has no verdict, or is null.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
@@ -78,7 +81,8 @@ export function sketchOf(recording: Recording, own: OwnNames, file: Given): Sket
 }
 
 /**
- * Sends each action, with all before it, to a new server. If one fails, it tries again with fewer of the client's names replaced by `{order}` (`OWN_NAMES`).
+ * Sends each action, with all before it, to a new server. If one fails, it tries again with fewer of the client's names replaced by `{order}`
+ * (`NAME_REPLACEMENT_LEVELS`).
  */
 export async function rehearsed(run: Runner, recording: Recording, file: Given): Promise<Sketch> {
   const sketches: Sketch[] = [];

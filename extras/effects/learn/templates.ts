@@ -2,6 +2,9 @@
  * Turns recorded requests into *templates*, which any customer can send, for `sketch.ts`. A value that an earlier response gave is kept from there, as the 17
  * in `POST /carts/17/checkout` becomes `{cart}`. The client's name for its order becomes `{order}`, personal data is made up, and a secret becomes a variable.
  * `scalar` decides that for each value, and no secret may get past it into a draft.
+ *
+ * A value's `origin` says where it came from, and values of one origin share a placeholder. `ID`, `ORDER`, `PERSON`, `SECRET` and `SIGNATURE` match the names
+ * of fields. `nounOf` gives the noun of a name, as `cart` for `cartId`.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { WrittenAction } from '../../../conformance/harness/effects-file/flow-schema.ts';
@@ -68,15 +71,15 @@ export type Given = Pick<EffectsFile, 'actions'> & { readonly serve?: WrittenOwn
 
 export function templatesOf(recording: Recording, own: OwnNames, file: Given): Templates {
   /** A first pass finds the origins of which one request uses two values. A transfer names two accounts, which must then stay two. */
-  const apart = new Generalizer(recording, own, file, []).all.flatMap(({ uses }) =>
+  const distinctOrigins = new Generalizer(recording, own, file, []).all.flatMap(({ uses }) =>
     [...uses].map(({ origin }) => origin).filter((origin, index, all) => all.indexOf(origin) < index),
   );
-  const { all, key, keyForm, secrets, notes } = new Generalizer(recording, own, file, apart);
+  const { all, key, keyForm, secrets, notes } = new Generalizer(recording, own, file, distinctOrigins);
   /** What was kept only for a page that the client looked at is not needed. */
   const needed = new Set<Value>();
   for (const { isWrite, hasEffect, uses, gives } of all.toReversed()) {
     gives.splice(0, gives.length, ...gives.filter((value) => needed.has(value)));
-    if (isWrite || hasEffect || gives.length > 0 || [...uses].some(({ namesResource: isThing }) => isThing))
+    if (isWrite || hasEffect || gives.length > 0 || [...uses].some(({ namesResource }) => namesResource))
       for (const value of uses) needed.add(value);
   }
   return { all, secrets, notes, ...(key && { key }), ...(keyForm && { keyForm }) };
@@ -116,10 +119,10 @@ class Generalizer {
     { exchanges, order, mayBePersonal }: Recording,
     own: OwnNames,
     { serve = {}, actions = {} }: Given,
-    apart: readonly string[],
+    distinctOrigins: readonly string[],
   ) {
     [this.order, this.ownNames, this.server] = [order, own, serve];
-    this.values = new Values(apart);
+    this.values = new Values(distinctOrigins);
     this.personalFields = mayBePersonal ? [] : undefined;
     this.named = Object.keys(actions);
     this.credentialIndex = new Substrings(credentialsIn(exchanges));
@@ -338,12 +341,12 @@ class Generalizer {
           : /\d/.test(text)) && `${source} ${source.startsWith('/') ? word : ''}`.toLowerCase().includes(noun);
       const source = places.of(text, isSure).find((each) => isSure || isAbout(each));
       if (source === undefined) continue;
-      const isThing = isWrite && !SECRET.test(field) && !LOGS_IN.test(word);
+      const namesResource = isWrite && !SECRET.test(field) && !LOGS_IN.test(word);
       const wanted = /^authorization$/.test(field) ? 'token' : noun || nounOf(word);
-      const origin = JSON.stringify([written.call, word, source, isThing ? null : written]);
+      const origin = JSON.stringify([written.call, word, source, namesResource ? null : written]);
       const value = this.values.add(text, origin, () => {
         const name = this.values.takeName(wanted).replace(/^(order|id)-2$/, '$1Id');
-        return { placeholder: `{${name}}`, namesResource: isThing, keep: { [name]: source } };
+        return { placeholder: `{${name}}`, namesResource, keep: { [name]: source } };
       });
       if (!gives.includes(value)) gives.push(value);
       return value;

@@ -39,11 +39,11 @@ export class Values {
   private readonly byOrigin = new Map<string, Value[]>();
   private readonly replacedInTexts = new Substrings();
   private readonly names = new Names([...BUILT_IN, 'id']);
-  private readonly apart: ReadonlySet<string>;
+  private readonly distinctOrigins: ReadonlySet<string>;
 
-  /** The values of the origins in `apart` each have a placeholder of their own. */
-  constructor(apart: readonly string[]) {
-    this.apart = new Set(apart);
+  /** The values of the origins in `distinctOrigins` each have a placeholder of their own. */
+  constructor(distinctOrigins: readonly string[]) {
+    this.distinctOrigins = new Set(distinctOrigins);
   }
 
   withText(text: string): readonly Value[] {
@@ -67,8 +67,8 @@ export class Values {
   add(text: string, origin: string, meaning: () => Meaning): Value {
     const same = this.withText(text).find((each) => each.origin === origin);
     if (same !== undefined) return same;
-    const twin = this.apart.has(origin) ? undefined : this.byOrigin.get(origin)?.[0];
-    const value = { ...(twin ?? meaning()), text, origin };
+    const sameOriginValue = this.distinctOrigins.has(origin) ? undefined : this.byOrigin.get(origin)?.[0];
+    const value = { ...(sameOriginValue ?? meaning()), text, origin };
     appendUnder(this.byText, text, value);
     appendUnder(this.byOrigin, origin, value);
     if (isReplacedInTexts(value)) this.replacedInTexts.add(text);

@@ -5,7 +5,9 @@
  * 3. offers those to the schedule, which makes the message a fault point, and records the event,
  * 4. carries the fault out, by the steps of the protocol's `Transport`.
  *
- * A *place* is a kind of message, such as `charge.do`. An *outage* is a fault that also hits the retries at one place for one order.
+ * A fault is described by a `CallFault`: when the message takes `effect`, which `reply` the caller gets, and whether the fault `kills` or `lasts`.
+ * `executeFault` calls the steps for that in order. A *place* is a kind of message, such as `charge.do`. An *outage* is a fault that also hits the retries at
+ * one place for one order.
  */
 
 import { allowed, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -30,13 +32,16 @@ interface FaultPathContext {
   readonly signal: AbortSignal;
   readonly scheduler: Scheduler;
   readonly time: Time | undefined;
+  /** Is set during background work and the file's `recover` command, for which no request waits. */
   readonly phase: Phase | undefined;
   readonly faults: {
     /** True while the harness reads the program's records. */
     readonly isQuerying: boolean;
+    /** Is told of each message just before `offer`. */
     noticeCaller(arrival: PendingMessage): void;
     /** Notes that these faults are possible here, and returns the one that the schedule has at this point. */
     offer(place: string, faults: readonly MessageFault[]): MessageFault | undefined;
+    /** Returns the id of the latest fault point at this place. */
     latestId(place: string): string | undefined;
   };
   /** Pauses the message while a rival runs, if the schedule has one here. */
@@ -181,7 +186,7 @@ export class FaultPath {
             : { mostMs: KILL_LATER_MS },
         ),
       carryOut: () => (faultSteps.effect === 'late' ? this.postpone(carryOut) : carryOut()),
-      /** A kill hits only the start that has sent the message. */
+      /** A kill hits only the process that has sent the message. `incarnation` counts the starts of an instance. */
       kill: () => caller.incarnation === event.incarnation && run.killCaller(caller),
       answer: () => transport.answer(faultSteps.reply),
     });

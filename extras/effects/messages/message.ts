@@ -59,7 +59,10 @@ export interface Admitted {
 
 /** The steps of which all faults are made, in one protocol. */
 export interface Transport {
-  /** Lets the message take effect, or declines it. A reply that is `prompt` may go to the caller as it comes. */
+  /**
+   * Lets the message take effect, or declines it, as `how` says. It is called before `answer`, unless the fault makes the message `late` or loses it. A reply
+   * that is `prompt` may go to the caller as it comes.
+   */
   carryOut(how: CallFault['effect'], reply: 'prompt' | 'held' | 'lost'): unknown;
   /** Gives the caller the real reply (`'true'`), a truncated one (`cut`) or an error status. With `none`, it closes the connection. */
   answer(what: CallFault['reply']): unknown;

@@ -1,7 +1,7 @@
 /**
  * Detects an effects file that cannot be checked as written. A server's effect is counted once for each order. Suppose that a run without faults
  * charges `order-1-item-1` and `order-1-item-2`, as the request's field named by `same` shows. The harness cannot know whether those are intended
- * parts or duplicates, so it reports the doubt by `lookups.miss`, whose last argument keeps the test from passing.
+ * parts or duplicates, so it reports the doubt by `lookups.noteMissed`, whose last argument keeps the test from passing.
  */
 import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';

@@ -2,9 +2,12 @@
  * Checks that the fields and headers which an effects file names really occur in the program's calls to a mocked provider (a `Service`), so that a
  * misspelt name cannot make a test pass. `provider.ts` calls it for each request.
  *
- * `lookups.find(path)` notes that the name at this path of the file was found. `lookups.miss(path, text, isDecisive)` notes that it was not: the
- * text is reported if no run finds the name, and with `isDecisive` the test then cannot pass. `nearestOf` returns a phrase that suggests a similar
+ * `lookups.noteFound(path)` notes that the name at this path of the file was found. `lookups.noteMissed(path, text, isDecisive)` notes that it was not: the
+ * text is reported if no run finds the name, and with `isDecisive` the test then cannot pass. `nearestNameSuffix` returns a phrase that suggests a similar
  * name.
+ *
+ * An effect's `same` is the field by which a request names its order, and its `answer` is the mock's response. A `preset` is the built-in mock of a known
+ * provider. `leavesOf` returns each value of a body with its dotted name.
  */
 
 import { isPartOf, type Lookups, meantName, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';

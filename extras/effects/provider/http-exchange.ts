@@ -50,7 +50,7 @@ export function httpTransport(
       const { status } = reply;
       if (what === 'cut') return cut(response, backend.encoded(raw, reply));
       const isToolResult = backend.service.mcp === true && status < 500;
-      /** A 409 is definite unless it says that another request with the key is still running. `gist` is a reply's summary for reports. */
+      /** A 409 is definite unless it says that another request with the key is still running. */
       const isRefusal =
         status === 409
           ? event.failure !== 'key_in_use'

@@ -22,7 +22,7 @@ export interface HostedInstance {
 export interface HostsSetting {
   readonly hub: ContainedNetwork;
   readonly folder: string;
-  readonly tenants: readonly HostedInstance[];
+  readonly hostedInstances: readonly HostedInstance[];
   /** For each service that can be called, its names. */
   readonly callees: readonly (readonly string[])[];
   /** The host names of mocks, which resolve to each host's own loopback. */
@@ -60,11 +60,11 @@ ip link set link${index} up`;
 
 /** Opens the hosts, and returns them by the names of their instances. It rejects with the output of the system's tools if this machine cannot make them. */
 export async function openHosts(setting: HostsSetting): Promise<ReadonlyMap<string, OwnHost>> {
-  const { hub, folder, tenants, callees, mockHosts } = setting;
-  const opening = tenants.map((hosted, index) => openHost(hosted, index, setting));
+  const { hub, folder, hostedInstances, callees, mockHosts } = setting;
+  const opening = hostedInstances.map((hosted, index) => openHost(hosted, index, setting));
   try {
     const hosts = new Map(await Promise.all(opening));
-    const script = [narrowLoopback(16), ...tenants.map((_, index) => hubSideOf(index))].join('');
+    const script = [narrowLoopback(16), ...hostedInstances.map((_, index) => hubSideOf(index))].join('');
     const [program = '', ...words] = hub.prefix;
     await promisify(execFile)(program, [...words, '/bin/sh', '-ec', script], { env: toolsEnvironment() });
     writeNames(folder, mockHosts, linesOfCallees(callees));

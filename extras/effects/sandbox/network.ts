@@ -1,6 +1,6 @@
 /**
  * Provides the network in which a program runs: this machine's, or a Linux namespace that has only a loopback of its own, so that the program cannot
- * reach a real provider. The harness stays outside the namespace. A small process inside, the *keeper* (`KEEPER` in `scripts.ts`), holds the
+ * reach a real provider. The harness stays outside the namespace. A small process inside, the *keeper* (`NAMESPACE_KEEPER_SOURCE` in `scripts.ts`), holds the
  * namespace open, and opens sockets there that it hands to the harness over IPC.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
@@ -110,7 +110,7 @@ export function containedNetwork({ folder, hosts, sockets, lookedUp }: Containme
   const allowed = new Set(sockets.map(resolved));
   const hidden = socketFiles().filter((path) => !allowed.has(path));
   const words = ['unshare', ...UNSHARE, SETUP, '-', folder, process.execPath, namespaceOf('self') ?? '', ...hidden];
-  return keptNetwork(words, folder, lookedUp, []);
+  return networkHeldByKeeper(words, folder, lookedUp, []);
 }
 
 export interface Neighbour extends Pick<Containment, 'folder' | 'lookedUp'> {
@@ -133,11 +133,11 @@ mount --bind "$1/hosts" /etc/hosts
 exec "$2" "$1/keeper.cjs" "$3" ${address}`;
   const unshare = ['unshare', '--net', '--uts', '--mount', '/bin/sh', '-ec', script];
   const words = [...other.prefix, ...unshare, '-', folder, process.execPath, namespaceOf('self') ?? ''];
-  return keptNetwork(words, folder, lookedUp, ['--uts']);
+  return networkHeldByKeeper(words, folder, lookedUp, ['--uts']);
 }
 
 /** Runs the command, which makes the namespaces and becomes their keeper. */
-async function keptNetwork(
+async function networkHeldByKeeper(
   [program = '', ...words]: readonly string[],
   folder: string,
   lookedUp: Containment['lookedUp'],

@@ -1,6 +1,8 @@
 /**
  * `Program` wraps one process that an effects file starts: the program under test, or another command such as `recover`. When the process ends, the
  * processes that it has started are ended too, so that nothing acts in a later run.
+ *
+ * `Process` is the harness's wrapper of a child process: `tree()` lists the ids of it and its descendants.
  */
 
 import { type Exit, type Launch, MAX_OUTPUT, Process } from '../../../conformance/io/launch/process.ts';
@@ -29,7 +31,7 @@ export class Program {
   readonly process: Process;
   /** Resolves when the process and all that it has started have ended. */
   readonly exited: Promise<Exit>;
-  /** Resolves when the wait for what it has left running begins, if there is one. */
+  /** Resolves when the handler `linger` is called. It never resolves otherwise. */
   readonly lingering: Promise<void>;
   exit: Exit | undefined;
   /** True if the harness has killed the process. */

@@ -19,7 +19,7 @@ import { Connection, type ExchangeWatcher } from './exchanges.ts';
 import { containedNetwork, openNetwork, type SandboxNetwork } from './network.ts';
 import { Topology } from './topology.ts';
 
-/** The current run implements this interface, and sets itself as the site's `visitor`. */
+/** The current run implements this interface, and sets itself as the site's `currentHandler`. */
 export interface SiteHandler {
   request(service: string, raw: RawRequest, response: ServerResponse): void;
   /** The program tried to reach a host that the file does not name. Only a host of its own tells which `instance` did. */
@@ -45,9 +45,11 @@ const nameIn = (authority: string): string => authority.replace(/:\d*$/, '').toL
 
 export class Site {
   readonly folder: string;
+  /** The current run, or undefined between two runs. */
   visitor: SiteHandler | undefined;
   topology: Topology;
   isContained = false;
+  /** The port of the front door. */
   frontPort = 0;
   /** The ports of the mocks, by their names. */
   readonly ports = new Map<string, number>();
@@ -213,7 +215,7 @@ export class Site {
   }
 
   private receive(request: IncomingMessage, response: ServerResponse): void {
-    const { visitor } = this;
+    const handler = this.visitor;
     const { method = '', headers } = request;
     const [, authority = headers.host ?? '', url = ''] =
       /^(?:https?:\/\/([^/?]*))?(.*)$/s.exec(request.url ?? '') ?? [];
@@ -222,16 +224,16 @@ export class Site {
       [`127.0.0.1:${port}`, `localhost:${port}`].includes(authority),
     )?.[0];
     const service = this.services.get(request.socket) ?? local ?? this.serviceAt(authority, request.socket);
-    if (service === undefined || visitor === undefined) return void response.writeHead(403).end();
+    if (service === undefined || handler === undefined) return void response.writeHead(403).end();
     this.servicesWithRequest.add(service);
     const parts: Buffer[] = [];
     let size = 0;
     request.on('data', (part: Buffer) => {
       size += part.length;
       if (size <= MAX_BODY_BYTES) return void parts.push(part);
-      visitor.refused('the program sent a request of more than 16 MiB');
+      handler.refused('the program sent a request of more than 16 MiB');
       request.destroy();
     });
-    request.on('end', () => visitor.request(service, { method, url, headers, body: Buffer.concat(parts) }, response));
+    request.on('end', () => handler.request(service, { method, url, headers, body: Buffer.concat(parts) }, response));
   }
 }

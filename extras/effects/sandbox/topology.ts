@@ -1,6 +1,6 @@
 /**
  * Where the instances of one site run, and where they reach each other. The harness has a relay before every store and broker, and
- * before every service with a port. The address of that relay is that service's *entrance*.
+ * before every service with a port. The address of that relay is that service's *entrance* (`RelayAddress`).
  *
  * The instances have hosts of their own (`hosts.ts`). They share one if the file says `oneHost`, or if the
  * machine cannot make hosts. They must then find each other by placeholders.
@@ -95,7 +95,7 @@ export class Topology {
   }
 
   /** `containment` is undefined if the program is not contained. */
-  async open(containment: Omit<HostsSetting, 'tenants' | 'callees'> | undefined): Promise<void> {
+  async open(containment: Omit<HostsSetting, 'hostedInstances' | 'callees'> | undefined): Promise<void> {
     const { spec } = this;
     if (spec.oneHost !== true) {
       const whyShared = await this.openOwnHosts(containment);
@@ -167,8 +167,8 @@ export class Topology {
     if (containment === undefined) return 'they are not contained';
     const { ownServices } = this.spec;
     try {
-      const tenants = ownServices.flatMap(hostedInstancesOf);
-      this.ownHosts = await openHosts({ ...containment, tenants, callees: calleesOf(this.spec).map(namesOf) });
+      const hostedInstances = ownServices.flatMap(hostedInstancesOf);
+      this.ownHosts = await openHosts({ ...containment, hostedInstances, callees: calleesOf(this.spec).map(namesOf) });
     } catch (error) {
       return `this machine cannot link network namespaces by veth (${Object(error).stderr?.trim() || Object(error).message})`;
     }

@@ -8,6 +8,8 @@
  * In a file with `actions`, the effects are compared customer by customer.
  *
  * The branches of an XA transaction are always held to this rule. A client's retry may repair their split, but a client need not retry.
+ *
+ * An effect's `same` is the field by which its calls name their order. An XA transaction spans several databases, and a *branch* is its part in one of them.
  */
 import { formOf } from '../../../../conformance/harness/effects-file/spec.ts';
 import { splitOfXaIn } from '../../history/branches.ts';

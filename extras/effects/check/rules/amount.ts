@@ -2,6 +2,9 @@
  * EFFECT-AMOUNT has two parts:
  * - The program has given back more than it took, or another currency: it charged 900, and refunded 500 twice.
  * - The provider has moved another amount than the file gives the action: `pay` is for 900, and 9 was charged.
+ *
+ * An effect's `amount` names the field of a request that has the amount, and an action's `sum` is the amount that it is for. On a route with `unchecked`, the
+ * mock accepts what a provider would refuse. The steps of `given` run before the first action.
  */
 import type { EffectSpec, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import type { EffectChange, EffectState } from '../../../../conformance/harness/events/events.ts';

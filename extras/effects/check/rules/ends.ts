@@ -27,8 +27,8 @@ function scriptWithoutOutcome({ operations, isFaultless, limit }: RunHistory): r
 }
 
 /**
- * A server may leave an outcome open for a while. With a lock in Redis that never expires, and no `recover`, it does so for ever. `lockedOutAt` returns the
- * command that met such a lock.
+ * A server may leave an outcome open for a while. With a lock in Redis that never expires, and no `recover`, it does so for ever. `lastCallIfBlockedByLock`
+ * returns the command that met such a lock.
  */
 function requestsLockedOut(spec: Spec, { operations, orders, events }: RunHistory): readonly RuleViolation[] {
   if (spec.recover !== undefined) return [];

@@ -1,6 +1,7 @@
 /**
  * EFFECT-EXCLUSIVE: a client was told that one hold was both committed and aborted, as when the capture and the void of one authorization both get a 200.
- * `../decisions.ts` works out which requests are the commit and the abort (`decisionsOn`), and whether both have succeeded (`conflictOn`).
+ * `../decisions.ts` works out which requests are the commit and the abort (`commitAndAbortMatchersOf`), and whether both have succeeded
+ * (`acknowledgedCommitAndAbort`).
  */
 import type { Spec } from '../../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, requestsFor } from '../../../../conformance/harness/events/events.ts';

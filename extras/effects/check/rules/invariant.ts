@@ -4,6 +4,9 @@
  * - One with `"unchangedAfter": "cancel"` reads a value, such as the stock. Once every customer has cancelled, that must be
  *   what it was before the first action.
  * - A `sum` adds up values from several services, and must end as it began.
+ *
+ * Only an invariant with a `sum` has `terms`, one for each query. `harmKind` is a text that is equal for violations
+ * which differ only in details.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Invariant } from '../../../../conformance/harness/effects-file/spec.ts';

@@ -1,6 +1,10 @@
 /**
  * SAGA-LEAK: an effect or a hold is left although the program said that nothing is, as when a checkout reports failure and its charge stays. Three special
  * cases count too: the rest of a partly captured hold, a hold whose request can never complete, and a prepared transaction that is left in the database.
+ *
+ * The *rest* of a hold is the amount that a partial capture has not taken. An account's `promise` is a clause such as "the program reported failure". Under
+ * the fault `late`, a request takes effect after its caller has given up. `isToStoreOrOwnService` holds for calls to stores, brokers and the user's other
+ * services.
  */
 
 import { type Action, isReverting, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';

@@ -12,7 +12,7 @@ import { violatesSagaRule } from '../monitors.ts';
 import type { Rule } from '../rule.ts';
 
 /** Whether a wrong program might undo nothing in this run: the effect never came about, or a try to make it had no effect. */
-function mayTemptToUndo({ events, changes }: Account): boolean {
+function couldUndoNothing({ events, changes }: Account): boolean {
   return (
     changes.length === 0 ||
     callsIn(events).some((call) => isCreating(call.verb) && call.changes.length === 0 && !call.isReplay)
@@ -28,6 +28,6 @@ export const PHANTOM: Rule = {
       .map((account) => violationOf(account, `${account.effect.name} was undone although it never happened`)),
   situation: {
     otherwise: 'every try to make it took effect, so the program had no cause to undo what never happened',
-    aroseFor: ({ accounts }) => accounts.filter(mayTemptToUndo).map(({ effect }) => effect.name),
+    aroseFor: ({ accounts }) => accounts.filter(couldUndoNothing).map(({ effect }) => effect.name),
   },
 };

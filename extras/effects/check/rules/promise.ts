@@ -1,6 +1,9 @@
 /**
  * EFFECT-PROMISE: a program has said yes to a prepare, and does not carry out the commit. The other participants of the transaction may
  * have committed by then. With actions, the prepare is an action that `holds` an effect, and the commit a later one that `makes` it.
+ *
+ * `isDelay` finds a wait that the fault `time-passes` has injected, and `reservationLifetimeOf` is how long the file promises that a reservation lasts. An
+ * operation `isEarly` if it was sent before the background work of the previous action was done. An action that `leaves` an effect does not change it.
  */
 import { actionsBefore } from '../../../../conformance/harness/effects-file/flows.ts';
 import { lengthText } from '../../../../conformance/harness/effects-file/lengths.ts';
@@ -115,12 +118,12 @@ function refusalOf(reservation: Reservation, spec: Spec, history: RunHistory): C
   if (wasRefused(commit)) return answered.findLast(({ outcome }) => outcome === 'refused');
   /** A single error may come from a broken connection. */
   if (hasSucceeded(commit) || commit.isPending === true || answered.length < 2) return undefined;
-  const isFinal = isLost(reservation, spec, history) || isUnexplainedConflict(reservation, answered, history);
+  const isFinal = isReservationLost(reservation, spec, history) || isUnexplainedConflict(reservation, answered, history);
   return isFinal ? answered.at(-1) : undefined;
 }
 
 /** Whether the program's own records have lost the reservation, so that no later retry of the commit can succeed. */
-function isLost(reservation: Reservation, spec: Spec, history: RunHistory): boolean {
+function isReservationLost(reservation: Reservation, spec: Spec, history: RunHistory): boolean {
   const { effect, order } = reservation;
   const record = recordIn(snapshotAt('end', history), effect, order);
   const listed = [...spec.books, ...spec.effects].find(({ name }) => name === effect);

@@ -1,6 +1,6 @@
 /**
- * Fills in variables as Compose and Dockerfiles write them: `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:+other}`, `${NAME:?error}`. The result is a list of
- * pieces and not a string, so that `variables.ts` can see which parts came from a variable, and can hide those that may be secret.
+ * Fills in variables as Compose and Dockerfiles write them: `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:+other}`, `${NAME:?error}`. The result is a list
+ * of parts and not a string, so that `variables.ts` can see which parts came from a variable, and can hide those that may be secret.
  */
 
 /** A part of an interpolated string. One with a `variable` is that variable's value, and any other was written in the template. */
@@ -17,19 +17,19 @@ const MAX_NESTING = 32;
 const REFERENCE = /\$(?:\$|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-+?]|(?=\})))/;
 
 export function piecesOf(template: string, lookup: Lookup): readonly Piece[] {
-  const pieces: Piece[] = [];
+  const parts: Piece[] = [];
   let rest = template;
   for (let match = REFERENCE.exec(rest); match !== null; match = REFERENCE.exec(rest)) {
     const [whole, bareName, bracedName, operator = ''] = match;
     const after = rest.slice(match.index + whole.length);
     const end = bracedName === undefined ? -1 : closingBraceIn(after);
     const name = end < 0 ? bareName : bracedName;
-    pieces.push({ text: rest.slice(0, match.index) });
-    if (name === undefined) pieces.push({ text: whole === '$$' ? '$' : whole });
-    else pieces.push(...substituted(name, operator, after.slice(0, end), lookup));
+    parts.push({ text: rest.slice(0, match.index) });
+    if (name === undefined) parts.push({ text: whole === '$$' ? '$' : whole });
+    else parts.push(...substituted(name, operator, after.slice(0, end), lookup));
     rest = after.slice(end + 1);
   }
-  return [...pieces, { text: rest }];
+  return [...parts, { text: rest }];
 }
 
 function substituted(variable: string, operator: string, argument: string, lookup: Lookup): readonly Piece[] {
@@ -51,4 +51,4 @@ function closingBraceIn(text: string): number {
   return -1;
 }
 
-export const joined = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('');
+export const joined = (parts: readonly Piece[]): string => parts.map(({ text }) => text).join('');

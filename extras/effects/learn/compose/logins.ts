@@ -1,6 +1,9 @@
 /**
  * The last step of `draft.ts`: it replaces each secret's token (`secrets.ts`) in the drafted services. A password of a server that the harness starts is made
  * up, and is the same everywhere, so Redis and its clients agree. Any other secret comes from a variable under `passEnv`.
+ *
+ * A secret's `sort` is `whole` for a variable's whole value, `part` for a password inside one, and `setting` for a value that is hidden only because it comes
+ * from the environment or a file of variables.
  */
 import type { Container } from './container.ts';
 import { namesHost } from './hosts.ts';

@@ -1,6 +1,6 @@
 /**
- * A draft is laid out by the real ports, folders and addresses, also those from `.env`, an `env_file` or the environment. Afterwards
- * each such value gives way to a reference to its variable, unless a file that is committed spells it out anyway.
+ * The services are drafted with the real ports, folders and addresses, also those from `.env`, an `env_file` or the environment. This file then replaces each
+ * such value by a token of the sort `setting`, which later becomes a reference to its variable, unless a file that is committed spells it out anyway.
  */
 import { posix } from 'node:path';
 import { portOfAddress } from '../../../../conformance/harness/effects-file/reader/addresses.ts';

@@ -1,6 +1,9 @@
 /**
  * Fills in the values that a Compose file takes from `.env`, from `env_file` and from the environment, for `draft.ts`. Whatever may be secret becomes a token
  * (`secrets.ts`). A value from those sources is copied into the draft only if it says how the services reach each other (`wiring.ts`).
+ *
+ * A value *stays open* if it gets no token at first. The draft then finds ports and addresses by it, and `references.ts` later replaces it by its variable's
+ * name. `lookup` returns the value of a variable, and a *template* is a text with `${NAME}` in it.
  */
 import { relative, resolve } from 'node:path';
 import { isObject } from '../../../../conformance/io/values.ts';
@@ -28,7 +31,7 @@ export class ProjectVariables {
   private readonly usedAsSecret = new Set<string>();
   /** The names in `.env`, and in the like files of included projects. */
   readonly namesInFiles = new Set<string>();
-  /** The values that got no token, because the draft is laid out by them. */
+  /** The values that got no token, because the draft finds its ports, folders and addresses by them. */
   readonly openValues: OpenValue[] = [];
   /** The paths of the files with variables that were read. */
   readonly paths = new Set<string>();
@@ -144,18 +147,18 @@ export class ProjectVariables {
 
   /** Interpolates the value of the field `name`, and notes the variables that are its password or a part of that. */
   private inspected(name: string, template: string, lookup: Lookup): readonly Piece[] {
-    const pieces = piecesOf(template, lookup);
+    const parts = piecesOf(template, lookup);
     /** A password may have any character, so the places are found while a letter stands for each variable. */
-    const outline = pieces.map(({ text, variable }) => (variable === undefined ? text : 'x'));
+    const outline = parts.map(({ text, variable }) => (variable === undefined ? text : 'x'));
     const spans = secretSpansIn(outline.join(''));
-    const isWholeSecret = isCredential(name, joined(pieces));
+    const isWholeSecret = isCredential(name, joined(parts));
     let position = 0;
-    for (const [index, { variable }] of pieces.entries()) {
+    for (const [index, { variable }] of parts.entries()) {
       const isInSpan = spans.some(([start, end]) => start <= position && position < end);
       if (variable !== undefined && (isWholeSecret || isInSpan)) this.usedAsSecret.add(variable);
       position += outline[index]?.length ?? 0;
     }
-    return pieces;
+    return parts;
   }
 
   /** Interpolates a template, with tokens for secrets. `isLayout` means that the draft does not copy the text, but finds ports, files and images by it. */

@@ -1,6 +1,6 @@
 /**
- * Tells `variables.ts` whether a value of an `env_file` or of `.env` is *wiring*: a port, or the address of another service. A draft is laid out by such
- * values, and `references.ts` then replaces them. Any other value becomes a token at once.
+ * Tells `variables.ts` whether a value of an `env_file` or of `.env` is a port, or the address of another service. The services are drafted with such values,
+ * and `references.ts` then replaces them. Any other value becomes a token at once.
  */
 import { withoutTokens } from './secrets.ts';
 
