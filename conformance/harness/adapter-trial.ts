@@ -30,6 +30,7 @@ export interface Monitors {
   readonly traceFormat: TraceFormat;
 }
 
+/** The base class `Trial` collects the checks and the warnings (`remark`). This class adds the target's process and the trace. */
 export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
   /** Starts, kills and restarts the target in this trial's folder. Each process of the target is one *incarnation*. A role creates this with `connect`. */
   abstract readonly incarnations: Incarnations<M>;
@@ -56,6 +57,7 @@ export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
     );
   }
 
+  /** Notes in `after` how long the trace was when a check failed, so that a report can place the failure. */
   override check(check: TrialCheck): void {
     super.check(check.ok ? check : { ...check, after: check.after ?? this.recorder.trace.length });
   }
@@ -76,6 +78,7 @@ export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
     return new Incarnations(contract, options, { serve, onAnomaly, answered: () => {}, ...surroundings });
   }
 
+  /** Starts the target at the time 0, and returns its response to `initialize`, which is called its introduction. */
   async start(): Promise<ResultOf<M, 'initialize'>> {
     const introduction = await this.incarnations.start(0);
     if (introduction === undefined) throw new CouldNotRun('harness', 'it was killed while it started');

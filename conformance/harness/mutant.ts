@@ -1,5 +1,5 @@
 /**
- * Mutants, for every role. A reference is a plain right program whose steps are methods. A mutant wraps some steps of
+ * Mutants, for every role. A *reference* is a correct built-in program whose steps are methods. A mutant wraps some steps of
  * one instance from outside, before that instance starts, so the reference needs no flag and mutants compose.
  */
 import { type Parsed, parsed, refused } from '../../model/input.ts';
@@ -34,7 +34,7 @@ export function counter(): (key: string) => number {
   return (key) => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
 }
 
-/** Lays the named mutants over each instance, once each and in the order of the table: `A+B` is `B+A`. */
+/** Returns a function that applies the named mutants to an instance, once each and in the order of the table: `A+B` is `B+A`. */
 export function mutator<R, Name extends string>(
   table: Mutants<R, Name>,
   names: readonly NoInfer<Name>[],

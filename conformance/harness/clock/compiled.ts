@@ -1,6 +1,7 @@
 /**
  * Compiles the C programs that put a process on the virtual clock: the preloaded library (`library/`) and the launcher (`launcher/`). `SharedClock` asks for
- * both. They are compiled at their first use, and kept in the user's cache.
+ * both. `provideBuild` compiles each at its first use, keeps it in the user's cache, and returns undefined on success. `IS_SOURCE` is true in a clone of the
+ * repository, and false in the built package.
  */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, rmSync } from 'node:fs';

@@ -1,4 +1,8 @@
-/** The harness's side of `library/clock.h`: the file through which the processes of one program and its stores share a clock. */
+/**
+ * The harness's side of `library/clock.h`: the file through which the processes of one program and its stores share a clock.
+ *
+ * A thread that begins a timed wait *publishes* its deadline in that file. The constants below must match `struct shared` in that header.
+ */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, closeSync, fstatSync, ftruncateSync, mkdtempSync, openSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -47,9 +51,11 @@ export class SharedClock {
   /** Each is called by `advance`, before any process is woken. `reset` calls none. */
   readonly jumpListeners: ((ms: number) => void)[] = [];
   private readonly file: number;
+  /** The descriptor of the `.starts` file, to which the library and the launcher append their reports. */
   private readonly starts: number;
   private readonly buffer = Buffer.alloc(2 ** 16);
   private unread = '';
+  /** The index, 0 or 1, of the offset that processes read. `publish` writes the other one, and then switches. */
   private turn = 0;
   private jumps = 0;
   /** A wait that nobody awaits may outlive the clock, and must not use its descriptors, which other files may have got by then. */

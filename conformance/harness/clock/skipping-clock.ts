@@ -30,8 +30,8 @@ export class SkippingClock {
   /** The timers that `leaveTimers` has given up. */
   private readonly inRealTime = new WeakSet<NodeJS.Timeout>();
   /**
-   * The functions that replace the global ones inside this clock. `routeClocks` installs the switch between the two, and returns its
-   * undoing.
+   * The functions that replace the global ones inside this clock. `routeClocks` patches the globals, so that code which runs in
+   * `onClock(routed, …)` gets these functions. It returns the function that releases the patch.
    */
   private readonly routed = this.functions();
   private readonly unroute = routeClocks();
@@ -76,7 +76,7 @@ export class SkippingClock {
     for (const handle of this.timers.keys()) this.inRealTime.add(handle);
   }
 
-  /** Puts whatever the hooks have left running back into real time, so that it cannot end the holds of later cases. */
+  /** Puts whatever the user's code has left running back into real time, so that its timers cannot release the reservations of later cases. */
   close(): void {
     this.skippedMs = 0;
     for (const handle of this.timers.keys()) handle.unref();

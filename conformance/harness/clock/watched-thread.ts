@@ -2,6 +2,8 @@
  * What the harness knows of one thread from one poll to the next. A poll of a thread has three steps, in this order:
  * `hasSleptOn` is a cheap test that usually ends it, `awaitAsleep` waits and reads the thread's sleep, and `noteActivity` tells
  * whether the thread has run.
+ *
+ * `Thread.state` is the letter that `ps` shows: S for asleep, T for stopped, and Z for gone.
  */
 import { sleep as pause, preciseTime, yieldToEventLoop } from '../../io/clock.ts';
 import { SECOND } from '../effects-file/lengths.ts';

@@ -4,6 +4,9 @@
  * `stands: [paid]`.
  *
  * It also tells `lookups` which of the list's pointers and state words were found, so that a misspelt one is reported.
+ *
+ * In a `list`, `where` selects the items of an order, and `count` names a text whose occurrences are the items. `values` gives the placeholders, such as
+ * `{order}`.
  */
 
 import { misspeltName } from '../../../model/nearest-name.ts';

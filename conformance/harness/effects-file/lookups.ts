@@ -1,6 +1,7 @@
 /**
  * Reports misspelt names in an effects file that only a run can check, such as the field of a request that `same` names. Each run notes, by the name's path in
- * the file, whether it has found the name (`find`) or looked for it in vain (`miss`). A name is reported only if some run misses it and no run finds it.
+ * the file, whether it has found the name (`noteFound`) or looked for it in vain (`noteMissed`). A name is reported only if some run misses it and no run
+ * finds it.
  */
 import * as z from 'zod';
 import { pointerOf } from '../../../model/input.ts';

@@ -52,6 +52,7 @@ function pathOfSupervisor(): string | undefined {
   return 'path' in supervisor ? supervisor.path : undefined;
 }
 
+/** `Process` finds this object in `OPEN_FENCES` by its folder, and uses the members of `CommandFence` when it starts a command. */
 export class Fence implements CommandFence {
   readonly journal: Journal;
   readonly supervisor: CommandFence['supervisor'];

@@ -42,7 +42,10 @@ export function commandOfUnfencedChild(journal: Journal): string | undefined {
   return children.find(([pid = '']) => !journal.has('node', pid) && attempt(() => process.kill(Number(pid), 0)))?.[1];
 }
 
-/** The words `sh -c COMMAND`, as npm starts a script, with a COMMAND that takes the place of the shell. The process is then the one that was noted. */
+/**
+ * Rewrites the words `sh -c COMMAND`, by which npm starts a script, so that the shell runs COMMAND by `exec` where it can. The program then has the
+ * process id that was noted. Any other words stay as they are.
+ */
 export function withoutShell(words: readonly string[]): {
   readonly words: readonly string[];
   readonly command: string;

@@ -1,6 +1,6 @@
 /**
  * Parses the body of a request to a mock into fields, whatever its format: JSON, a form, multipart or XML, each possibly compressed. `request.ts` calls
- * `bodyOf`. It never throws: a body that cannot be parsed has no fields, and `unread` says why.
+ * `bodyOf`. It never throws: a body that cannot be parsed has no fields, and `whyUnparsed` says why.
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';

@@ -1,7 +1,7 @@
 /**
  * The harness mocks the outside services that a program calls, such as a payment provider. All mocks share one model
  * (`mock.ts`). A `Dialect` holds what differs between providers: their JSON, their errors, and a few rules.
- * `presets/` has the dialects of known providers such as Stripe. Any other service gets `PLAIN`, which is defined here
+ * `presets/` has the dialects of known providers such as Stripe. Any other service gets `PLAIN_DIALECT`, which is defined here
  * and which the user adapts in the *effects file*, the configuration that describes the service's routes.
  *
  * A `Resource` is one object at the provider, such as a payment. A request's verb moves it from state to state:

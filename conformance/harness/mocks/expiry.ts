@@ -1,6 +1,6 @@
 /**
  * Computes when a mocked provider lets a hold or a payment page expire. That matters only on the virtual clock, where days can pass. A resource's `created` and
- * `pageEnd` are in seconds since 1970, and `lifetimeOf` gives ms.
+ * `pageExpiresAt` are in seconds since 1970, and `lifetimeOf` gives ms.
  */
 import { lifetimeOf } from '../effects-file/lifetimes.ts';
 import type { Service } from '../effects-file/spec.ts';

@@ -13,6 +13,7 @@ import type { Resource } from './resource.ts';
 
 /** What `LastingFaults` needs of the test run. */
 export interface LastingFaultsRun extends PagesRun {
+  /** It is `recover` while the effects file's command of that name runs. */
   readonly phase: Phase | undefined;
   /** Says that a fault lasts for `ms` from now. The program's time limit counts only from then on. */
   disturbed(ms: number): void;
@@ -103,7 +104,8 @@ export class LastingFaults {
     if (fault === 'key-busy') this.busyKeys.set(serviceAndKeyOf(event), new Outage(this.run));
     if (resource === undefined) return;
     if (fault === 'task-stalls') this.stalledTasks.set(resource, new Outage(this.run));
-    // After a stored error, a search is the only way to learn the outcome. So the search lags then too, if the file allows that fault.
+    // After `error-stored`, a 500 that every retry gets too, a search is the only way to learn the outcome.
+    // So the search lags then too, if the file allows that fault.
     const searchLags =
       fault === 'search-lags' ||
       (fault === 'error-stored' && allowed(['search-lags'], this.run.spec, call.effect).length > 0);
@@ -121,6 +123,7 @@ export class LastingFaults {
     if (this.run.spec.server === undefined) this.pages.payWithoutClient(effect);
   }
 
+  /** A `late` event records that an earlier call takes effect now. */
   private decide(undecided: Undecided): void {
     this.pending.delete(undecided);
     this.run.record({ type: 'late', call: undecided.event, changes: undecided.decide() });

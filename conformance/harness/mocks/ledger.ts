@@ -4,7 +4,7 @@
  * - it returns an `EffectChange` if the move counts as an effect. The harness checks the program by these changes.
  * The ledger does not ask whether a move is allowed. `obstacles.ts` does that.
  *
- * A resource has three amounts: `money` was asked for, `taken` is held or was captured, and `leftOf` is `taken` less the refunds.
+ * A resource has three amounts: `money` was asked for, `taken` is held or was captured, and `remainingAmountOf` is `taken` less the refunds.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { wallTime } from '../../io/clock.ts';
@@ -88,12 +88,12 @@ export class Ledger {
       resource.refunds.length = 0;
     }
     this.emit({ kind: eventKindOf(from, to), resource });
-    const isEffect = isCounted(resource, to === 'reverted' ? from : to);
+    const isEffect = countsAsEffect(resource, to === 'reverted' ? from : to);
     return to !== 'created' && isEffect ? [changeOf(resource, to, { amount })] : [];
   }
 
   /**
-   * Applies a hold. If the provider `keepsRest`, what is not captured stays on hold, as a resource of its own. After a hold of 9, a
+   * Applies a hold. With `keepsRest`, what is not captured stays on hold, as a resource of its own. After a hold of 9, a
    * capture of 4 leaves a *rest* of 5. A further capture takes from that rest:
    * - With other fields, such as the amount 5, it is another part of the same payment.
    * - With the same fields, it is the first capture sent again. The customer has paid 4 twice, so the rest `isDuplicate`: a second effect.
@@ -118,10 +118,12 @@ export class Ledger {
     };
     resource.rest = rest;
     this.resources.push(rest);
-    return isCounted(rest, 'held') ? [...changes, changeOf(rest, 'held', { amount: restAmount })] : changes;
+    return countsAsEffect(rest, 'held') ? [...changes, changeOf(rest, 'held', { amount: restAmount })] : changes;
   }
 
-  /** Accepts an undo or an abort, by default for all that is left. `leftOf` deducts the refund at once, but it is no effect until `payOut`. */
+  /**
+   * Accepts an undo or an abort, by default for all that is left. `remainingAmountOf` deducts the refund at once, but it is no effect until `completeRefund`.
+   */
   acceptRefund(resource: Resource, id: string, call: MockCall, money: Money): Refund {
     const amount = money.amount ?? (isLive(resource) ? leftOf(resource) : resource.taken);
     const refund: Refund = { id, call, amount, currency: money.currency, state: 'pending' };
@@ -138,7 +140,7 @@ export class Ledger {
     resource.state = to;
     this.emit({ kind: resource.wasApplied ? 'undone' : 'aborted', resource, call: refund.call });
     // To refund what is already reverted pays the money out a second time.
-    const isEffect = from === 'reverted' || isCounted(resource, from);
+    const isEffect = from === 'reverted' || countsAsEffect(resource, from);
     return isEffect ? [{ ...changeOf(resource, to, refund), ...(isPart ? { isPart } : {}) }] : [];
   }
 
@@ -181,8 +183,8 @@ function eventKindOf(from: ResourceState, to: ResourceState): LedgerEvent['kind'
   return from === 'held' ? 'committed' : 'done';
 }
 
-/** Whether a resource in this state is an effect. A hold is one, unless the effects file says `harmlessHold`. */
-const isCounted = ({ call }: Resource, state: ResourceState): boolean =>
+/** Whether a resource in this state is an effect. A hold is one, unless the effects file says by `harmlessHold` that it reserves nothing. */
+const countsAsEffect = ({ call }: Resource, state: ResourceState): boolean =>
   state === 'applied' || (state === 'held' && call.effect.harmlessHold !== true);
 
 /** Whether the resource is only a further part of a hold, and so no effect of its own. */

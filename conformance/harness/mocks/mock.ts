@@ -75,8 +75,8 @@ export class Mock {
   /** Builds the response of a success. */
   success(call: MockCall, resource: Resource, isReplay = false): MockReply {
     const status = this.dialect.successStatus?.(call, isReplay) ?? call.route.status ?? 200;
-    const gist = resource.task && { gist: `"${resource.task.state}"` };
-    const defaultReply = { status, json: this.dialect.object(call, resource), ...gist };
+    const summary = resource.task && { summaryForReport: `"${resource.task.state}"` };
+    const defaultReply = { status, json: this.dialect.object(call, resource), ...summary };
     return this.render(call.route.reply, defaultReply, call, resource);
   }
 
@@ -98,6 +98,7 @@ export class Mock {
     const resource = this.findOrAdd(call);
     dialect.advanceTask?.(call, resource, fault);
     const move = () => ledger.move(resource, dialect.initialState(call, resource.fields), resource.money.amount);
+    // The substate `customer` waits for a payment on the provider's page, and `action` for a customer who never acts.
     const customerNeverActs = fault === 'needs-action';
     if (!customerNeverActs && !dialect.awaitsCustomer(call)) return this.moveNowOrLater(call, resource, fault, move);
 
@@ -150,6 +151,7 @@ export class Mock {
 
   private respondToObstacle(call: MockCall, obstacle: Obstacle): CallResult {
     const { kind, resource } = obstacle;
+    // With `fenced` in the effects file, the provider accepts an abort or undo that arrives before its creating request.
     const hasOvertakenCreation = kind === 'not_found' && isReverting(call.route.verb);
     if (hasOvertakenCreation && call.effect.fenced === true) return this.leaveTombstone(call);
     const result =
@@ -195,7 +197,7 @@ export class Mock {
   /** Adyen responds to a capture that it cannot make with 201 "received". Only a webhook reports such a failure. */
   private emitIfFailureIsHidden(call: MockCall, result: CallResult): CallResult {
     const { failure, reply, resource } = result;
-    // A response with a `gist` names its error in the body, as one of JSON-RPC does under the status 200.
+    // A response with a `summaryForReport` names its error in the body, as one of JSON-RPC does under the status 200.
     const looksLikeSuccess = reply.status <= 299 && reply.gist === undefined;
     const isHidden = failure !== undefined && looksLikeSuccess && !isCreating(call.route.verb);
     if (!isHidden || resource === undefined) return result;

@@ -32,6 +32,7 @@ export type Obstacle =
 /** Returns what keeps the request from having an effect, or undefined if it may proceed. The first rule that applies wins. */
 export function obstacleTo(call: MockCall, ledger: Ledger, dialect: Dialect): Obstacle | undefined {
   const { verb, unchecked } = call.route;
+  // With `unchecked` in the effects file, an undo pays out whatever the state is.
   const isUncheckedUndo = verb === 'undo' && unchecked === true;
   if (verb === 'read' || isUncheckedUndo) return undefined;
   if (isCreating(verb)) return obstacleToCreating(call, ledger, dialect);

@@ -1,5 +1,5 @@
 /**
- * Simulates the customers who pay on a provider's payment page, such as Stripe Checkout. The usual story is:
+ * Simulates the customers who pay on a provider's payment page, such as Stripe Checkout. The usual sequence is:
  *
  *     1. The harness's client sends the program a request, such as `POST /checkout`. That request is the page's *trigger*.
  *     2. The program asks the provider for a page, and `add` records the page.
@@ -8,12 +8,12 @@
  *
  * An *action* is a request of the client that is tested under faults. A *step* (`given` in the effects file) only prepares the test.
  *
- * | The customer pays in | which is called                                  | on a page                                           |
- * | -------------------- | ------------------------------------------------ | --------------------------------------------------- |
- * | `letCustomersPay`    | whenever the run moves on                        | that a response has led to, and that is not put off |
- * | `payLate`            | when a test ends the delay that it has asked for | that was put off by `putOff` or `isSlow`            |
- * | `payOnRead`          | before the program reads a resource              | that a step has made                                |
- * | `payWithoutClient`   | after a script has read a resource               | of that effect                                      |
+ * | The customer pays in | which is called                                  | on a page                                                 |
+ * | -------------------- | ------------------------------------------------ | --------------------------------------------------------- |
+ * | `letCustomersPay`    | whenever the run moves on                        | that a response has led to, and that is not put off       |
+ * | `payDelayedPages`    | when a test ends the delay that it has asked for | that was put off by `delayPaymentsOf` or `isCustomerSlow` |
+ * | `payOnRead`          | before the program reads a resource              | that a step has made                                      |
+ * | `payWithoutClient`   | after a script has read a resource               | of that effect                                            |
  */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Spec } from '../effects-file/spec.ts';
@@ -31,7 +31,7 @@ export interface Undecided {
 interface Page extends Undecided {
   /** The client's requests that may have triggered the page, as far as that could be told when the page was made. */
   readonly triggers: readonly CallEvent[];
-  /** If true, the customer waits for `payLate`. */
+  /** If true, the customer waits for `payDelayedPages`. */
   isPutOff: boolean;
   /** Set once the provider has closed the unpaid page because its time was over. It keeps the warning that the open page had. */
   expiry?: { readonly warning: Remark | undefined };
@@ -58,9 +58,9 @@ function mentions({ shown: body = '' }: CallEvent, { resource }: Page): boolean 
 export class Pages {
   private readonly run: PagesRun;
   private readonly pages: Page[] = [];
-  /** True while `putOff` runs. */
+  /** True while `delayPaymentsOf` runs. */
   private isPuttingOff = false;
-  /** Set this to simulate a slow customer: all pages from now on are put off until `payLate`. */
+  /** Set this to simulate a slow customer: all pages from now on are put off until `payDelayedPages`. */
   isSlow = false;
 
   constructor(run: PagesRun) {
@@ -72,7 +72,7 @@ export class Pages {
     this.pages.push({ ...page, triggers, isPutOff: this.isPuttingOff || this.isSlow });
   }
 
-  /** Runs the work, and puts off the pages that it makes until `payLate`. Returns whether it has made any. */
+  /** Runs the work, and puts off the pages that it makes until `payDelayedPages`. Returns whether it has made any. */
   async putOff(work: () => Promise<void>): Promise<boolean> {
     const countBefore = this.pages.length;
     this.isPuttingOff = true;
@@ -151,7 +151,7 @@ export class Pages {
     );
   }
 
-  /** A customer pays once for an order, on the latest unpaid page that fits. */
+  /** A customer pays once for an order, on the latest unpaid page that fits. A `late` event records that an earlier call takes effect now. */
   private payWhere(fits: (page: Page) => boolean): void {
     for (const page of this.pages.toReversed()) {
       if (!isUnpaid(page) || !fits(page)) continue;
@@ -189,6 +189,7 @@ export class Pages {
   /** Whether the request is an action that, by the effects file, must hold or apply the effect of this call to the provider. */
   private mustMakeEffect(request: CallEvent, call: CallEvent): boolean {
     const claimed = this.run.spec.actions.find(({ name }) => name === request.effect)?.claims.get(call.effect ?? '');
+    // `stands` is the effects file's word for applied.
     return claimed === 'stands' || claimed === 'held';
   }
 

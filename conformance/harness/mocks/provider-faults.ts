@@ -20,8 +20,8 @@ interface FaultRule {
 
 const hasKey = (call: MockCall, backend: Backend): boolean => backend.keyOf(call) !== null;
 
-/** Whether the request makes a hold or a payment that counts. One that only creates a payment for later confirmation does not. */
-function createsCountedEffect(call: MockCall, backend: Backend): boolean {
+/** Whether the request holds or takes money. One that only creates a payment for later confirmation does not, nor does a `harmlessHold`. */
+function makesHoldOrPayment(call: MockCall, backend: Backend): boolean {
   const { route, effect } = call;
   if (!isCreating(route.verb)) return false;
   const earlierFields = call.id === undefined ? {} : backend.target(call)?.fields;
@@ -32,7 +32,7 @@ function createsCountedEffect(call: MockCall, backend: Backend): boolean {
 
 /** A request that waits for the customer is undecided anyway. */
 const canBePending = (call: MockCall, backend: Backend): boolean =>
-  call.route.verb === 'commit' || (createsCountedEffect(call, backend) && !backend.dialect.awaitsCustomer(call));
+  call.route.verb === 'commit' || (makesHoldOrPayment(call, backend) && !backend.dialect.awaitsCustomer(call));
 
 const RULES: Readonly<Record<ProviderFault, FaultRule>> = {
   // The request takes effect and gets 500, and so does every retry under its idempotency key.
@@ -51,7 +51,7 @@ const RULES: Readonly<Record<ProviderFault, FaultRule>> = {
   // The response says "pending", and the request fails later.
   'pending-fails': { fits: canBePending },
   // The response asks for an action of the customer, who never acts.
-  'needs-action': { fits: createsCountedEffect },
+  'needs-action': { fits: makesHoldOrPayment },
   // An agent's task keeps working for a while, and a cancel of that task leaves the effect.
   'task-stalls': { fits: returnsAtOnce },
   // After its first response, an agent drops all calls for a while.

@@ -1,6 +1,6 @@
 /**
  * The types and helpers for a request that a program sends to a mock, and for the response. A request arrives as bytes (`RawRequest`), is parsed into fields
- * (`MockRequest`), and is matched to a route of the effects file (`callOf`, which gives a `MockCall`). A call of an MCP tool takes the same forms.
+ * (`MockRequest`), and is matched to a route of the effects file (`matchToRoute`, which gives a `MockCall`). A call of an MCP tool takes the same forms.
  */
 
 import type { IncomingHttpHeaders, ServerResponse } from 'node:http';

@@ -1,6 +1,6 @@
 /**
- * The two general schemes by which a mock signs its webhooks: a plain HMAC of the body, and Standard Webhooks. A preset brings its own `Scheme`. `secretOf`
- * chooses the secret, which the program must get too in order to verify the signature.
+ * The two general schemes by which a mock signs its webhooks: a plain HMAC of the body, and Standard Webhooks. A preset brings its own `SignatureScheme`.
+ * `secretOf` chooses the secret, which the program must get too in order to verify the signature.
  */
 import { createHmac, hash } from 'node:crypto';
 import { jsonText } from '../../io/exact-json.ts';

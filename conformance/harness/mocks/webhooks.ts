@@ -1,6 +1,9 @@
 /**
  * Turns an event of the ledger into the webhooks that a mocked provider sends, and signs them. A preset has its own events. Any other provider sends one event
  * such as `pay.held`, whose body the effects file may describe.
+ *
+ * `filled` replaces the placeholders of a template, such as `{id}`. A `Signing` has the file's options for signatures: the scheme, the secret and the
+ * header.
  */
 import { wallTime } from '../../io/clock.ts';
 import { filled } from '../../io/values.ts';

@@ -21,7 +21,7 @@ export interface Suspect {
   readonly cut: Cut;
 }
 
-/** The target's last commitment before the cut, if the lost data was already unsynced then. */
+/** Returns the target's last commitment before the cut, if the lost data was already unsynced then. `loss.since` is when it became unsynced. */
 const commitmentAfter = ({ loss, cut: { lastCommitment } }: Suspect): Commitment | undefined =>
   lastCommitment !== undefined && lastCommitment.at >= loss.since ? lastCommitment : undefined;
 
@@ -32,10 +32,10 @@ function suspectsIn(cuts: readonly Cut[], culprits: ReadonlySet<string>): readon
   const wasReliedOn = (suspect: Suspect) => commitmentAfter(suspect) !== undefined;
   /** A file's bytes must be synced before its name. */
   const isLossOfBytes = ({ loss }: Suspect) => loss.what === 'bytes';
-  /** The first sign that only one of two suspects has decides between them. */
-  const signs = [isKnownCulprit, isNoScratchFile, wasReliedOn, isLossOfBytes];
+  /** Of two suspects, the likelier one is that which alone meets the earliest of these criteria. */
+  const criteria = [isKnownCulprit, isNoScratchFile, wasReliedOn, isLossOfBytes];
   const likelierFirst = (a: Suspect, b: Suspect): number =>
-    signs.map((hasSign) => Number(hasSign(b)) - Number(hasSign(a))).find((order) => order !== 0) ?? 0;
+    criteria.map((meets) => Number(meets(b)) - Number(meets(a))).find((order) => order !== 0) ?? 0;
   const all = cuts.flatMap((cut) => cut.losses.map((loss) => ({ loss, cut }))).sort(likelierFirst);
   return all.filter(({ loss }, index) => all.findIndex((each) => each.loss.path === loss.path) === index);
 }

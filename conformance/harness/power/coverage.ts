@@ -22,12 +22,14 @@ export const totalsSchema = z.strictObject({
   cuts: z.number(),
   cutsAtSyncs: z.number(),
   tornCuts: z.number(),
+  /** True if something in the data folder was changed. */
   isUsed: z.boolean(),
   hasSynced: z.boolean(),
   writtenOutside: paths,
   syncedOutside: paths,
   /** New names that were taken to be durable without a sync of their folder. */
   impliedNames: paths,
+  /** True if the system has not let a process have a new boot id after a cut. */
   keptBootId: z.boolean().default(false),
   /** Why power cuts could not be made, or could not be trusted. */
   whyNot: z.string().nullable(),
@@ -66,15 +68,15 @@ function sum(a: Totals, b: Totals): Totals {
 
 export class PowerCoverage {
   private totals = NOTHING;
-  /** What was noted since the last `takeNews`. */
-  private news = NOTHING;
+  /** What was noted since the last `takeUnsavedTotals`. */
+  private unsaved = NOTHING;
 
   noteWhyNot(whyNot: string): void {
     this.note({ whyNot });
   }
 
   noteDisk({ isUsed, syncs, outside, impliedName, syncedByQuery, keptBootId, doubt }: DiskUse): void {
-    const masked =
+    const whySyncIsHidden =
       syncedByQuery === undefined
         ? null
         : `a "list" or "always" command has synced ${syncedByQuery} for the target, which hides a missing sync: let it only read`;
@@ -85,7 +87,7 @@ export class PowerCoverage {
       writtenOutside: fewOf([...outside.keys()]),
       syncedOutside: fewOf([...outside].flatMap(([path, isSynced]) => (isSynced ? [path] : []))),
       impliedNames: impliedName === undefined ? [] : [impliedName],
-      whyNot: doubt === undefined ? masked : `nothing was rolled back: ${doubt}`,
+      whyNot: doubt === undefined ? whySyncIsHidden : `nothing was rolled back: ${doubt}`,
     });
   }
 
@@ -97,14 +99,14 @@ export class PowerCoverage {
     });
   }
 
-  /** Returns what was noted since the last call, for the run's journal. `recall` reads it back when a run is resumed, or when shards are merged. */
+  /** Returns what was noted since the last call, for the run's journal. `restoreTotals` reads it back when a run is resumed, or when shards are merged. */
   takeNews(): Totals {
-    const { news } = this;
-    this.news = NOTHING;
-    return news;
+    const { unsaved } = this;
+    this.unsaved = NOTHING;
+    return unsaved;
   }
 
-  /** Adds totals from the journal. Returns false if the value is not from `takeNews`. */
+  /** Adds totals from the journal. Returns false if the value is not from `takeUnsavedTotals`. */
   recall(value: unknown): boolean {
     const read = totalsSchema.safeParse(value);
     if (read.success) this.totals = sum(this.totals, read.data);
@@ -137,7 +139,7 @@ export class PowerCoverage {
     };
   }
 
-  /** The lines that say what the power cuts of this run do not cover. They replace `WITHOUT_POWER_LOSS`. */
+  /** The lines that say what the power cuts of this run do not cover. They replace `POWER_LOSS_NOT_TESTED_TEXT`. */
   get limitations(): readonly string[] {
     const { cuts, cutsAtSyncs, writtenOutside, syncedOutside, impliedNames, keptBootId } = this.totals;
     if (this.whyUntested !== null) return [`${MISSING_SYNC}: --power-loss has tested nothing`];
@@ -153,6 +155,6 @@ export class PowerCoverage {
 
   private note(more: Partial<Totals>): void {
     this.totals = sum(this.totals, { ...NOTHING, ...more });
-    this.news = sum(this.news, { ...NOTHING, ...more });
+    this.unsaved = sum(this.unsaved, { ...NOTHING, ...more });
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Decides at the start of a run whether the target's power can be cut. That needs a target that can be killed, and the supervisor, a C program that intercepts
- * its writes and syncs. The result is a `PowerLoss`, which all trials share, or the reason why there is none.
+ * its writes and syncs. The result is a `PowerLossSetup`, which all trials share, or the reason why there is none.
  */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { NotJudged } from '../../io/could-not-run.ts';

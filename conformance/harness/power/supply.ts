@@ -93,6 +93,7 @@ export class PowerSupply {
     return [...this.disks].find(({ use }) => use.doubt !== undefined)?.use.doubt;
   }
 
+  /** True if the target has asked for io_uring or Linux AIO, which the supervisor refuses. */
   get wasRefusedQueues(): boolean {
     return [...this.disks].some(({ use }) => use.wasRefusedQueues);
   }
@@ -115,6 +116,7 @@ export class PowerSupply {
     return (await this.adoptDisk(folder)?.startOver()) ?? { hasStaleHandles: false };
   }
 
+  /** Notes that the target has just told another party something that it cannot take back. `text` words that for the report. */
   committed(folder: string, text: string): void {
     this.lastCommitment = { text, at: Disk.at(folder)?.now ?? 0 };
   }

@@ -28,6 +28,7 @@ const ROUNDING_MS = 2;
 
 export class TrialTime {
   private clock: TrialClock;
+  /** The waits in real time: the TTL to ask for, how late a timer may fire (`slackMs`), and how long a sink that is done makes no call (`quietMs`). */
   private pace: Pace;
   private readonly onTimePassed: () => void;
   /** How many calls the sink has made to the harness. */
@@ -110,8 +111,8 @@ export class TrialTime {
   }
 
   /**
-   * Gives the sink's timers time to fire after `pass`. Waits until the sink has made a call and has then been quiet, or for the slack of
-   * the pace. Use it only on the wall clock: the virtual clock stands still meanwhile, so the wait would not end.
+   * Gives the sink's timers time to fire after `pass`. Waits until the sink has made a call and has then been quiet, or for
+   * `pace.slackMs`. Use it only on the wall clock: the virtual clock stands still meanwhile, so the wait would not end.
    */
   async waitUntilQuiet(isDown: () => boolean): Promise<void> {
     const deadline = this.now() + this.pace.slackMs;

@@ -8,6 +8,9 @@
  * 4. the same, with a third fault;
  * 5. a drawn scenario;
  * 6. another drawn scenario.
+ *
+ * A *branch* is a base scenario with the faults (`steps`) that a walk has chosen so far. Each of its `points` is one try of a call, at which a fault can
+ * be injected.
  */
 import { isPowerFault } from '../power/faults.ts';
 import { Dice } from '../search/dice.ts';

@@ -59,7 +59,7 @@ const recordSchema = z.strictObject({
     hasCutPower: z.literal(true).optional(),
     whyNoPowerCut: text.optional(),
   }),
-  /** The role has the schema of this field. */
+  /** What only the role has found out about the target. `Role.learnt` is the schema of this field. */
   learnt: z.unknown(),
 });
 

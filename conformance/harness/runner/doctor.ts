@@ -44,11 +44,13 @@ export async function examine(
     const saw = error instanceof Error ? error.message : String(error);
     // A service that is no JSON-RPC server responds to `initialize` with an HTTP error, which the message of the error quotes.
     const isPlainHttp = trial.lastRequest === 'initialize' && /\bHTTP \d{3}, and /.test(saw);
+    // An error may name, as its `culprit`, the step that has failed and a fix for it.
     const { step, fix } = (error instanceof CouldNotRun ? error.culprit : undefined) ?? {};
     note(step ?? trial.lastRequest ?? 'start', false, saw, fix ?? (isPlainHttp ? PLAIN_HTTP : fixFor(error)));
   } finally {
     await trial.end();
   }
+  // `oddities` is the stored name of the warnings.
   return { target: target.name, role: role.name, steps, oddities: textsOf(trial.remarks) };
 }
 

@@ -11,6 +11,8 @@
  *
  * For example, the target releases a reservation 2 s late, and the first trial fails. The second trial allows four times as long, and
  * passes. The case then passes, and the report gets a remark about the first trial.
+ *
+ * The *supervisor* is the C program that intercepts the target's writes and syncs, so that a power cut can drop what was not synced.
  */
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { explainPowerFailure } from '../power/blame.ts';
@@ -40,7 +42,7 @@ async function runWithPowerCuts(
   others: OtherCases,
   passed: TrialOutcome,
 ): Promise<TrialOutcome> {
-  const withGap = (whyNoPowerCut: string, facts = passed.facts): TrialOutcome => ({
+  const passWithoutPowerCut = (whyNoPowerCut: string, facts = passed.facts): TrialOutcome => ({
     ...passed,
     facts: mergeFacts(facts, { whyNoPowerCut }),
   });
@@ -49,7 +51,7 @@ async function runWithPowerCuts(
   const powerLoss = defaultPowerLossFor(context.settings.target, coverage);
   if ('whyNot' in powerLoss) {
     const remarks = powerLoss.isOfMachine ? [powerNotCut(powerLoss.whyNot)] : [];
-    return withGap(powerLoss.whyNot, mergeFacts(passed.facts, { remarks }));
+    return passWithoutPowerCut(powerLoss.whyNot, mergeFacts(passed.facts, { remarks }));
   }
 
   const again = { first: source.again(), again: () => source.again() };
@@ -60,9 +62,9 @@ async function runWithPowerCuts(
   if (verdict.verdict === 'failed' && wasCut) return { ...cut, facts: mergeFacts(cut.facts, { hasCutPower: true }) };
   if (settings.signal?.aborted === true) return cut;
   const facts = mergeFacts(passed.facts, { remarks: cut.facts.remarks });
-  if (verdict.verdict === 'failed') return withGap(`the target does not work under the supervisor: ${failed[0]?.saw}`);
+  if (verdict.verdict === 'failed') return passWithoutPowerCut(`the target does not work under the supervisor: ${failed[0]?.saw}`);
   const whyNot = verdict.verdict === 'passed' ? coverage.whyUntested : verdict.why;
-  return whyNot === null ? { ...passed, facts: mergeFacts(facts, { hasCutPower: true }) } : withGap(whyNot, facts);
+  return whyNot === null ? { ...passed, facts: mergeFacts(facts, { hasCutPower: true }) } : passWithoutPowerCut(whyNot, facts);
 }
 
 async function runWithControls(source: CaseSource, context: CaseContext, others: OtherCases): Promise<TrialOutcome> {

@@ -1,6 +1,9 @@
 /**
  * Makes one *trial*, which is one attempt at a case with a fresh data folder, and turns its checks and errors into a verdict.
  * This is the innermost of the layers that `one-case.ts` describes.
+ *
+ * A case breaks off by throwing. `Unanswered` says that the target has ended or has not responded in time, and `NotReached` that the situation
+ * which the case waits for never came.
  */
 
 import { existsSync, readdirSync } from 'node:fs';

@@ -31,6 +31,7 @@ export class Recorder {
   readonly trace: Observation[] = [];
   readonly violations: PropertyViolation[] = [];
   readonly properties: readonly Property[];
+  /** The assumptions under which the monitors check the trace. */
   readonly judgement: MonitorSettings;
   private readonly judges = new Map<string, CompositeJudge>();
   private readonly report: ((violation: PropertyViolation) => void) | undefined;

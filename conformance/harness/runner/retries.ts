@@ -71,7 +71,7 @@ async function watchForStall(
   return { outcome, hasStalled: eventLoopDelay.end() > TOO_LATE_MS };
 }
 
-/** Returns the gap or the warning for a failure that a retry has not shown again. */
+/** Returns the remark about a failure that a retry has not shown again. Its id says whether lateness explains the failure. */
 function remarkOn({ trial, result }: TrialOutcome): Remark {
   const unexplained = trial.failures.find((check) => !trial.isExplainedByLateness(check));
   if (unexplained === undefined) {

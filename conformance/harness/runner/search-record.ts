@@ -98,6 +98,7 @@ export function buildSearchResult(plan: SearchPlan, parts: SearchParts, isShard:
   const distinct = generated.found.filter(({ id }, index, all) => all.findIndex((each) => each.id === id) === index);
   const found = [...corpus.found, ...distinct];
   const stuck = corpus.stuck ?? (isLeftOut ? null : generated.stuck);
+  // In a stored result, `kept` counts the saved schedules, and `stuck` says why the search could not go on.
   const random = { seed, kept: plan.corpus.length, ...generated, found, stuck, depth };
   return { random, isDefault, remarks: tally.remarks, limitations };
 }

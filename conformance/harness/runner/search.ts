@@ -6,8 +6,8 @@
  * 3. Numbered batches of generated schedules run (`batches.ts`), until the budget is used up or enough has failed.
  * 4. The first failure of each rule is shrunk, and run again to confirm it (`schedule-runner.ts`).
  *
- * A batch depends only on the seed and its number, so jobs and shards can share the batches. `Driver.once` takes a piece of work from the
- * journal if it is there. Otherwise it runs the work, and stores the result if its last argument says that the result is final.
+ * A batch depends only on the seed and its number, so jobs and shards can share the batches. `SearchDriver.runUnlessInJournal` stores
+ * a new result only if its last argument, when there is one, says that the result is final. `options.part` is this machine's shard.
  */
 import type { FoundScheduleResult } from '../../../properties/results/result.ts';
 import { CouldNotRun, unlessEnded } from '../../io/could-not-run.ts';

@@ -1,6 +1,6 @@
 /**
  * Selects the cases of a run. The user names cases by their ids, and the role's *short run*, a quick subset, by the word `short`. The selection has two
- * steps, since the first case shows what the target can do: `candidatesOf` before that case, and `staysInRun` after it.
+ * steps, since the first case shows what the target can do: `candidateCasesOf` before that case, and `staysInRun` after it.
  */
 import { asksForShortRun } from '../../../properties/results/short-run.ts';
 import { isWanted } from '../case-row.ts';

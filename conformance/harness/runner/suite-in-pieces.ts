@@ -51,7 +51,7 @@ export class SuiteInPieces {
 
   /**
    * Call this after the first piece. Runs all other cases side by side, and returns the result of the run so far. With `needsLanes`, no case
-   * runs unless the target has lanes.
+   * runs unless the target has lanes, which are copies of it that share no data.
    */
   async runAhead(options: SuiteOptions, { needsLanes }: { readonly needsLanes: boolean }): Promise<ConformanceResult> {
     const { total } = this;

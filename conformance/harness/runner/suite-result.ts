@@ -26,6 +26,7 @@ export function buildSuiteResult(target: string, progress: SuiteProgress): Confo
     ...(powerCoverage === undefined ? [] : [powerCoverage.result]),
   ];
   const summary = summaryOfRole(progress, cases);
+  // `posture` exists only for an agent, and says what its callers must do about what was seen.
   const { profile = null, coverage = NO_COVERAGE, limitations = [], posture } = summary;
   const remarks = [...sortedRemarks(facts), ...(search?.remarks ?? []), ...(summary.remarks ?? [])];
   const random = search === undefined ? null : withKnownFailuresMarked(search, cases);
@@ -50,7 +51,7 @@ export function buildSuiteResult(target: string, progress: SuiteProgress): Confo
     ...remarksField(remarks),
     unseen: [
       ...(powerCoverage?.limitations ?? []),
-      ...limitations.flatMap((each) => (each === WITHOUT_POWER_LOSS ? gapsOfPowerCut(progress) : each)),
+      ...limitations.flatMap((each) => (each === WITHOUT_POWER_LOSS ? notTestedLinesOfPowerCut(progress) : each)),
       ...(search?.limitations ?? []),
     ],
     ...(posture === undefined ? {} : { posture }),
@@ -58,7 +59,7 @@ export function buildSuiteResult(target: string, progress: SuiteProgress): Confo
 }
 
 /** Returns what takes the place of a role's line about power cuts. Under `--power-loss`, the coverage has lines of its own. */
-function gapsOfPowerCut({ powerCoverage, state: { facts } }: SuiteProgress): readonly string[] {
+function notTestedLinesOfPowerCut({ powerCoverage, state: { facts } }: SuiteProgress): readonly string[] {
   const hasRemark = facts.remarks.some(({ id }) => id === 'power-not-cut');
   if (powerCoverage !== undefined || facts.hasCutPower || hasRemark) return [];
   return [facts.whyNoPowerCut === null ? WITHOUT_POWER_LOSS : `${MISSING_SYNC}: ${facts.whyNoPowerCut}`];

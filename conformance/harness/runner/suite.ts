@@ -6,6 +6,7 @@
  * 3. The role's search runs generated schedules, if a search was asked for.
  *
  * Each finished case goes into the journal of the run, so `--resume` does not repeat it. A case that could not run is never a pass.
+ * `options.part` is this machine's shard, and is undefined if the run is not split.
  */
 import type { CaseResult, ConformanceResult } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
@@ -104,7 +105,7 @@ export async function runSideBySide(
   const jobs = Math.max(lanes.length, jobsFor(options, progress.state, REAL_TIME_JOBS));
   const inOrderOfStart = lanes.length === 0 ? cases : longFirst(cases);
   try {
-    // `pooled` runs at most `jobs` cases at once. Each of its workers keeps to one lane.
+    // `mapInWorkerPool` runs at most `jobs` cases at once. Each of its workers keeps to one lane.
     await pooled([...inOrderOfStart.entries()], jobs, async ([index, each], worker) => {
       const target = lanes[worker % lanes.length] ?? options.target;
       onResult(each, await runOrSkip(each, progress, { ...options, target }, cases.length - index));

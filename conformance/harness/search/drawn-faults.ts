@@ -1,6 +1,7 @@
 /**
  * Chooses random faults for a randomly drawn scenario. The faults are chosen while the calls arrive, so no run is spent on finding out what the calls are.
- * `depth` limits their number. The order of the draws from `dice` decides what a seed means, so a change of it changes every seeded schedule.
+ * `depth` limits their number. The order of the draws from the random generator `dice` decides what a seed means, so a change of it changes every seeded
+ * schedule.
  */
 import type { Dice } from './dice.ts';
 import type { FaultKind } from './faults.ts';
@@ -35,6 +36,10 @@ export class DrawingInjector extends Injector<string> {
     this.enabled = new Set(Object.keys(kinds).filter(() => dice.chance(share)));
   }
 
+  /**
+   * `Injector` calls this at each try of a call, and injects the returned one of `faults`. The base class records the tries in `points`, the injected
+   * faults in `injected`, and the index of each one's point in `injectedAt`.
+   */
   protected override planned(_id: string, call: string, faults: readonly string[]): string | undefined {
     const { dice, points, injectedAt, kinds } = this;
     const possible = faults.filter((name) => this.enabled.has(name));

@@ -1,5 +1,5 @@
 /**
- * Does the chores of every search, whichever schedules that search chooses: it runs work side by side, shares work out among shards, and
+ * Does the work that all searches share, whichever schedules that search chooses: it runs work side by side, shares work out among shards, and
  * stores finished work in the journal of the run. So the same search over a full journal runs nothing, and has the same result.
  */
 import type * as z from 'zod';

@@ -16,7 +16,7 @@
  *
  * - **It cannot know the right ending.** So it lets the faults stop, waits until the target is idle, and leaves the verdict to the monitors.
  *   It does not complain of a fault that was never injected, since the injector records that.
- * - **It may run in real time.** It multiplies its waits by `trial.timeoutFactor`, and marks a check that more time could mend with
+ * - **It may run in real time.** It multiplies its waits by `trial.timeoutFactor`, and marks a check that more time could make pass with
  *   `mayBeLate`. The runner counts such a failure only if it comes again with more time.
  * - **It offers kills as faults,** if the target can be restarted. The calls of a recovery are calls like all others, so a kill during a
  *   recovery needs nothing more. A moment without a call can be a point too: `injector.at('order-2 waits', ['kill'])`.
@@ -30,8 +30,8 @@ import type { FaultKind, FaultSchedule } from './faults.ts';
 import type { Injector } from './injector.ts';
 
 /**
- * `learnt` holds at least what the role's `learn` says of a trial that has just started, also if no named case ran. All
- * members are pure: the same arguments give the same result.
+ * `learnt` is what the role has found out about the target, such as its capabilities. Even if no named case ran, it has what a mere start
+ * of the target shows. `Dice` is a seeded source of random numbers. All methods are pure: the same arguments give the same result.
  */
 export interface ScheduleGenerator<Scenario, Case, Learnt> {
   /**
@@ -58,7 +58,7 @@ export interface ScheduleGenerator<Scenario, Case, Learnt> {
   /** An unusual scenario that the target supports. */
   draw(dice: Dice, learnt: Learnt): Scenario;
   /**
-   * Returns simpler scenarios, the boldest first: half of the orders, then one less. The simplest scenario has none. An order that remains
+   * Returns simpler scenarios, the simplest first: half of the orders, then one less. The simplest scenario has none. An order that remains
    * must keep its name, or the fault at `order-2 pay#1` would no longer find its call.
    */
   smaller(scenario: Scenario): readonly Scenario[];

@@ -91,7 +91,7 @@ export interface NamedSchedule {
   readonly schedule: SavedSchedule;
 }
 
-/** Returns a file for each failure that the search has found. A failure without a `run` comes from a file that exists already. */
+/** Returns a file for each failure in `random`, the result of the search. A failure without a `run` comes from a file that exists already. */
 export function savedSchedules({ role, target, options, random }: ConformanceResult): readonly NamedSchedule[] {
   return (random?.found ?? []).flatMap(({ id, run, breaks = [], scenario, faults = [] }) => {
     const steps = faults.map(({ at, fault }) => ({ at, fault }));

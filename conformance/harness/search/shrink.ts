@@ -2,7 +2,7 @@
 import type { FaultSchedule, Injection } from './faults.ts';
 import type { Schedule } from './saved.ts';
 
-/** One way of making a schedule simpler. It returns the candidates, the boldest first. */
+/** One way of making a schedule simpler. It returns the candidates, those that remove the most first. */
 type Simplification = (schedule: Schedule) => readonly Schedule[];
 
 /**

@@ -112,6 +112,7 @@ export class Tally {
       for (const warning of outcome.warnings ?? []) this.addRemark(warning);
       const { run, verdict } = outcome;
       if (verdict.verdict === 'not applicable') continue;
+      // The `fault` of a verdict names who is to blame, and `limit` means that nobody is.
       if (verdict.verdict !== 'could not run') this.addJudged(outcome);
       else if (verdict.fault === 'limit') this.unjudgedReasons.push(verdict.why);
       else this.blocker = { fault: verdict.fault, why: `in schedule ${run}: ${verdict.why}` };

@@ -1,13 +1,13 @@
 /**
- * The acts (payments) that the harness issues if a case names none. Each gets further fields with one *difficulty*: an edge case of JSON that a framework, a
- * database or a provider's client is known to change on the way. A sink that changes the act computes another digest, and is found out. Cases choose a
- * difficulty by its index, so the order of the list matters. Characters that an editor could change are written as escapes.
+ * The acts (payments) that the harness issues if a case names none. Each gets further fields with one edge case of JSON that a framework, a
+ * database or a provider's client is known to change on the way. A sink that changes the act computes another digest, and is found out. Cases choose an
+ * edge case by its index, so the order of the list matters. Characters that an editor could change are written as escapes.
  */
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 
 export type Act = Readonly<Record<string, unknown>>;
 
-interface Difficulty {
+interface EdgeCase {
   /** Names the edge case. */
   readonly what: string;
   readonly members: Readonly<Record<string, JsonValue>>;
@@ -16,7 +16,7 @@ interface Difficulty {
 const nested = (depth: number): JsonValue =>
   depth === 0 ? { end: [] } : depth % 2 === 0 ? [nested(depth - 1)] : { in: nested(depth - 1) };
 
-export const DIFFICULTIES: readonly Difficulty[] = [
+export const DIFFICULTIES: readonly EdgeCase[] = [
   {
     what: 'spaces and line ends',
     members: { note: '  as it stands \t', lines: 'one\r\ntwo\n', wide: '\u00a0thin\u2009\ufeff' },
@@ -126,13 +126,13 @@ export const payment = (composite: number, index: number): Act => ({
  */
 export const falseHintOf = (act: Act): Act => ({ ...act, destination: { account: 'of the hint' } });
 
-/** Returns a payment with the difficulty at `edgeCase`. The index wraps around at the end of the list. */
+/** Returns a payment with the edge case at the index `edgeCase`. The index wraps around at the end of the list. */
 export const difficultPayment = (composite: number, index: number, edgeCase: number): Act => ({
   ...payment(composite, index),
   ...DIFFICULTIES[edgeCase % DIFFICULTIES.length]?.members,
 });
 
-/** Hashes a case's name to the index of its first difficulty. So that index is the same in every run of the case, and differs between cases. */
+/** Hashes a case's name to the index of its first edge case. So that index is the same in every run of the case, and differs between cases. */
 export function firstEdgeCaseOf(name: string): number {
   let edgeCase = 0;
   for (const character of name) edgeCase = (edgeCase * 31 + (character.codePointAt(0) ?? 0)) % 65_521;

@@ -55,8 +55,8 @@ export class Issuer {
   private readonly sinkId: string;
   private readonly name: string;
   /**
-   * The index of the JSON edge case (`acts.ts`) from which the payments count on. Null turns off both traps for a target that is
-   * known to fail them: the payments have no edge cases, and the hints are true.
+   * The index of the JSON edge case (`acts.ts`) from which the payments count on. It is null for a target that is
+   * known to fail at edge cases or at false hints. The payments then have no edge cases, and the hints are true.
    */
   private readonly firstEdgeCase: number | null;
   private composites = 0;

@@ -33,6 +33,7 @@ interface Remembered {
   readonly answer: object;
 }
 
+/** `new` has made an effect, and `known` has made none. `key taken` says that the key was used with another payload. A `final` refusal is permanent. */
 export type Posted =
   | {
       readonly kind: 'new' | 'known';
@@ -156,7 +157,7 @@ export class Provider {
     this.postsByKey.clear();
   }
 
-  /** Ends the reservations of a handle on the provider's own initiative. Every later post for that handle is refused (AMB-25). */
+  /** Ends the reservations of a handle on the provider's own initiative. Every later post for that handle is refused (the draft's ambiguity AMB-25). */
   expire(handleId: string): void {
     for (const reservation of this.openFor(handleId)) reservation.isOpen = false;
     this.expiredHandles.add(handleId);

@@ -117,7 +117,7 @@ interface Administration {
   readonly logins: string;
   /** Lists the logins that have rights beyond the databases of the harness, and so must not be dropped. */
   readonly loginsInUse: string;
-  /** Lists the logins that `markAsOfSetup` has marked. */
+  /** Lists the logins that `markLoginAsMadeBySetup` has marked. */
   readonly loginsOfSetups: string;
   /** Marks a login as made by the user's `setup` command, so that the setup of a later run may drop it and make it again. */
   markAsOfSetup(admin: Link, user: string): Promise<void>;

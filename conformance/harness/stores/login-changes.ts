@@ -1,6 +1,6 @@
 /**
  * Finds the SQL statements that change a login which the user's server already had. Each `reachOf…` returns the *reach* of such a statement, such as
- * `the login app, which was there before`, or undefined if the statement is allowed. The patterns match the form of `SqlCode`, in
+ * `the login app, which was there before`, or undefined if the statement is allowed. The patterns match the form of `NormalizedSql`, in
  * which commas have spaces around them, and `§N` stands for the quoted name or string number N:
  *
  *   text   DROP USER 'Bob'@'%',ann

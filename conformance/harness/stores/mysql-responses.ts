@@ -96,7 +96,7 @@ export class ResponseReader {
     return type === RESPONSE.eof ? this.readEnd(message) : this.readDefinitionOrRow(message);
   }
 
-  /** `first` is the first packet of the response, or undefined if none has come. */
+  /** `first` is the first packet of the response, or undefined if none has come. The kind `value` stands for a result set. */
   summarize(first: Buffer | undefined): StatementResponse {
     if (first === undefined) return { kind: 'other', text: 'the connection closed' };
     if (typeOf(first) === RESPONSE.error) return { kind: 'error', text: `error ${errorCodeOf(first)}` };

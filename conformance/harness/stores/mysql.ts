@@ -1,4 +1,8 @@
-/** The engine for MariaDB, and for the protocol of MySQL. `Engine` in engine.ts says what each of its fields is for. */
+/**
+ * The engine for MariaDB, and for the protocol of MySQL. `Engine` in engine.ts says what each of its fields is for.
+ *
+ * A *claim* announces that the databases with a prefix belong to a run that is still alive. An *XA branch* is MySQL's part of a distributed transaction.
+ */
 import { writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { join } from 'node:path';

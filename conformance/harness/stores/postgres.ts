@@ -1,4 +1,8 @@
-/** The engine for PostgreSQL, from version 13. `Engine` in engine.ts says what each of its fields is for. */
+/**
+ * The engine for PostgreSQL, from version 13. `Engine` in engine.ts says what each of its fields is for.
+ *
+ * A *claim* announces that the databases with a prefix belong to a run that is still alive.
+ */
 import { readdirSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { dirname, extname, join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Starts an empty Redis for a program under test, and sends it single commands over its Unix socket. `Words` is a command with its arguments. */
+/** Starts an empty Redis for a program under test, and sends it single commands over its Unix socket. `RedisCommandWords` is a command with its arguments. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { join } from 'node:path';

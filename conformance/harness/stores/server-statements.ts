@@ -1,6 +1,6 @@
 /**
  * Finds the statements that change the whole server or one of its logins. Each function returns the reach of such a statement,
- * such as `the whole server (alter system)`, or undefined if it is allowed. The patterns match the form of `SqlCode`, in which
+ * such as `the whole server (alter system)`, or undefined if it is allowed. The patterns match the form of `NormalizedSql`, in which
  * brackets and commas have spaces around them, and `§N` stands for the quoted name or string number N:
  *
  *   text   COPY t(a,b) TO '/a/file'

@@ -53,7 +53,8 @@ function missingText(program: string): string {
 
 /**
  * Creates a workspace inside `parent`. The programs are looked up in the PATH and in `further`, and get the variables of the virtual clock from `clock`. Each
- * started process is added to `processes`. If the harness dies, the janitor process of `parent` ends the server.
+ * started process is added to `processes`. If the harness dies, the *janitor*, a process that cleans up after it, finds the server by the
+ * tag from `announceTag`, and ends it.
  */
 export function createServerWorkspace(
   parent: string,

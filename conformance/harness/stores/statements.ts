@@ -1,6 +1,6 @@
 /**
  * What the text of an SQL statement shows: its shape, a name that is the same in every run, its kind, and its tables.
- * All functions but `shapeOf` take a shape. They are heuristics, and in doubt they take a statement for a write.
+ * All functions but `sqlShapeOf` take a shape. They are heuristics, and in doubt they take a statement for a write.
  */
 import { hash } from 'node:crypto';
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';

@@ -1,7 +1,8 @@
 /**
- * The Node processes on one clock, for a machine without the library. It has the members of `Followers` that a skip of time uses. * The file `clock` in the
- * fence's folder has a port and the clock's lead (how many ms it is ahead of real time), so a process starts at the right time. It then connects to that port,
- * and answers each line with a lead by a line with the ms until its next timer.
+ * The Node processes on one clock, for a machine without the library. It has the members of `Followers` that a skip of time uses.
+ *
+ * The file `clock` in the fence's folder has a port and the clock's lead (how many ms it is ahead of real time), so a process starts at the right
+ * time. The process then connects to that port. The harness sends each new lead as a line, and the process responds with the ms until its next timer.
  */
 import { writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
@@ -47,7 +48,7 @@ class Follower {
 }
 
 export class NodeFollowers {
-  /** The harness cannot see whether a process has run. */
+  /** `Followers` counts here how often a thread has run. This class cannot see that, so the count stays 0. */
   readonly runsSeen = 0;
   readonly clock = {
     whyNot: undefined,
@@ -92,7 +93,7 @@ export class NodeFollowers {
     return this.journal.all('node').map(Number);
   }
 
-  /** The next timer of each process at the last rest. */
+  /** The next timer of each process, as it was when `rest` last resolved. */
   get timers(): readonly Pick<ThreadTimer, 'dueInMs'>[] {
     return [...this.followers].map(({ nextTimerMs }) => ({ dueInMs: nextTimerMs }));
   }

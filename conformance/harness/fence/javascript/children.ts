@@ -1,6 +1,8 @@
 /**
  * The fence at `node:child_process`. Another program can be told to delete what seems old, as `rm` can. So a child runs under the supervisor, or
  * fences itself as a Node program. Any other child keeps the fence from being raised while it lives, and does not start behind the raised fence.
+ *
+ * `isWholeProcess` is true if all code of this process is fenced, and false if only a user's function is. `findScript` returns the script that Node preloads.
  */
 import { ChildProcess, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';

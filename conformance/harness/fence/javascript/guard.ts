@@ -1,7 +1,7 @@
 /**
  * The base of the fence in JavaScript. The user's code may share a process with the harness and the test runner, and only the user's code must be fenced. So
- * that code runs in the async context of a `Guard` (`behindFence`), and `wrap` intercepts a method only for calls from such a context. The guard also remembers
- * which files, sockets and threads the fenced code has opened.
+ * that code runs in the async context of a `FenceGuard` (`behindFence`), and `wrap` intercepts a method only for calls from such a context. The guard also
+ * remembers which files, sockets and threads the fenced code has opened.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { fstatSync, readdirSync, statSync } from 'node:fs';

@@ -1,6 +1,8 @@
 /**
  * The part of the fence that wraps Node's sockets. While the fence is raised, a connection to a server outside the test gets an error, and a datagram to one is
  * dropped. Each `on…` function handles one intercepted call: `values` are its arguments, and `proceed` calls the real method.
+ *
+ * `within` runs a callback of the user behind the fence again.
  */
 import { connect as connectHttp2, type Http2Session } from 'node:http2';
 import { Server, Socket } from 'node:net';

@@ -55,7 +55,7 @@ function onOpen({ guard, values, proceed }: InterceptedCall): unknown {
   noteFilesOf(location);
   const path = fieldsOf(values[1]).readOnly === true ? undefined : stoppedPath(guard, location);
   if (path === undefined) return proceed();
-  /** The latest transactions may still be in the log beside the database. */
+  /** With `same`, the copy has the file's content. The latest transactions may still be in the log beside the database, so that is copied too. */
   const copy = privateCopyOf(guard, path, 'same', ['-wal']);
   return proceed(values.with(0, copy));
 }

@@ -69,6 +69,7 @@ function advanceTask(call: MockCall, resource: Resource, fault?: string): boolea
   const { verb } = call.route;
   if (verb === 'do') {
     const state = returnsAtOnce(call) ? 'working' : 'completed';
+    // `looks` counts the program's polls of the task.
     resource.task = { state, looks: 0, isStalled: fault === 'task-stalls' };
     return true;
   }
@@ -120,7 +121,7 @@ const DIALECT: Dialect = {
   },
 };
 
-/** The card names `PATH`. A client that reads no card posts to the URL that it is given. */
+/** The agent's card, in which it describes itself, names `PATH`. A client that reads no card posts to the URL that it is given. */
 const methods = (verb: Verb, names: readonly string[], by?: string) =>
   [PATH, '/'].flatMap((path) => names.map((method) => routeFrom(verb, { call: `POST ${path}`, when: { method }, by })));
 

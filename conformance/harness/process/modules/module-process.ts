@@ -38,7 +38,7 @@ export class ModuleProcess {
     host ??= ownScript('conformance/harness/process/modules/module-host.ts', 'module-host');
     const cacheFolder = join(dirname(launch.dataDir), 'compiled');
     const words = [process.execPath, ...loaderFlags(), host, resolve(file), cacheFolder].map(shellWord);
-    /** The pipe of stdout becomes the descriptor `CHANNEL`, and what the module prints goes to stderr. */
+    /** The pipe of stdout becomes the descriptor `MESSAGE_DESCRIPTOR`, and what the module prints goes to stderr. */
     this.process = new Process({ ...launch, kind: 'peer', command: `${words.join(' ')} ${CHANNEL}>&1 1>&2` });
     const deliver = (message: FromModule): void => {
       if (message.type === 'uncaught') this.uncaught = message.thrown;

@@ -28,7 +28,7 @@ export interface ServerCommands {
   readonly failover?: string;
 }
 
-/** All flags about a target at a URL. The additional ones are for an agent, and become its `Service` (see `target.ts`). */
+/** All flags about a target at a URL. The additional ones are for an agent that speaks A2A, and become its `Service` (see `target.ts`). */
 export interface HttpCommands extends ServerCommands {
   /** The task that the agent is given. */
   readonly order?: string;
@@ -36,16 +36,16 @@ export interface HttpCommands extends ServerCommands {
   readonly headers?: readonly string[];
   /** A file with the key that verifies the agent's card. */
   readonly cardKey?: string;
-  /** `--allow-origin`, for `Service.origins`. */
+  /** `--allow-origin`: further origins to which the agent's card may direct requests. */
   readonly allowOrigin?: string;
-  /** `--left-standing`, for `Service.mustUndo`. */
+  /** `--left-standing`: whether the agent fails if a canceled task leaves an effect applied (`Service.mustUndo`). */
   readonly leftStanding?: string;
 }
 
 const STARTING_MS = 10_000;
 /** For `--kill-cmd`, and for the server to be gone after it. */
 export const KILLING_MS = 10_000;
-/** The timeout of a GET that checks whether the server is up. Once a server has outlasted `KILLING_MS`, its later kills wait only this long. */
+/** The timeout of a GET that checks whether the server is up. Once a server has outlasted `KILL_TIMEOUT_MS`, its later kills wait only this long. */
 const RESPONDING_MS = 1_000;
 /** The timeout of a GET that checks whether the server is gone. */
 const QUICK_PROBE_MS = 15;

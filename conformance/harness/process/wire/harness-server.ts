@@ -26,6 +26,7 @@ export type Serve = (method: string, params: unknown) => Served | Promise<Served
 
 const BREAK_CONNECTION: Answered = null;
 
+/** The base class listens, calls `answer` with each request, and keeps its port across the target's crashes. `base` is its URL. */
 export class HarnessServer extends OutlivingServer {
   private readonly serve: Serve;
 

@@ -1,6 +1,6 @@
 /**
  * An HTTP server on a loopback port that the target calls, and that outlives the target's crashes. Around a crash, its owner calls
- * `fallSilent`, kills the target, and then calls `breakConnections`, `drainLateCalls` and `startResponding`.
+ * `stopResponding`, kills the target, and then calls `breakConnections`, `drainLateCalls` and `startResponding`.
  *
  * The silence is needed because a kill command may take a second, in which the target runs on. The target would take a broken connection
  * for a failing service, and decide something that no killed program could. So its calls stay open until it is dead.
@@ -25,6 +25,7 @@ export abstract class OutlivingServer {
   private state: 'answers' | 'is silent' | 'breaks connections' = 'answers';
   /** Counts the connections and calls so far. */
   protected arrivals = 0;
+  /** The server's URL. It is empty until `open` has resolved. */
   protected base = '';
 
   constructor() {

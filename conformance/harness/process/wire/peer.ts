@@ -134,6 +134,7 @@ export class Peer {
   private handleWireError(error: WireError): void {
     if (this.isClosed) return;
     if (error.kind === 'no answer') {
+      // `isThere` is true if the other end did respond, but not with a message.
       const { id, isThere, why } = error;
       this.resolve(id, { kind: isThere ? 'no message' : 'gone', why });
       return;

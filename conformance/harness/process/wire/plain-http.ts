@@ -1,6 +1,6 @@
 /**
  * Reads an HTTP request as a call of the contract. The request is a JSON-RPC message, or its *plain* equivalent in the style of REST, which
- * has the idempotency key in a header, as providers do.
+ * has the idempotency key in a header, as providers do. `log` is the decision log, and `world` is the contract's name for the provider.
  */
 
 import type { IncomingMessage } from 'node:http';
