@@ -53,7 +53,7 @@ export class BalanceCheck {
       await measuredFunds.calibrate();
       trial.findings.gaps.add('balances other than the available amount of one account: give a `ledger`');
     }
-    /** A control run measures the same funds. */
+    /** A control run, which repeats failed calls to find their cause, measures the same funds. */
     trial.freeFunds = measuredFunds;
     const broken = await brokenInvariant(trial);
     if (broken !== undefined) throw new NotReached(`before any call of this case, ${broken}`);
@@ -93,7 +93,7 @@ export class BalanceCheck {
     verdict.pass(RULE_OF[blamed], `the balance is right after ${what}`);
   }
 
-  /** Returns what the invariants, or else the measured funds, show to be wrong. */
+  /** Returns what the invariants (`audit`), or else the measured funds, still show to be wrong after the time that a balance may lag. */
   private async findingWithoutLedger(blamed: WritingHook): Promise<Omit<HookViolation, 'hook' | 'code'> | undefined> {
     const { measuredFunds } = this;
     const broken = await brokenInvariant(this.trial);

@@ -20,7 +20,7 @@ import type { HooksTrial } from '../trial/trial.ts';
 import type { Account, WritingHook } from './account.ts';
 import type { BalanceContext, Experiment } from './balance-check.ts';
 
-/** The most pause points for each kind of interruption. Without a ledger, each race that pays uses up the vendor's stock, so there are few of those. */
+/** The most pause points for each kind of interruption. A *crowd* is four rivals at once. Without a ledger, a race that pays uses up the vendor's stock. */
 const MOST_POINTS = { crowds: 1, kills: 7, races: 12, racesThatPay: 2 } as const;
 
 const OVERTAKING_RELEASE = rivalOfKey('release');
@@ -46,7 +46,7 @@ async function finishCalls(
   for (const rival of plannedRivals) await account.finish(...rival);
 }
 
-/** After concurrent calls, the call that has written last is to blame. An attempt without a `row` was not interrupted. */
+/** After concurrent calls, the call that has ended last (`lastWriter`) is to blame. An attempt without a `row` was not interrupted. */
 function experimentOf(write: WritingHook, { called, lastWriter, row }: Attempt): Experiment {
   if (row === undefined) return { what: `one ${write}`, blamed: write, order: called.order };
   if (row === KILL) return { what: `a ${write} that was killed at work`, blamed: write, order: called.order };

@@ -44,11 +44,11 @@ function giveUp(trial: HooksTrial, why: string): never {
   throw new NotApplicable(why);
 }
 
-/** Call this if the hooks have broken a rule. It returns if the case gets a retry with more time first. */
+/** Call this if the hooks have broken a rule. It returns if the case gets a retry with more time first, which raises `timeoutFactor`. */
 function warnOfViolation(trial: HooksTrial, fence: Fence, failure: HookFailure, error: unknown): void {
   if (failure.mayBeLate && trial.timeoutFactor === 1) return;
   rerunOnOneProcess(trial, error);
-  /** What has gone wrong on the replicas has come again. */
+  /** The trouble has come again on one process, so the replicas are not its cause. */
   trial.findings.troubleOnReplicas = undefined;
   trial.remarks.push(violationBehindFence(fence, `${trial.caseId}: ${failure.violation.saw}`, REMEDY));
   trial.withdrawFailures();
@@ -71,7 +71,7 @@ function judgeErrorBehindFence(trial: HooksTrial, clock: HooksClock, fence: Fenc
   if (hasStopped) giveUp(trial, `the hooks need ${fence.refused ?? fence.ignored[0]}, which is outside the test`);
 }
 
-/** Runs the case. `clock.isHeldBack` says that a skip has ended early, since nothing can fence these hooks. */
+/** Runs the case. `clock.wasSkipCapped` says that a skip has ended early, since nothing can fence these hooks. */
 export async function judgedBehindFence(trial: HooksTrial, run: () => Promise<void>): Promise<void> {
   const { clock } = trial.driver.fixture;
   if (clock?.fence === undefined) return run();

@@ -101,19 +101,19 @@ async function endExpiredHold(trial: HooksTrial, { order, charge, hook }: Expiri
   const wasRight = (await lastingDifference(trial, charge, { other: stateOfOther })) === undefined;
   const lateCall = { hook, outcome: await trial.driver.untilDone(hook, order) };
   const taken = isTaken ? `, and reserve(${other.name}) was done on its account` : '';
-  const story = `The time of the hold of ${order.name} was over${taken}. Then ${hook}(${order.name}) returned "${lateCall.outcome}"`;
+  const whatHappened = `The time of the hold of ${order.name} was over${taken}. Then ${hook}(${order.name}) returned "${lateCall.outcome}"`;
   const fail = (saw: string): void => trial.verdict.report({ hook, code: 'hooks/uses-expired-hold', saw }, order);
   const difference = wasRight ? await lastingDifference(trial, charge, { lateCall, other: stateOfOther }) : undefined;
-  if (difference !== undefined) fail(`${story}, and the account ${difference}.`);
+  if (difference !== undefined) fail(`${whatHappened}, and the account ${difference}.`);
   if (!isTaken) return;
   /** The sums may be right although the other order has lost its hold. */
   const posted = await trial.driver.untilDone('post', other);
-  if (posted === 'refused') fail(`${story}, and post(${other.name}) returned "refused". Expected "done".`);
+  if (posted === 'refused') fail(`${whatHappened}, and post(${other.name}) returned "refused". Expected "done".`);
   /** Books may show an expired hold until its end, although another order has its funds. Even such books must not pay both orders. */
   const hasPaidBoth = hook === 'post' && lateCall.outcome === 'done';
   if (posted !== 'done' || !(wasRight || hasPaidBoth)) return;
   const afterPost = await lastingDifference(trial, charge, { lateCall, other: 'paid' });
-  if (afterPost !== undefined) fail(`${story}. After post(${other.name}), the account ${afterPost}.`);
+  if (afterPost !== undefined) fail(`${whatHappened}. After post(${other.name}), the account ${afterPost}.`);
 }
 
 /** For each hold, another order takes its funds if they are free. The hold is then posted or released, which must not touch that order. */

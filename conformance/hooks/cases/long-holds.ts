@@ -83,7 +83,7 @@ export async function holdOfTwoDays(trial: HooksTrial, clock: HooksClock): Promi
   return { ...hold, neighbour };
 }
 
-/** The routes of an existing API are not told `seconds`, so they have promised no length unless their file states one. */
+/** If the hooks are the routes of an existing API (`ownRoutes`), they are not told how long a hold must last, and have promised only what their file states. */
 async function warnIfUnstatedHoldHasEnded(trial: HooksTrial, order: Order, passedMs: number): Promise<boolean> {
   /** The balance comes first, since the post of a hold that has ended may take the money anew. */
   const difference = await trial.money.lastingDifference(order);

@@ -30,7 +30,7 @@ function stopAll(trial: HooksTrial, whileDead: () => Promise<unknown>): Promise<
 
 const cutPower = (trial: HooksTrial): Promise<unknown> => stopAll(trial, () => trial.driver.kill());
 
-/** Opens the accounts of all orders so far, and makes the folder durable as it is. */
+/** Opens the accounts of all orders so far, and makes the folder durable as it is. `hasStaleHandles` says that a file in it is still open. */
 async function openAccounts(trial: HooksTrial, firstOrder: Order): Promise<void> {
   const { driver, options, money } = trial;
   if ((driver.accounts ?? driver.fixture.books.invariant) === undefined) return;

@@ -32,7 +32,7 @@ export async function holdLasts(trial: HooksTrial): Promise<void> {
   const order = await heldOrder(trial);
   trial.driver.note('timer', `${(trial.jobs.movesAllClocks ? SKIP_MS : WAIT_MS) / 1000} s pass`);
   if (trial.jobs.movesAllClocks) await clock?.skipTo(clock.now + SKIP_MS);
-  /** The skip may have shown such a timer. */
+  /** The skip may have shown a timer that ignores the clock, so this asks again. */
   if (!trial.jobs.movesAllClocks) await sleep(WAIT_MS);
   trial.driver.history.add({ type: 'outlived a wait', order });
   await endOrder(trial, order, 'post');
@@ -87,7 +87,7 @@ async function restartService(trial: HooksTrial, stop: 'killed' | 'stopped by SI
 export async function repeatAfterRestarts(trial: HooksTrial): Promise<void> {
   await learnWhetherServiceSurvives(trial);
   const all = transitionsOf(trial, 'held', 'posted', 'released');
-  /** A baseline names a bug by the first violation, so the duplicates stay first. */
+  /** A baseline of known failures names a bug by the first violation, so the duplicates stay first. */
   for (const transition of all.toSorted((one, other) => Number(other.isDuplicate) - Number(one.isDuplicate))) {
     const order = await orderIn(trial, transition);
     await trial.driver.kill();

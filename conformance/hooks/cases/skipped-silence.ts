@@ -49,7 +49,7 @@ async function returnToRealTime(trial: HooksTrial, clock: HooksClock): Promise<v
   if (!isPaid) await sleep(skippedMs);
 }
 
-/** Silences are skipped only if a first payment shows that the books are behind the relays, and the hooks call no other machine. */
+/** The provider gets `skipSilence` only if a first payment shows that the books are behind the relays, and the hooks call no other machine. */
 async function runOnMovedClock({ run }: HooksCase, trial: HooksTrial, clock: HooksClock): Promise<void> {
   const { driver } = trial;
   const maySkip = (await areBooksRelayed(driver, postedOrder(trial))) && !trial.findings.callsOtherMachine;

@@ -9,12 +9,12 @@ import type { HooksTrial } from '../trial/trial.ts';
 const LIMIT_MS = 10_000;
 /** `lookUp` comes first, so that hooks which check nothing get no call that could change their books. */
 const HOOKS = ['lookUp', 'post', 'release', 'reserve'] as const;
-const STRANGERS = [
+const WRONG_SECRETS = [
   { secret: undefined, how: 'without the header Finality-Secret' },
   { secret: 'not-the-secret', how: 'with a wrong Finality-Secret' },
 ] as const;
 
-/** A stranger does not know the user and the password of the hooks' URL. */
+/** A caller without the secret does not know the user and the password of the hooks' URL. */
 const withoutLogin = (url: string): string => Object.assign(new URL(url), { username: '', password: '' }).href;
 
 export async function callAsStranger(trial: HooksTrial): Promise<void> {
@@ -25,7 +25,7 @@ export async function callAsStranger(trial: HooksTrial): Promise<void> {
   for (const hook of HOOKS) {
     const order = trial.driver.history.calls.findLast((call) => call.hook === hook)?.order;
     if (order === undefined) continue;
-    for (const { secret, how } of STRANGERS) {
+    for (const { secret, how } of WRONG_SECRETS) {
       const send = overHttp(
         async () => withoutLogin(url),
         () => secret,

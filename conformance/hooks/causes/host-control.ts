@@ -59,7 +59,7 @@ export const rerunWithOwnHost = (trial: HooksTrial): never => trial.rerun(NEEDS_
 export async function ruleOutHost(trial: HooksTrial): Promise<void> {
   const { setup, history, hasSentRequests } = trial.driver;
   const host = setup.backends.vendorService?.host;
-  /** `host.known` is `of the hooks` once the service is known to accept the header of the hooks. */
+  /** `host.acceptedHeader` is `of the hooks` once the service is known to accept the header of the hooks. */
   if (host === undefined || !hasSentRequests || host.known === 'of the hooks') return;
   if (history.calls.some(isServed)) host.keepHostOfHooks();
   else if (await learnHost(trial)) rerunWithOwnHost(trial);

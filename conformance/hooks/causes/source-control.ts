@@ -35,7 +35,7 @@ const mayTraceService = ({ setup, findings }: HooksTrial): boolean =>
   findings.whyServiceIsDirect === null &&
   findings.whyServiceIsNotKilled === null;
 
-/** A power cut would make the restart a fault of its own, and a sandbox on another machine should get few orders. */
+/** A simulated power cut (`options.power`) would make the restart a fault of its own, and a sandbox on another machine should get few orders. */
 function isWorthRepeating({ driver, canKill, options, findings }: HooksTrial): boolean {
   const { fixture } = driver;
   const mayHaveSteps = fixture.stores.length > 0 || driver.hasSentRequests || fixture.hasFiles;
@@ -43,7 +43,10 @@ function isWorthRepeating({ driver, canKill, options, findings }: HooksTrial): b
   return mayHaveSteps && mayRepeat && options.isUnreported !== true && !findings.callsOtherMachine;
 }
 
-/** Repeats a note of the trace if it is a kill (the kind `crash`) or a jump of the clocks (it has `skippedMs`). */
+/**
+ * A *note* is a step of the trace that the case itself has taken. This repeats a note if it is a kill (the kind `crash`) or a jump of the clocks (it has
+ * `skippedMs`).
+ */
 async function repeatNote(trial: HooksTrial, note: Note, { violation }: HookFailure): Promise<void> {
   const { driver, jobs, money } = trial;
   if (note.kind === 'crash') {
@@ -133,7 +136,10 @@ function lineOfException({ violation: { thrown } }: HookFailure): SourceLine | u
   return file === undefined ? undefined : { file, line: Number(line), column: Number(column) };
 }
 
-/** Call this last, once the failure has its cause. It changes only what the report shows. */
+/**
+ * Call this last, once the failure has its cause. It changes only what the report shows. A *step list* has the calls and statements of the failure in one
+ * order.
+ */
 export async function withSourceLines(trial: HooksTrial, found: HookFailure): Promise<ShownFailure> {
   const { history, fixture } = trial.driver;
   const factsBefore = history.facts.length;

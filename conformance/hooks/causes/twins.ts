@@ -20,7 +20,7 @@ import type { HooksTrial } from '../trial/trial.ts';
 /** A control run makes the same call at most this often in a row, since a further repeat shows nothing new. */
 const MOST_REPEATS = 2;
 
-/** Returns all calls for the failed order, for the other orders of its trace, and for the payments that those reverse. */
+/** Returns all calls for the failed order, for the other orders of its trace, and for the payments that those reverse (their `parent`). */
 export function callsToRepeat({ trace, order }: Pick<HookCounterexample, 'trace' | 'order'>): readonly CallRecord[] {
   const ofTrace = trace.events.flatMap((event) => (event.type === 'call' ? event.called.order : []));
   const orders = new Set([order, ...ofTrace].flatMap((each) => [each, each?.parent]));
@@ -97,7 +97,10 @@ export class Twins {
       if (twin.phase === 'held') await this.trial.driver.untilDone('release', twin).catch(() => {});
   }
 
-  /** Returns the twin of this order, which is made at the first use. */
+  /**
+   * Returns the twin of this order, which is made at the first use. The twin may be refused for lack of funds by the same hook as its original
+   * (`mayBeRefusedAt`).
+   */
   private of(original: Order): Order {
     const known = this.byOriginal.get(original);
     if (known !== undefined) return known;
@@ -110,7 +113,10 @@ export class Twins {
     return twin;
   }
 
-  /** Makes a twin with the amount and the length of hold of its original, on a new account if the hooks can have one. */
+  /**
+   * Makes a twin with the amount and the length of hold of its original, on a new account if the hooks can have one. A *charge* is an order's account and
+   * amount in the ledger.
+   */
   private onFreshAccount(original: Order): Order {
     const { driver, freeFunds, setup } = this.trial;
     const { act, holdMs } = original.call;

@@ -17,6 +17,9 @@
  * No sample may remain in a binding, since it would be paid in production. So a file is refused if a literal may be a sample and has no
  * place in the act: a number, or the name or value of a sample, in a later body, `where`, a path, a query, a header, or beside a
  * placeholder in a string. The message names the `bind` that settles it.
+ *
+ * Each piece of a request becomes a `Term`, whose field `from` names its source: the `act`, a `constant`, the `order`, `key` or `id` of the call, or an
+ * `object`, `list` or `text` of further terms. The first route is `prepare` or `do`, for which `isCreating` is true.
  */
 
 import { type InputProblem, type Parsed, parsed, pointerOf } from '../../../model/input.ts';

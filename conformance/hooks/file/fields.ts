@@ -31,8 +31,8 @@ const fieldsBeyond = (obeyed: readonly string[], place: string, written: unknown
   Object.keys(isObject(written) ? written : {}).flatMap((field) => (obeyed.includes(field) ? [] : `${place}/${field}`));
 
 /**
- * Adds `fields` to the obeyed fields if the hooks are the routes of an existing API. Only those are sent with the file's `headers` and
- * `key`, and are not told how long a hold must last.
+ * Adds `fields` to the obeyed fields if the hooks are the routes of an existing API. Only such routes, which have a `binding`, are sent with the file's
+ * `headers` and `key`, and are not told how long a hold must last.
  */
 const withBinding = (
   { binding }: HooksFile,
@@ -70,7 +70,9 @@ function ignoredInEffect(name: string, written: Readonly<Record<string, unknown>
   return [...fieldsBeyond(obeyed, place, written), ...inRoutes];
 }
 
-/** Returns the JSON pointers of all ignored fields. */
+/**
+ * Returns the JSON pointers of all ignored fields. `pointerInSource` leads each back to where it stands in the file as the user wrote it, before any migration.
+ */
 export function ignoredFields(file: HooksFile): readonly string[] {
   const { written, source } = file.spec;
   return [

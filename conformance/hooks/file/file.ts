@@ -73,7 +73,9 @@ export const SIDECAR_FILE: DocumentKind<HooksFile> = {
 function firstFieldOfTests(spec: Spec): string | undefined {
   const [program, ...further] = spec.ownServices;
   const [database] = databasesOf(spec);
-  /** The sidecar ignores a store that a migration has made a service, so that such a file still starts it. */
+  /**
+   * The sidecar ignores a store that the upgrade of an older file has moved into `services` (`origins` lists such moves), so that such a file still starts it.
+   */
   const isMigrated = ({ place }: InstalledService) => pointerOf(place) in spec.source.origins;
   const furtherStores = spec.installed.filter((each) => each !== database && !isMigrated(each));
   return [
@@ -163,7 +165,10 @@ function hooksIn(value: unknown, source: SourceOfSpec, lineOf?: LineOf): Parsed<
   return withBinding(file, bind(withVariables, own, spec.key, LATER_VERBS), holdMs);
 }
 
-/** Says what the routes of an existing API lack in order to serve as hooks, if they lack anything. */
+/**
+ * Says what the routes of an existing API lack in order to serve as hooks, if they lack anything. `MEANING_NAMES` are the fields by which a route says what its
+ * response means.
+ */
 function whatRoutesLack(effect: EffectSpec): string | undefined {
   const meaning = [...MEANING_NAMES, 'graphql', 'headers'].find((name) => effect.routes.some((route) => name in route));
   if (meaning !== undefined) return `plain requests whose status says what happened, without "${meaning}"`;
@@ -174,7 +179,10 @@ function whatRoutesLack(effect: EffectSpec): string | undefined {
   return list.held === undefined ? '"state" and "held" in its "list", to tell a hold from a payment' : undefined;
 }
 
-/** For a file without a program, the hooks are the routes that the preset of its provider has. */
+/**
+ * For a file without a program, the hooks are the routes that the preset of its provider has. A *preset* is the built-in description of a real provider, and
+ * `urlIn` names the variable with that provider's URL.
+ */
 function withPreset(file: HooksFile): Parsed<HooksFile> {
   const service = file.spec.services.find(({ name }) => name === file.provided?.at);
   const { preset, env, key } = service ?? {};

@@ -45,7 +45,7 @@ function rulesOfStores({ installed }: Spec, hasNoProgram: boolean): readonly Rul
   });
 }
 
-/** The first of the vendor's own services is the hooks. A second one is the HTTP service that the hooks call. */
+/** The first of the vendor's own services is the hooks. A second one is the HTTP service that the hooks call. Such a service has the kind `server`. */
 function rulesOfPrograms({ ownServices, written }: Spec): readonly Rule[] {
   const [, service, third] = ownServices;
   const surplus = third ?? (service?.kind === 'server' ? undefined : service);

@@ -3,6 +3,9 @@
  *
  * For example, `reserve` opens a transaction, and takes a second connection from the pool to read its account. With ten connections and ten
  * such calls, each waits for a connection that another has. Four concurrent calls never show that, and a kill would end the deadlock unseen.
+ *
+ * `pauseCrowd` pauses every statement with one label. Its result counts the paused statements in `size`, and `isAtRest` says that no process computes and the
+ * store works on nothing. `usualMs` is the time of a call that nothing interrupts.
  */
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
@@ -54,7 +57,10 @@ async function untilPoolIsFull(crowd: Crowd, usualMs: number, haveAllCome: () =>
   });
 }
 
-/** Fails the case. The deadlock would hit all later calls too, so the program that has it is then killed. */
+/**
+ * Fails the case, where `saw` is the message and `mayBeLate` asks for a retry with more time. The deadlock would hit all later calls too, so the program that
+ * has it is then killed.
+ */
 async function failByDeadlock(trial: HooksTrial, [hook, order]: CallToMake, place: StepWithPlace): Promise<void> {
   const { driver, verdict } = trial;
   const called = driver.history.calls.findLast((each) => each.order === order) as CallRecord;

@@ -26,10 +26,10 @@ type MissedWrite = () => Promise<CallToMake | undefined>;
 const usesReadReplica = ({ driver }: HooksTrial): boolean =>
   driver.fixture.stores.some(({ readReplica }) => readReplica?.isUsed === true);
 
-/** One order takes two thirds of the funds of an account, and a second then asks for as much. */
+/** One order takes two thirds of the funds of an account, and a second then asks for as much. That needs a ledger whose balances have `free`. */
 function lastFundsTaken({ driver }: HooksTrial): readonly MissedWrite[] {
   if (driver.accounts?.hasFree !== true) return [];
-  // The hook that takes the funds is `reserve`, or `post` for post-only hooks. `competitorOf` makes a second order on the same account.
+  // The hook that takes the funds is `reserve`, or `post` for post-only hooks. `newCompetingOrder` makes a second order on the same account.
   const [hook, amount] = [fundsTakingHook(driver), driver.accounts.scale.amountFor(USUAL_AMOUNT)];
   const first = driver.furtherOrder({}, { amount, account: newAccount(Math.ceil(1.5 * amount)) });
   const second = competitorOf(driver, first);
@@ -74,7 +74,10 @@ async function callWithRetries({ driver }: HooksTrial, [hook, order]: CallToMake
   return tries[0] as CompletedCall;
 }
 
-/** Returns the calls that have met the lag. Their orders are still to be ended. */
+/**
+ * Returns the calls that have met the lag. Their orders are still to be ended. A *transition* is a call with the `path` of events that brings an order into its
+ * state. From `show` to `end`, the replica serves its snapshot.
+ */
 export async function tryLaggingReads(
   trial: HooksTrial,
   transitions: readonly Transition[],

@@ -1,6 +1,6 @@
 /**
- * Pauses a top-up before each of its writes, and lets a hook take funds from the same account meanwhile. That finds a `ledger.deposit` that
- * reads the balance without a lock and writes a sum back, which overwrites what the hook has done.
+ * A *top-up* adds funds to an account by `ledger.deposit`. This file pauses a top-up before each of its writes, and lets a hook take funds from the same
+ * account meanwhile. That finds a `ledger.deposit` that reads the balance without a lock and writes a sum back, which overwrites what the hook has done.
  *
  * The row `rival-top-up` of `table.ts` does the opposite, and pauses the hook. A top-up may then wait for the hook's lock before it reads.
  * Only a top-up through a service that the suite has started passes a relay, so any other has no pause point.
@@ -30,7 +30,10 @@ function orderWithRoom({ driver }: HooksTrial, topUps: TopUps): Promise<readonly
   });
 }
 
-/** Returns the points before the writes that each of two top-ups makes at this source. */
+/**
+ * Returns the points before the writes that each of two top-ups makes at this source. A point is the `nth` step with its `label`, which is the statement
+ * without its values.
+ */
 async function pointsOfTopUp(trial: HooksTrial, topUps: TopUps, source: PausePoints): Promise<readonly Point[]> {
   async function stepsOfOneTopUp() {
     const [, account] = await orderWithRoom(trial, topUps);

@@ -1,5 +1,5 @@
 /**
- * Kills replicas of the hooks or of their service for the attempts that need a single process, and starts them again afterwards. `jobs.countWorkers()` must
+ * Kills replicas of the hooks or of their service for the attempts that need a single process, and starts them again afterwards. `jobs.recountProcesses()` must
  * follow each such change, and `driver.prepare()` starts any hooks that were killed.
  */
 import type { HooksTrial } from '../trial/trial.ts';

@@ -23,7 +23,10 @@ function canHappen({ driver, canReserve, setup }: HooksTrial, event: OrderEvent)
   return canReserve || (event !== 'release' && event !== 'lost reply to reserve');
 }
 
-/** Leaves out what cannot happen to these hooks. Orders that come out of the vendor's stock are too scarce for the states after a lookup. */
+/**
+ * Leaves out what cannot happen to these hooks. Without a ledger or a simulated provider, orders come out of the vendor's stock, and are too scarce for the
+ * states after a lookup.
+ */
 export function possibleTransitions(trial: HooksTrial, transitions: readonly Transition[]): readonly Transition[] {
   const usesStock = trial.driver.accounts === undefined && !trial.driver.hasProviderRecords;
   const hasHook = (call: HookName): boolean => trial.canReserve || call === 'post' || call === 'lookUp';
@@ -39,7 +42,10 @@ async function withLostReply(trial: HooksTrial, hook: HookName, order: Order): P
   await trial.calls.once(hook, order, (_, isWrite) => (isWrite ? row?.fault : undefined));
 }
 
-/** Returns a further order of the current trace that can take this path. */
+/**
+ * Returns a further order of the current trace (the calls that a report shows) that can take this path. For `lack of funds`, its account gets half of its
+ * amount, and `mayBeRefusedAt` becomes `reserve`.
+ */
 export function orderFor({ driver }: HooksTrial, path: readonly OrderEvent[], kind?: Pick<Order, 'isHelper'>): Order {
   const amount = path.includes('lack of funds') ? driver.accounts?.scale.amountFor(USUAL_AMOUNT) : undefined;
   if (amount === undefined) return driver.furtherOrder({}, undefined, kind);

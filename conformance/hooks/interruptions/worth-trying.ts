@@ -14,12 +14,18 @@
 import type { CallStep } from '../pause-points/pause-points.ts';
 import type { Interruption } from './table.ts';
 
-/** The first of two rounds has each row at each step, and the second has the other route where that can show more. */
+/**
+ * Without replicas or without a ledger, there is `only` one round. The first of two rounds has each row at each step, and the second has the other route where
+ * that can show more.
+ */
 export type Round = 'only' | 'first' | 'second';
 
 type Route = 'across replicas' | 'at one replica' | 'left out';
 
-/** True if the row's field `before` allows this step. A lasting write is one that does not merely continue a transaction or a file. */
+/**
+ * True if the row's field `before` allows this step. A lasting write is one that does not merely continue a transaction or a file. `inTransaction` is set if
+ * the step leaves a transaction open.
+ */
 export function isTriedBefore({ isWrite, continuesWrite, inTransaction }: CallStep, { before }: Interruption): boolean {
   if (before === undefined) return true;
   if (before === 'each step that leaves no transaction open') return inTransaction === undefined;

@@ -56,8 +56,8 @@ const DIRECTIONS: Readonly<Record<keyof Hooks, Required<Balance>>> = {
 };
 
 /**
- * Returns the hooks whose money the ledger has not shown yet for this order. `state` is where the responses say the money is, `booked` is where the ledger
- * has last shown it, and `parent` is the payment that a refund undoes.
+ * Returns the hooks whose money the ledger has not shown yet for this order. `state` is where the responses say the money is, `booked` is where the ledger has
+ * last shown it, `mayHaveHeld` says that a reserve may have made a hold, and `parent` is the payment that a refund undoes.
  */
 export function openMovesOf({
   money: { state },

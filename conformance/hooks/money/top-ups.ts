@@ -44,7 +44,7 @@ export class TopUps {
     });
   }
 
-  /** Makes one top-up, and never rejects. Returns false if its outcome is unclear. */
+  /** Makes one top-up, and never rejects. It waits no longer than for a call of a hook. Returns false if its outcome is unclear. */
   async add(account: TestAccount): Promise<boolean> {
     const depositing = this.deposit(await this.accounts.idOf(account), this.amount).then(
       () => true,

@@ -21,7 +21,10 @@ export class Barrier<RelayStep extends CallStep = CallStep> {
   private pauseIfWanted: ((step: RelayStep) => Promise<StepFault | undefined> | undefined) | undefined;
   private faultOfRetry: ((step: RelayStep) => HookFault | undefined) | undefined;
 
-  /** A relay calls this before it passes a step on. If there is a result, the relay must await it, and inject the fault with which it resolves. */
+  /**
+   * A relay calls this before it passes a step on. If there is a result, the relay must await it, and inject the `fault` with which it resolves, if there is
+   * one.
+   */
   pass(step: RelayStep): Promise<StepFault | undefined> | undefined {
     for (const listener of this.listeners) listener(step);
     const fault = this.faultOfRetry?.(step);
@@ -43,7 +46,10 @@ export class Barrier<RelayStep extends CallStep = CallStep> {
     return (await labelsOfWait()).intersection(await labelsOfWait());
   }
 
-  /** Pauses the step at the point, counted from now on. Resolves with undefined if the work ends before that step. */
+  /**
+   * Pauses the step at the point, counted from now on. A step with `isOfJob` comes from a background job, and is not counted. Resolves with undefined if the
+   * work ends before that step.
+   */
   pauseAt({ nth, label }: Point, work: Promise<unknown>): Promise<PausedStep<RelayStep> | undefined> {
     let count = 0;
     const isCounted = (step: RelayStep): boolean =>

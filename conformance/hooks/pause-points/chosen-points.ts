@@ -1,6 +1,6 @@
 /**
  * Chooses a sample of the steps of a call as pause points. Each pause uses up an order, so a call with many steps is paused only before some of them. For
- * example, of ten steps that begin a write, `chosenPoints(steps, 2)` returns 3 and 8.
+ * example, of ten steps that begin a write, `sampleOfStepNumbers(steps, 2)` returns 3 and 8.
  */
 import type { CallStep } from './pause-points.ts';
 

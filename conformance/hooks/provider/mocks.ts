@@ -1,6 +1,6 @@
 /**
  * Simulates the real providers that an effects file describes, such as Stripe by its preset, or any API by its routes. It presents the mocks
- * of `finality test effects` as `Books`. For example, a post whose capture is to stay pending leads to these calls, in this order:
+ * of `finality test effects` as `SimulatedProvider`. For example, a post whose capture is to stay pending leads to these calls, in this order:
  *
  * | Caller | Call | Result |
  * | --- | --- | --- |
@@ -73,7 +73,10 @@ export class Mocks implements Books {
     const areProvidersCalledDirectly = spec.effects.every(({ at }) => at !== undefined);
     this.effect = effect;
     this.hasHolds = routeOf(effect, 'prepare') !== undefined;
-    /** Only a preset is known to take the amount and the currency as the act has them. A program before the preset might convert them. */
+    /**
+     * Only a preset (the built-in description of a real provider) is known to take the amount and the currency as the act has them. A program before the preset
+     * might convert them.
+     */
     this.compared = isPreset && areProvidersCalledDirectly ? ['amount', 'currency'] : [];
     this.providers = { spec, isPreset, ledger: emptyLedger(nonce, (change) => webhooks.post(change)) };
     this.backends = backendsOfFirstDay(this.providers, nonce);
@@ -94,7 +97,10 @@ export class Mocks implements Books {
     });
   }
 
-  /** The first backend that knows the route responds. With `declines`, it refuses a new hold or payment, and then ignores `providerFault`. */
+  /**
+   * A *backend* is the mock server of one provider. The first backend that knows the route responds. With `declines`, it refuses a new hold or payment, and
+   * then ignores `providerFault`.
+   */
   async carryOut(request: MockRequest, declines: boolean, providerFault?: ProviderFault): Promise<RawReply> {
     const backends = request.path.endsWith('/search') ? this.backends.search : this.backends.main;
     for (const backend of backends) {

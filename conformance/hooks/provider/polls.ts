@@ -47,7 +47,7 @@ export class Polls {
     this.owners.clear();
   }
 
-  /** Call this for each request of a call. */
+  /** Call this for each request of a call. An `Order` is one payment, for which several calls may be made. */
   note(called: CallRecord, { raw: { method, url, body } }: MockRequest): Poll {
     const request = { digest: createHash('sha256').update(`${method} ${url} `).update(body).digest('hex') };
     const requests = this.ofCalls.get(called) ?? [];

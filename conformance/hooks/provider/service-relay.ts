@@ -83,7 +83,7 @@ export class ServiceRelay {
     provider.forwardTo(this.http, bytes);
   }
 
-  /** Starts to listen. `user` stands for the hooks, and `end` aborts all open requests. */
+  /** Starts to listen. `directUrl` is the real address of the service, `user` stands for the hooks, and `end` aborts all open requests. */
   static async open(
     directUrl: string,
     provider: ProviderServer,
@@ -95,7 +95,10 @@ export class ServiceRelay {
     return relay;
   }
 
-  /** The writes of the hooks as the pause points of a store. It is undefined until the hooks have sent anything but HTTP/1.1. */
+  /**
+   * The writes of the hooks, offered as pause points in the same way as those to a store such as Redis. It is undefined until the hooks have sent anything but
+   * HTTP/1.1.
+   */
   get asStore(): StoreOfHooks | undefined {
     return this.bytes.traffic > 0 ? this.byteStore : undefined;
   }

@@ -21,7 +21,10 @@ import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import type { Environment } from '../../kit/hooks/environment.ts';
 import { ServiceReplicas, urlAtPort } from './service-replicas.ts';
 
-/** Returns how the command of the service is started on this port, with the URLs of the stores and the clock of the case. */
+/**
+ * Returns how the command of the service is started on this port, with the URLs of the stores and the clock of the case. A `Launch` is a command with its
+ * folder and its variables.
+ */
 export type LaunchOf = (command: string, port: number) => Launch;
 
 /** What the user has said about a service that the harness starts. */

@@ -20,7 +20,7 @@ const DELAY_MS = 100;
  */
 const MOST_REFUSALS = 5;
 
-/** An event that is not acknowledged yet. */
+/** An event that is not acknowledged yet. `service` is its provider in the effects file, whose `webhook.to` has the method and the path of the handler. */
 interface Waiting extends WebhookEvent {
   readonly service: Service;
   refusals: number;

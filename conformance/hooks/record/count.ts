@@ -1,6 +1,6 @@
 /**
- * The holds and effects that exist for the key of one order, and where the suite reads them. `driver.count` makes a `Count`, and `judge.ts` compares the
- * counts before and after a call with its response. For example, a paid order has `{ held: 0, posted: 1 }`.
+ * The holds and effects that exist for the key of one order, and where the suite reads them. `driver.count` makes a `HoldsAndEffects`, and `judge.ts` compares
+ * the counts before and after a call with its response. For example, a paid order has `{ held: 0, posted: 1 }`.
  */
 
 /**

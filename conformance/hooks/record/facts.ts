@@ -144,6 +144,7 @@ export type OrderFact = Readonly<
     /** The order of a control run gets the name of the order that it stands for. */
     | { type: 'renamed'; name: string }
     | { type: 'declined' }
+    /** One of the order's requests has failed permanently, so a refusal is true. */
     | { type: 'failed for good' }
     | { type: 'may lack funds'; at: HookName }
     /** The hold has rightly expired at the provider. */
@@ -183,7 +184,7 @@ export type RequestFact = Readonly<
   )
 >;
 
-/** What tells which code has sent a request. */
+/** Tells which code has sent a request. */
 export interface Origin {
   /** Such as `POST /charges`. */
   readonly route?: string | undefined;

@@ -59,7 +59,11 @@ function changesByTakenResponse(order: OrderState, { hook, outcome, reference = 
   return order.phase === 'new' ? { phase: 'held', call: { ...order.call, reservationReference: reference } } : {};
 }
 
-/** Call this for the order of the fact or of its call. A kill concerns every order. */
+/**
+ * Call this for the order of the fact or of its call. A kill concerns every order. `failed for good` means that a request has failed permanently.
+ * `probe refused` means that a post of the released key has found no hold. `outlived` names what may have ended a hold, and `booked` is the state in which the
+ * ledger has last shown the order.
+ */
 export function changesOfOrder(order: OrderState, fact: Fact): Partial<OrderState> {
   const { state } = order.money;
   switch (fact.type) {

@@ -9,8 +9,8 @@
  * For example, `post` returns "refused" after its reply was lost, and the books have one effect. `judgeResponse` then returns
  * `hooks/unclear-as-refusal`. `test/conformance/hooks/record/judge.txt` has more such calls, with the real results.
  *
- * In a `Count`, `held` and `posted` count the holds and the effects, and are undefined if the books do not show them. A request with `isShared` had the
- * same path and idempotency key as a request for another order. `properties/results/reasons/hooks.ts` explains each code.
+ * In a `HoldsAndEffects`, `held` and `posted` count the holds and the effects, and are undefined if the books do not show them. A request with `isShared` had
+ * the same path and idempotency key as a request for another order. `properties/results/reasons/hooks.ts` explains each code.
  */
 
 import { thrownText } from '../../io/thrown.ts';
@@ -88,7 +88,10 @@ function expectedFor(code: Code, called: CallRecord): string {
   }
 }
 
-/** Returns the violation of a hook that has given no definite response in all its tries. `called` is the last try. */
+/**
+ * Returns the violation of a hook that has given no definite response in all its tries. `called` is the last try. An order `isDeclined` if the simulated
+ * provider refuses it.
+ */
 export function judgeLastTry(called: CompletedCall, count: Count): HookViolation {
   const { hook, order, outcome, why, sent, thrown } = called;
   const withoutFault = 'No fault was injected into this call.';
@@ -166,8 +169,8 @@ function codeOfFalseNotNow({ hook, sent }: CallRecord, before: Count, after: Cou
 }
 
 /**
- * Checks "done", "absent" and "refused". A false response gets a code of its own if the call has met a fault, since the hook has then
- * probably misread that fault.
+ * Checks "done", "absent" and "refused". A fault with `delay` only makes calls overlap, and does not count. A false response gets a code of its own if the call
+ * has met a fault, since the hook has then probably misread that fault.
  */
 function codeOfFalseDefiniteResponse(
   called: CallRecord,
@@ -204,8 +207,9 @@ function mayRefuse(hook: HookName, { phase, isDeclined, hasFailedAtProvider, may
 }
 
 /**
- * A post that fails after a kill or a wait may be wrong, or may be right because `reserve` has lost the hold. This changes such a violation
- * to one that names both hooks. Books can show that a hold has survived a kill, but none show whether it has expired.
+ * `outlived` says what has come between the reserve and the post. A post that fails after a kill or a wait may be wrong, or may be right because `reserve` has
+ * lost the hold. This changes such a violation to one that names both hooks. Books can show that a hold has survived a kill, but none show whether it has
+ * expired.
  */
 export function withPossiblyLostHold(
   violation: HookViolation,

@@ -52,7 +52,7 @@ export class TestNames {
     this.pattern = new RegExp(longestFirst.map((text) => RegExp.escape(text)).join('|') || '(?!)', 'g');
   }
 
-  /** Returns the orders of which these values have a name of this kind. A reference counts as a key. */
+  /** Returns the orders that these values name by this kind of name. A reference, and the id of an order's handle, count as keys. */
   ordersIn(values: readonly Value[], kind: Name['kind']): readonly Order[] {
     const names = values.flatMap((value) => this.namesIn(value ?? '')).filter((name) => name.kind === kind);
     return [...new Set(names.flatMap(({ orders }) => orders))];

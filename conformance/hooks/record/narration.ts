@@ -61,7 +61,7 @@ function lineOfEvent(event: TraceEvent): Line {
   return { from: 'kit', to: null, kind: 'message', text: `the test ${text}, to see whether a hold is left` };
 }
 
-/** Concurrent copies of a call get numbers: `post(key-1)` and `post(key-1)#2`. */
+/** Concurrent copies of a call, which are among its `overlaps`, get numbers: `post(key-1)` and `post(key-1)#2`. */
 function labelOfCall(called: CallRecord): string {
   const isEarlierCopy = ({ hook, order, beganAt }: CallRecord): boolean =>
     hook === called.hook && order === called.order && beganAt < called.beganAt;
@@ -107,7 +107,7 @@ export function withNames({ orders }: Pick<Trace, 'orders'>, text: string): stri
   return text.replace(/[0-9a-f]{32}/g, (key) => orders.find(({ call }) => keyOf(call) === key)?.name ?? key);
 }
 
-/** Returns the step list as the data of a diagram. */
+/** Returns the step list as a `Timeline`, which is the data of a sequence diagram. `codeFrame` has the lines of code around the violation. */
 export function timelineOf({ stepList, orders, canReverse, isVerbose, sources, codeFrame }: Narration): Timeline {
   const { steps, names, marked } = stepList;
   const connections: object[] = [];

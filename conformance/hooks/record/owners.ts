@@ -66,11 +66,14 @@ function isOfJob(transaction: readonly Named[], calls: readonly CallRecord[]): b
   const earlier = calls.filter((called) => orders.includes(called.order) && called.beganAt <= beganAt);
   const hadEnded = (called: CallRecord): boolean =>
     !wasOpenAt(called, beganAt) && isDefinite(called.outcome ?? 'unknown');
-  /** A trace lacks the calls for helper orders. */
+  /** A *helper* order only answers a question of the suite, and `calls` lacks its calls. */
   return earlier.length > 0 && earlier.every(hadEnded) && !orders.some(({ isHelper }) => isHelper);
 }
 
-/** Returns the statements of all transactions that are like one of a job. */
+/**
+ * Returns the statements of all transactions that are like one of a job. Two are alike if their statements have the same `shape`, which is the text without
+ * values.
+ */
 function likeThoseOfJobs(
   transactions: readonly (readonly Named[])[],
   calls: readonly CallRecord[],

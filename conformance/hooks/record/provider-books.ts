@@ -1,5 +1,5 @@
 /**
- * What the suite can see of a simulated provider, and do with it. The test provider and the mocks implement `Books`, and inject no faults
+ * What the suite can see of a simulated provider, and do with it. The test provider and the mocks implement `SimulatedProvider`, and inject no faults
  * themselves.
  */
 
@@ -22,10 +22,10 @@ export interface Books {
   readonly hasHolds: boolean;
   /** The fields of an act that an entry has under the same name. */
   readonly compared: readonly string[];
-  /** Carries out a request. With `declines`, the provider refuses any new hold or payment. `quirk` is a fault that only some providers have. */
-  carryOut(request: MockRequest, declines: boolean, quirk?: ProviderFault): Promise<RawReply>;
+  /** Carries out a request. With `declines`, the provider refuses any new hold or payment. Only some providers have a `providerFault`. */
+  carryOut(request: MockRequest, declines: boolean, providerFault?: ProviderFault): Promise<RawReply>;
   /** Whether this request can meet one of the faults under `has` of an effects file. */
-  canHave?(request: MockRequest, quirk: ProviderFault): boolean;
+  canHave?(request: MockRequest, providerFault: ProviderFault): boolean;
   /** Decides the operations that are still pending. The driver calls this between two calls of the hooks. */
   decidePending?(): void;
   /** Lets a day pass: idempotency keys are forgotten, short holds expire, and the search catches up, as far as the provider has these. */

@@ -1,6 +1,7 @@
 /**
- * Chooses the few events of a trace that show a violation. A trace may have hundreds of calls, responses, requests and notes, and a report shows at most
- * twelve of them at first. `../trial/verdict.ts` calls this when it keeps a violation.
+ * A *trace* is the part of the history that a report is about, and a *note* in it is something that the case has done, such as a kill. This file chooses the
+ * few events of a trace that show a violation. A trace may have hundreds of calls, responses, requests and notes, and a report shows at most twelve of them at
+ * first. `../trial/verdict.ts` calls this when it keeps a violation.
  */
 
 import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';

@@ -1,6 +1,6 @@
 /**
- * Gives the steps of a failure their lines of code. The failed run was not traced, so the lines come from its repeat: a step gets the line
- * of the steps that are like it there, provided that all of those have the same line.
+ * Gives the steps of a failure their lines of code. The failed run has recorded no stacks, so the lines come from its repeat: a step gets the line of the steps
+ * that are like it there, provided that all of those have the same line.
  *
  * Two statements are alike if the same hook has sent the same text, apart from its values, after the same statement. If the repeat has
  * failed too, it has taken the same branches, and the statement before does not matter.
@@ -32,8 +32,8 @@ export interface Repeat extends Pick<Trace, 'events' | 'statements' | 'calls' | 
 const USES_OF_HELPER = 3;
 
 /**
- * Describes each statement and request of a trace. A *shape* is the text without its values, such as `POST /charges/?`. `frames` is the stack of the
- * user's code.
+ * Describes each statement and request of a trace. A *shape* is the text without its values, such as `POST /charges/?`. `frames` is the stack of the user's
+ * code. A transaction `isSingle` if it has no BEGIN, and a statement of the kind `other` is a setting or a savepoint.
  */
 function sentIn(trace: Omit<Repeat, 'hasFailedToo'>): ReadonlyMap<StatementRecord | TraceEvent, Sent> {
   const sent = new Map<StatementRecord | TraceEvent, Sent>();
@@ -105,9 +105,9 @@ export function tracedSourcesOf(stepList: StepList, trace: Trace, repeat: Repeat
 }
 
 /**
- * Returns the line that a report quotes: that of the marked step. A response has no line, so it gets the first of these that exists: the
- * failed statement of its call, the last statement of its call, the statement that has met a fault before, and the call's faulty or last
- * request. A ROLLBACK only cleans up, and does not count.
+ * Returns the line that a report quotes: that of the *marked* step, which the report highlights as the violation. A response has no line, so it gets the first
+ * of these that exists: the failed statement of its call, the last statement of its call, the statement that has met a fault before, and the call's faulty or
+ * last request. A ROLLBACK only cleans up, and does not count.
  */
 export function markedLineOf(
   { steps, marked }: StepList,

@@ -32,6 +32,7 @@ const SETTING_THAT_MATTERS = /\b(savepoint|isolation|xa)\b/i;
 /** Of equal transactions that name no order and come between calls, this many of the latest are kept. */
 const MOST_REPEATS = 2;
 
+/** True if the statement has met a fault, or was paused (`wasHeld`). */
 export const wasInterrupted = ({ fault, wasHeld }: StatementRecord): boolean => fault !== undefined || wasHeld === true;
 
 const isIrrelevantSetting = ({ statement }: OwnedStatement): boolean =>
@@ -54,7 +55,7 @@ function transactionsOf(trace: Trace, names: TestNames): readonly (readonly Owne
     if (first.namedBy === 'key') return namesOrder;
     const { beganAt } = first.statement;
     const isInterrupted = transaction.some(({ statement }) => wasInterrupted(statement));
-    /** Before its first call, an account is only opened, unless a top-up is paused. */
+    /** Before its first call, an account is only opened, unless the suite has paused a deposit to it. */
     const isAccountInUse =
       isInterrupted || calls.some((called) => first.orders.includes(called.order) && called.beganAt <= beganAt);
     const isOfTrace = first.namedBy === undefined ? beganAt <= endedAt : namesOrder && isAccountInUse;

@@ -85,7 +85,7 @@ function rowText(row: readonly Column[], { names, isVerbose }: Style): string {
 
 const rows = (count: number): string => (count === 0 ? 'no row' : `${count} ${count === 1 ? 'row' : 'rows'}`);
 
-/** Describes the response of the store. The statement `isOpaque` if its store does not speak SQL. */
+/** Describes the response of the store, with the first row that it has returned. The statement `isOpaque` if its store does not speak SQL. */
 function responseText({ statement, contents: { firstRow } }: OwnedStatement, style: Style): string {
   const { response, kind } = statement;
   if (response === undefined) return statement.isOpaque ? '' : 'no response yet';

@@ -5,6 +5,9 @@
  * If the books are wrong, the marked step is the last that has changed them since they were seen to be right. Of several such statements,
  * the update of an account counts before the record of a key. If nothing has changed them, it is the fault, the wait or the kill. If a
  * response is wrong, that response is marked.
+ *
+ * A statement's field `owned` has its orders and its call, and `namedBy` says whether a key or an account has led to those orders. A statement `isLasting` if
+ * it has changed rows and was committed. The trace's `wasRightAt` is when the balance was last seen to be right.
  */
 import { tablesOf } from '../../harness/stores/statements.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';

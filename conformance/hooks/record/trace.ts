@@ -17,7 +17,10 @@ import type { StatementRecord } from './statements.ts';
 type Event = Readonly<
   | { type: 'call'; called: CallRecord }
   | { type: 'response'; called: CompletedCall }
-  /** What became of a request to the provider. The event stands for `times` equal requests in a row. */
+  /**
+   * What became of a request to the provider. Its kind is `effect` if it has changed the books, and otherwise `fault` or `message`. The event stands for
+   * `times` equal requests in a row.
+   */
   | ({
       type: 'request';
       called: CallRecord;

@@ -51,7 +51,10 @@ function canExplain({ statements, endedAt }: TransactionRecord, responseAt: numb
   return isIdle && (hasError || holdsLocks) && (isTakenOver || now - responseAt > LEFT_OPEN_MS);
 }
 
-/** Returns the violation to report in place of `found`, if a transaction that a call has left open can explain what was seen. */
+/**
+ * A transaction `isSingle` if it has no BEGIN, and so commits by itself. This returns the violation to report in place of `found`, if a transaction that a call
+ * has left open can explain what was seen.
+ */
 export function transactionLeftOpen(
   found: HookViolation,
   order: Order | undefined,

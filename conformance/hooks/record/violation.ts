@@ -88,7 +88,10 @@ export function withBlame(
 export const withPreface = (violation: HookViolation, order: Order | undefined): HookViolation =>
   order?.preface === undefined ? violation : { ...violation, saw: `${order.preface}. ${violation.saw}` };
 
-/** Returns the violation as a result stores it. `events` are the indexes of the events that the report shows. */
+/**
+ * Returns the violation as a result stores it: a `Reason` is the code with the `facts` by which a report chooses its advice. `events` are the indexes of the
+ * events that the report shows.
+ */
 export function reasonFor(violation: HookViolation, circumstances: Circumstances, events: readonly number[]): Reason {
   const { hook, code, thrown, moved, isLeftToJob, overflowsTimer } = violation;
   const exception = code === 'hooks/throws' && {

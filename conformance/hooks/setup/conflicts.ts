@@ -42,7 +42,7 @@ export function refusalOfConflicts(
   const serviceName = service?.environment?.name;
   const ofService = serviceName === undefined ? '`provider.replicas`' : `"replicas" of the service ${serviceName}`;
   const sharesPort = (replicas > 1 && hooks.port !== undefined) || (isServiceReplicated && service?.port !== undefined);
-  /** A loss of power rolls the data folder back, with what the test's own functions have written there. */
+  /** A simulated loss of power (`--power-loss`) rolls the data folder back, with what the test's own functions have written there. */
   const isLedgerInDataFolder = typeof ledger?.open === 'function' && (database ?? provider) === undefined;
   const remoteStore = [...backends.stores.values()].find(({ remoteHost }) => remoteHost !== undefined)?.remoteHost;
   /** A server on another machine may be a production system. */

@@ -73,7 +73,7 @@ function storesIn(spec: Spec): readonly StoreDescription[] {
   const mainStore = databasesOf(spec)[0] ?? spec.installed[0];
   return spec.installed.map((service) => {
     const { name, setup, ignore, password } = service;
-    /** The reader has refused all brokers. */
+    /** `../file/refusals.ts` has refused all message brokers, so any other store is a Redis. */
     const kind = service.kind === 'postgres' || service.kind === 'mysql' ? service.kind : 'redis';
     /** A variable that the file passes on keeps its value, unless the programs would then find the user's real store in place of this one. */
     const keptVariables = hasPlaceholderOf(name, spec) ? (spec.passEnv ?? []) : [];
@@ -93,7 +93,10 @@ function listIn({ spec, own, binding }: HooksFile): ListQuery | undefined {
   return { route, binding, missesLostHolds: isOnlyRecord && needsId(route) && isIdFromResponse };
 }
 
-/** Hooks whose file names neither a provider nor a `list` may call the test provider, which only a first order can tell. */
+/**
+ * Returns what shows the holds and effects, where `answers` means only the responses. Hooks whose file names neither a provider nor a `list` may call the test
+ * provider, which only a first order can tell.
+ */
 function recordsOf({ spec, own, provided }: HooksFile): Records | undefined {
   if (provided !== undefined) return 'mock';
   if (own !== undefined) return 'list';

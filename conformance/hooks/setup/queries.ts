@@ -46,7 +46,7 @@ export interface ListQuery {
   readonly missesLostHolds: boolean;
 }
 
-/** Where the queries of one fixture run: in the environment of its hooks, and on its stores. */
+/** Where the queries of one running copy of the hooks (a *fixture*) run: in the environment of its hooks, and on its stores. */
 export interface QuerySite {
   readonly connection: Connection;
   readonly stores: ReadonlyMap<string, StoreOfHooks>;
@@ -61,14 +61,17 @@ export type Audit = () => Promise<string | undefined>;
 const LIMIT_MS = 30_000;
 const LEDGER_PLACEHOLDERS = ['account', 'amount', 'currency', 'funds'];
 
-/** Runs a command, and returns what it has printed. It throws if the command fails or hangs. `isQuery` says that the command only reads. */
+/**
+ * Runs a command, and returns what it has printed. It throws if the command fails or hangs. `isQuery` says that the command only reads. `launchOf` adds its
+ * folder and its variables.
+ */
 export async function outputOf(
   command: string,
   launchOf: (command: string) => Launch,
   { isQuery = true, limitMs = LIMIT_MS } = {},
 ): Promise<string> {
   const launch = launchOf(command);
-  /** An observer's writes to files are not recorded. Only a simulated loss of power, which has a `Disk`, must know what a command writes. */
+  /** With `isObserver`, the command's writes to files are not recorded. Only a simulated loss of power, which has a `Disk`, must know what a command writes. */
   const isObserver = Disk.at(launch.dataDir ?? '') === undefined;
   const process = new Process({ ...launch, answers: true, isQuery, isObserver });
   const exit = await within(process.exited, limitMs);

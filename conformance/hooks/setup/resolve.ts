@@ -7,6 +7,8 @@
  * 2. Each store and the service get a *source*, which a case opens in order to have them running. This example has neither.
  * 3. `setupOf` fills in the defaults: one process, and the test provider with all faults.
  * 4. `conflicts.ts` refuses what cannot work together.
+ *
+ * The runner runs cases side by side if the result has `severalAtOnce`, and calls its `end` when the run ends.
  */
 
 import { type Parsed, parsed } from '../../../model/input.ts';
@@ -105,7 +107,7 @@ function setupOf(description: Description, sources: Sources, options: TargetExtr
       always,
       slowInvariants,
       list,
-      /** The suite cannot read the holds and effects of the vendor's service. */
+      /** The suite cannot read the holds and effects of the vendor's service, so it has only the `answers` of the hooks. */
       records: records ?? (provider && 'answers'),
       hasLedger: ledger !== undefined,
       sampleAct: hooks.sampleAct,

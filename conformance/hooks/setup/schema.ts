@@ -93,7 +93,7 @@ export const storeSchema = objectOf({
 const urlOr = <Started extends z.ZodType>(started: Started, forms: string) =>
   z.union([z.string().transform((url) => ({ url })), started], mistake('is neither a URL nor an object', forms));
 
-/** The name of a store becomes a variable, which must be valid, and must not be that of another store. */
+/** The name of a store becomes a variable, which must be valid, and must not be that of another store. A single store without a name has the name `UNNAMED`. */
 function describeStores(
   byName: Readonly<Record<string, { url: string } | z.output<typeof storeSchema>>>,
   context: z.RefinementCtx,

@@ -2,6 +2,9 @@
  * Turns what a user names into hooks that the runner can list and schedule. `hooks:"python3 hooks.py"`, `hooks:module:./hooks.ts`,
  * `hooks:http://localhost:3000`, `hooks:hooks.json` and a function `createHooks` each become a `NamedHooks`. Nothing is started here.
  * `resolve.ts` then adds the options of the test.
+ *
+ * The runner reads the fields of the result. `cannotCrash` says why the hooks cannot be killed, `isElsewhere` that the harness does not start them, and
+ * `severalAtOnce` that cases may run side by side. `hooks.where` is the name without `hooks:` and the prefixes such as `post-only:`.
  */
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { TargetBase } from '../../harness/process/targets/target.ts';

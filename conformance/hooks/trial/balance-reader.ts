@@ -6,7 +6,7 @@
  *     { free: 8099, held: 1901, paid: 0 }       differs, and is *under way*: a job may still move the money
  *     { free: 8099, held: -1901, paid: 3802 }   differs, and no job can explain that
  *
- * `accounts.of(order)` returns the account and the amount of an order. With `accounts.hasForeignAct`, some order had an act that the ledger did not
+ * `accounts.chargeOfOrder` returns the account and the amount of an order. With `accounts.hasActNotFromLedger`, some order had an act that the ledger did not
  * make, so no balance can be predicted.
  */
 import type { TestAccount } from '../money/accounts.ts';
@@ -34,7 +34,10 @@ export class BalanceReader {
     this.driver = driver;
   }
 
-  /** With `instead`, this returns what the account would show if one order were in another state. */
+  /**
+   * An order's `money.state` is where the responses say that its money is, and an order with a `parent` is a refund. With `instead`, this returns what the
+   * account would show if one order were in another state.
+   */
   expectedBalanceOf(
     { funds, orders }: TestAccount,
     instead?: { order: Order; state: Money['state'] },
@@ -69,7 +72,10 @@ export class BalanceReader {
     for (const order of account.orders.keys()) this.driver.history.add({ type: 'balance right', order });
   }
 
-  /** Reads the balance, and returns whether it is wrong only by money that has not moved yet. */
+  /**
+   * Reads the balance, and returns whether it is wrong only by money that has not moved yet. An *open move* is money that a hook has promised to move, and that
+   * the ledger has not shown yet.
+   */
   async isUnderWay(account: TestAccount): Promise<boolean> {
     if ((await this.differenceIn(account)) === undefined) return false;
     const moves = [...account.orders].flatMap(([order, amount]) =>

@@ -111,7 +111,10 @@ export class CheckedCalls {
     return count;
   }
 
-  /** Applies the duties to one response. They must see the order's phase from before the response, so the response is taken afterwards. */
+  /**
+   * Applies the duties to one response. They must see the order's phase from before the response, so the phase advances afterwards. `judgeReference` expects
+   * each repeated post to return the same id.
+   */
   private checkResponse(called: CompletedCall, before: Count, after: Count): void {
     const { driver, verdict } = this.parts;
     const { history, provider, setup } = driver;
@@ -123,7 +126,7 @@ export class CheckedCalls {
     if (after.isInferred === true) verdict.report(judgeReference(called, history), called);
   }
 
-  /** Counts the holds and effects before a call. Before a lookup, the ledger adds what the records do not show. */
+  /** Counts the holds (`held`) and effects (`posted`) before a call. Before a lookup, the ledger adds what that count does not show. */
   private async countBefore([hook, order]: PlannedCall): Promise<Count> {
     const count = await this.checkBooks(order);
     if (hook !== 'lookUp') return count;

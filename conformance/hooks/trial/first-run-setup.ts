@@ -44,8 +44,8 @@ export const resumesTimeAfter = ({ hasJobs, hasMovedAllClocks, hasSeenSkew }: Le
   hasJobs || (hasMovedAllClocks && !hasSeenSkew);
 
 /**
- * True if the suite may pause calls inside the vendor's service: it starts the service, knows its store, and has a ledger. Without a ledger, the further
- * orders would come out of the vendor's stock.
+ * True if the suite may pause calls inside the vendor's service: it starts the service, knows its store, and has a ledger. Without a ledger, the further orders
+ * would use up the limited funds of the vendor's test data.
  */
 export const mayEnterService = ({ backends, books }: HooksSetup): boolean =>
   backends.vendorService?.isStarted === true && backends.stores.size > 0 && books.hasLedger;
@@ -84,7 +84,10 @@ export function firstRunSetupOf(
   const skipsTime = isClockForJobs || (demands.skipsTime === true && mayHaveClock);
   const skipsSilences = demands.skipsSilences === true && mayHaveClock && !learnt.isClockUnusable;
   const clockWithoutSkips = skipsSilences ? 'hooks' : 'real';
-  /** Only a case is rerun if its replicas fail. And the default power cut would blame such a failure on lost data. */
+  /**
+   * By default, two processes (*replicas*) run, and a case that fails is rerun on one. The checkup of `doctor` is never rerun, and a case with the default
+   * power cut would blame such a failure on lost data.
+   */
   const cannotFallBackToOneProcess = demands.id === undefined || options.powerLoss?.isDefault === true;
   return {
     clock: skipsTime ? 'all' : clockWithoutSkips,

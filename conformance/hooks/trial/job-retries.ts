@@ -5,9 +5,9 @@
  * One rule covers every interruption. Money that has moved too far fails at once. For money that has not moved yet, time is skipped for up
  * to a day, and the money is lost if it has not moved by then. If some clock cannot be moved, `Not tested` says so, and nothing fails.
  *
- * `background-jobs.ts` moves the clocks. Its `demandClock` ends a case that has no clock, and the runner then reruns the case with one.
+ * `background-jobs.ts` moves the clocks. Its `rerunIfNoClock` ends a case that has no clock, and the runner then reruns the case with one.
  *
- * `balances.isUnderWay` is true if a balance is wrong only by money that has not moved yet. A *difference* is a text that says how a balance is wrong.
+ * `balances.isMoneyUnderWay` is true if a balance is wrong only by money that has not moved yet. A *difference* is a text that says how a balance is wrong.
  * `jobs.areKnown` is true once a job was seen to move money.
  */
 import type { TestAccount } from '../money/accounts.ts';
@@ -33,8 +33,8 @@ export class JobRetries {
   }
 
   /**
-   * True if a job moves the money, and may be waiting for a retry. Concurrent calls and faults of requests do not hit a job itself, so they
-   * count only if the retry can be seen.
+   * True if a job moves the money, and may be waiting for a retry. An order has `interruptedJob` if the suite has interrupted its job, which is `of the call`
+   * or `timed`. Concurrent calls and faults of requests do not hit a job itself, so they count only if the retry can be seen.
    */
   get mayJobRetry(): boolean {
     const { history } = this.driver;
@@ -66,7 +66,10 @@ export class JobRetries {
     if ((await jobs.awaitRetry(hasMoved)) && (await hasMoved())) jobs.areKnown = true;
   }
 
-  /** A job may stand still only because the clock has jumped back. The case is then rerun from the latest time that the stores have seen. */
+  /**
+   * An earlier case may have moved the clock of a store ahead, so a job may stand still only because that clock has jumped back. The case is then rerun from
+   * the latest time that the stores have seen.
+   */
   async catchUpWithStores(account: TestAccount): Promise<void> {
     if (this.jobs.isBehindStores && (await this.balances.isUnderWay(account))) this.jobs.demandClock();
   }

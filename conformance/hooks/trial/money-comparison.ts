@@ -9,8 +9,8 @@
  * This file decides when to compare, and which call to blame. `balance-reader.ts` knows the expected balances and reads the real ones, and
  * `job-retries.ts` decides whether missing money may still be moved by the retry of a job.
  *
- * An `Audit` is a check that resolves with what is wrong, or with undefined. `account.suspect` is the first call that was interrupted since the balance
- * was last right. `balances.undecided` has the accounts whose job could not be given all its time.
+ * An `BooksCheck` is a check that resolves with what is wrong, or with undefined. `account.suspect` is the first call that was interrupted since the balance
+ * was last right. `balances.undecidedAccounts` has the accounts whose job could not be given all its time.
  */
 
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
@@ -49,7 +49,7 @@ interface Parts {
   readonly invariants?: Invariants;
 }
 
-/** What replaces the hook and the code that a wrong balance would get. */
+/** Replaces the hook and the code with which a wrong balance would be reported. */
 type Blame = Omit<HookViolation, 'saw'>;
 
 /** Repeats the check for as long as a balance may lag. Returns what it finds at the end, or undefined as soon as it finds nothing. */
@@ -111,7 +111,7 @@ export class MoneyComparison {
     if (this.isInvariantUnchecked && this.lagMs === undefined) await this.checkInvariants(this.parts.invariants?.cheap);
   }
 
-  /** Does what `afterCalls` does, and also checks the slow invariants. */
+  /** Does what `compareAfterCalls` does, and also checks the slow invariants. */
   async audit(): Promise<void> {
     await this.afterCalls();
     if (this.lagMs === undefined) await this.checkInvariants(this.parts.invariants?.all);
@@ -200,7 +200,7 @@ export class MoneyComparison {
     this.uncompared.delete(account);
   }
 
-  /** Like `forget`, for an account whose balance the responses do not tell. Its unclear calls keep no invariant from being checked. */
+  /** Like `ignoreAccountOf`, for an account whose balance the responses do not tell. Its unclear calls keep no invariant from being checked. */
   giveUpAccountOf(order: Order): void {
     this.forget(order);
     for (const each of this.accountOf(order)?.orders.keys() ?? [])
@@ -294,7 +294,10 @@ export class MoneyComparison {
     );
   }
 
-  /** Fails the run. If the case has begun another experiment since the move, the report shows the experiment of the move. */
+  /**
+   * Fails the run. An *experiment* is a few orders that go through one situation. If the case has begun another experiment since the move, the report shows the
+   * experiment of the move.
+   */
   private report(violation: HookViolation, { factCount }: Move, order: Order): void {
     const { driver, verdict } = this.parts;
     const { history } = driver;

@@ -44,10 +44,10 @@ function hasBrokenInvariantAlone({ failure }: TrialOnReplicas): boolean {
 export function rerunOnOneProcess(trial: TrialOnReplicas, error: unknown, { isOfStart = false } = {}): void {
   const { failure } = trial;
   const isPlannedEnd = failure === undefined && (error instanceof RerunRequest || error instanceof NotApplicable);
-  /** A case whose other attempts are left out may end by an error that says nothing about the replicas. */
+  /** With `onlyAttempt`, a rerun leaves out the other attempts, and so may end by an error that says nothing about the replicas. */
   const isErrorOfPartialRun = failure === undefined && !isOfStart && trial.runSetup.onlyAttempt !== undefined;
   if (isPlannedEnd || isErrorOfPartialRun || !hasDefaultReplicas(trial) || hasBrokenInvariantAlone(trial)) return;
-  /** What a busy machine may have caused gets its retry on the replicas first. */
+  /** What a busy machine may have caused is first retried on the replicas with more time, which raises `timeoutFactor` above 1. */
   const mayBeLate = failure === undefined ? error instanceof NotReached : failure.mayBeLate;
   if (mayBeLate && trial.timeoutFactor === 1) return;
   const message = error instanceof Error ? error.message : String(error);

@@ -57,7 +57,10 @@ export class PausePointChoice {
     this.notTested = notTested;
   }
 
-  /** Returns the sources of pause points of these kinds that the hooks have. Asking for the writes to files may restart the hooks. */
+  /**
+   * Returns the sources of pause points of these kinds that the hooks have. A source can list the steps of a call, and pause one: each store is one, and the
+   * provider's server is two, for requests and for replies. Asking for the writes to files may restart the hooks.
+   */
   async among(kinds: readonly PointKind[]): Promise<readonly PausePoints[]> {
     const { fixture, provider, sendsRequests } = this.driver;
     if (kinds.includes('file write')) this.files ??= await this.watchFiles();

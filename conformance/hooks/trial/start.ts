@@ -20,7 +20,7 @@ export async function startHooks(driver: HooksDriver, money: MoneyComparison, in
  * case repeats such calls on its own accounts. But an invariant breaks only once, so its failure is recorded now, and fails the case.
  */
 async function checkInvariantAfter(order: Order, money: MoneyComparison, invariants: Invariants): Promise<void> {
-  /** `forget` takes the account out of the comparisons, so that `afterCalls` checks only the invariant. */
+  /** `ignoreAccountOf` takes the account out of the comparisons, so that `compareAfterCalls` checks only the invariant. */
   money.forget(order);
   await money.afterCalls().catch(() => {
     invariants.wasBrokenBefore = true;

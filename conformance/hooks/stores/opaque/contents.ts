@@ -1,6 +1,6 @@
 /**
- * Reads as much of a write to another store as a report needs. Of Redis, that is each command with its arguments, and a simple reply. Of
- * MongoDB, it is the name of the command. All other bytes are one value, in which only the names of orders are looked for.
+ * Reads as much of a write to a store without SQL as a report needs. Of Redis, that is each command with its arguments, and a simple reply. Of MongoDB, it is
+ * the name of the command. All other bytes are one value, in which only the names of orders are looked for.
  */
 import type { StatementResponse } from '../../../harness/events/events.ts';
 import type { Column } from '../../../harness/stores/values.ts';
@@ -52,7 +52,7 @@ function piecesOfCommand([name = '', ...args]: readonly string[]): readonly Piec
 
 const beginningOf = (bytes: Buffer): string => bytes.toString('latin1', 0, BYTES_READ);
 
-/** Names a write by its commands, such as `HGET; HINCRBY`, and says whether it only reads, changes a number, or writes. */
+/** Gives a write its `shape`, which names it by its commands, such as `HGET; HINCRBY`, and says whether it only reads, changes a number, or writes. */
 export function describeWrite(bytes: Buffer): Pick<StatementRecord, 'shape' | 'kind'> {
   const text = beginningOf(bytes);
   const ofRedis = redisCommandsIn(text).map(([name = '']) => name.toUpperCase());

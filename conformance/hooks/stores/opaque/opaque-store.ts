@@ -1,5 +1,5 @@
 /**
- * The `Store` for a server whose protocol the harness does not read, such as Redis or MongoDB. Each write of the client to its socket is a
+ * The `StoreOfHooks` for a server whose protocol the harness does not read, such as Redis or MongoDB. Each write of the client to its socket is a
  * pause point, and can only be counted. So a report says "post(key-1) is stopped before its write 2 to the store".
  */
 import type { Followers } from '../../../harness/clock/followers.ts';
@@ -11,7 +11,7 @@ import type { StoreOfHooks, StoreUser } from '../store.ts';
 import { RetryWatch } from './retry-watch.ts';
 import type { WriteRelay } from './write-relay.ts';
 
-/** A server with its relays, which may outlive a case. */
+/** A server with its relays, which may outlive a case. A relay counts what passes in `traffic`, and its `barrier` lists and pauses the writes. */
 export interface RelayedStore {
   readonly relay: WriteRelay;
   /** The second relay, which is for the vendor's service. Absent if the server is that service. */
@@ -38,6 +38,7 @@ function throughRelay(url: string, port: number): string {
 
 export class OpaqueStore implements StoreOfHooks {
   readonly kind = 'store write';
+  /** The line under `Not tested` in a report, if the clock of the server cannot be moved. */
   readonly gapIfClockIsReal =
     "expiry by the store's own clock, such as a TTL, since that clock stood still: let the test start the server, as by `database: { kind: 'redis' }`";
   readonly isInService: boolean;

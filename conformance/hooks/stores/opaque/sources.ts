@@ -32,7 +32,7 @@ const relaysTo = async (address: TcpAddress): Promise<Relays> => ({
 
 const relaysToVendors = new Map<string, Promise<Relays>>();
 
-/** The harness only passes writes on. It flushes, configures and kills nothing there. */
+/** The harness only passes writes on. It flushes, configures and kills nothing there. Cases take turns at the server, by the lock with the name `lockName`. */
 export function onVendorsStore(directUrl: string, address: TcpAddress): StoreSource {
   const remoteHost = remoteHostOf(address);
   return {

@@ -31,7 +31,9 @@ export class DatabaseRelay {
     this.watch = watch;
   }
 
-  /** Without a watch, every statement passes at once, and is not even read if the engine can do without that. */
+  /**
+   * A *watch* pauses statements and injects the faults. Without one, every statement passes at once, and is not even read if the engine can do without that.
+   */
   static async open(destination: Destination, watch?: StatementWatch): Promise<DatabaseRelay> {
     const relay = new DatabaseRelay(destination, watch);
     relay.listener.on('connection', (near) => relay.pass(near)).listen(0, '127.0.0.1');

@@ -119,7 +119,7 @@ export function kindOfUrl(url: string): DatabaseKind | undefined {
   return /^(mysql2?|mariadb)(\+\w+)?:\/\//.test(url) ? 'mysql' : undefined;
 }
 
-/** A URL may allow several ways to connect, such as with TLS and without. This returns the first that works. */
+/** An `Account` is one way to connect: an address and a login, with TLS or without. A URL may allow several, and this returns the first that works. */
 async function workingAccount(engine: Engine, { accounts, database }: ServerUrl): Promise<Account> {
   let why = '';
   for (const account of accounts) {
@@ -209,8 +209,9 @@ async function relayedOn({ site, server }: ServerOfTests, name: string): Promise
 const CLOSING_MS = 300;
 
 /**
- * Says whether a copy would have all that `setup` has left. For example, an open connection or a running timer may be that of a job which
- * ends old holds. No such job would run on a copy, so a wrong job would pass there.
+ * Says whether a copy would have all that `setup` has left. `lostInCopy` is a query for what a copy would lack, and `timers` has seen the timers that `setup`
+ * has started. For example, an open connection or a running timer may be that of a job which ends old holds. No such job would run on a copy, so a wrong job
+ * would pass there.
  */
 async function isWholeInCopy({ server }: ServerOfTests, { name }: NamedDatabase, timers: TimerWatch): Promise<boolean> {
   const { lostInCopy } = server.engine;
