@@ -1,6 +1,7 @@
 /**
- * Renders `docs/generated/coverage.md`, which says for each clause of the registry what checks it, or why nothing does. `npm run generate -- pages` writes the
- * page, and a test compares it. A *witness* of a clause is a known violation of it that some check has caught.
+ * Renders `docs/generated/coverage.md`, which says for each clause of the registry (our numbered list of the statements in the sources) what checks it, or why
+ * nothing does. `npm run generate -- pages` writes the page, and a test compares it. A *witness* of a clause is a known violation of it that some check has
+ * caught.
  */
 
 import { CLAUSES, type Clause, type ClauseId, MUTATION_ROWS } from '../model/registry/index.ts';
@@ -14,7 +15,10 @@ interface ClauseRow {
   readonly clause: Clause;
   readonly coverage: Coverage;
   readonly cases: readonly string[];
-  /** The last column. For a MUST of CEF or GATE it has the witnesses, or says that there are none. For other clauses it has the mutations. */
+  /**
+   * The last column. For a MUST of the Internet-Draft (CEF) or the delegation gate (GATE), it has the witnesses, or says that there are none. For other clauses
+   * it has the mutations.
+   */
   readonly noticed: string;
 }
 
@@ -29,7 +33,10 @@ const DOCUMENTS: Readonly<Record<DocumentPrefix, string>> = {
 /** Properties that a search of every schedule cannot judge, because they need a clock or the end of a run. */
 const ONLY_SIMULATED: readonly string[] = ['TB', 'CLOSE', 'ANSWER'];
 
-/** Only a run checks a clause. The lint reads what a document declares, and an assumption is taken on trust. */
+/**
+ * Only a run checks a clause. The lint reads what a document declares, and an assumption is taken on trust. `vectors` are fixed inputs with their expected
+ * digests, handles or receipts.
+ */
 function statusOf({ coverage, cases }: ClauseRow): 'checked' | 'linted' | 'assumed' | 'unchecked' {
   if (coverage.properties.length + coverage.vectors.length + cases.length > 0) return 'checked';
   if (coverage.lint.length > 0) return 'linted';

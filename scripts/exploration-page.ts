@@ -1,7 +1,11 @@
 /**
  * Renders `docs/generated/exploration.md`: for each mutation, the length of the shortest violating schedule that the model checker finds. It runs no search.
- * The numbers come from the registry (`EXPECTED_VERDICTS`), unless explored-differences.ts lists another one, and a test checks them. In a row, `by` is the
- * violated property, `under` the switches that the mutation needs, and `played` the registry's own schedule. `npm run generate -- pages` writes the page.
+ * The numbers come from the *registry* of mutations, whose `EXPECTED_VERDICTS` predict them, unless explored-differences.ts lists another one, and a test
+ * checks them. In a row, `by` is the violated property, `under` the switches that the mutation needs, and `registryReplay` the registry's own schedule.
+ * `npm run generate -- pages` writes the page.
+ *
+ * `bounds` are the faults that a search allows, and `falls` has the violated properties with their numbers of steps. `UNSAFE_READINGS` are the readings of an
+ * ambiguous clause that violate a property, and `ACCEPTED_DIFFERENCES` the predicted violations that never happen here.
  */
 
 import type { Mutation } from '../model/composite/mutation.ts';

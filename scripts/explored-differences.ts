@@ -2,8 +2,8 @@
  * Lists the mutations for which the model checker's shortest violating schedule differs in length from the one that the registry predicts
  * (model/registry/expected-verdicts.ts), and why that is correct. A test checks the rows, and exploration-page.ts prints them. `by` is the violated property.
  *
- * If our schedule is longer, `played` has the registry's own, which a test runs on our machines. `refusedAt` is the step that they refuse (1 is the first), or
- * null if they accept all steps and the property does not fail yet.
+ * If our schedule is longer, `registryReplay` has the registry's own, which a test runs on our machines. `refusedAt` is the step that they refuse (1 is the
+ * first), or null if they accept all steps and the property does not fail yet.
  */
 
 import type { ClauseId } from '../model/registry/index.ts';

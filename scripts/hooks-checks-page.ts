@@ -1,6 +1,6 @@
 /**
- * Renders `docs/generated/hooks-checks.md`: the bugs that the suite for hooks catches, and the faults that it injects in a store. `tableOf` (page-tables.ts)
- * makes a table of the named source. `npm run generate -- pages` writes the page.
+ * Renders `docs/generated/hooks-checks.md`: the bugs that the suite for hooks catches, and the faults that it injects in a store. `tableFromSources`
+ * (page-tables.ts) makes a table of the named source. `npm run generate -- pages` writes the page.
  */
 import { tableOf } from './page-tables.ts';
 

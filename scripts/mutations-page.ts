@@ -1,6 +1,9 @@
 /**
  * Renders `docs/generated/mutations.md`: which property catches ("kills") each mutation, and in how many steps, beside what the registry of mutations
  * predicts. generate/mutations.ts calls it with the result of `finality mutate --simulate`. `by` is the property or check that must catch a mutation.
+ *
+ * `ACCEPTED_DIFFERENCES` are the predicted violations that never happen here. `also` has the properties that have failed although the registry does not predict
+ * that.
  */
 
 import { delegationMutation } from '../model/delegation/mutations.ts';

@@ -2,6 +2,9 @@
  * Renders `docs/generated/necessity.md`: which properties each mutation of the reference draft violates, and thus what each rule and property is needed for.
  * generate/necessity.ts calls it with the result of `finality mutate`. `falls` lists the violated properties (`by`) with the steps to each, and `controls` are
  * correct but unusual schedules, which no property may flag.
+ *
+ * `judgedBy` names the engine, where `explorer` is the model checker. `missed` has the predicted violations that were not found. `alone` has the mutations that
+ * only this property notices, and `unremoved` the rules that no mutation removes.
  */
 import type { Fall, MatrixRow, MutationMatrixResult, Necessity } from '../properties/results/matrix-result.ts';
 
@@ -16,7 +19,7 @@ export function necessityPage({ draft, properties, rows, controls, necessity }: 
     ...(why === null ? [] : [`- **${mutation}**: ${why}.`]),
     ...missed.map(({ by, reason }) => `- **${mutation}, ${by}**: ${reason ?? 'NOT EXPLAINED'}.`),
   ]);
-  const silent = controls.filter(({ verdict }) => verdict === 'held');
+  const unflagged = controls.filter(({ verdict }) => verdict === 'held');
   const needless = necessity.rules.filter(({ falls }) => falls.length === 0).map(({ rule }) => `\`${rule}\``);
   const alone = necessity.properties.filter((each) => each.alone.length > 0);
   const never = necessity.properties.filter((each) => each.alone.length === 0);
@@ -55,7 +58,7 @@ export function necessityPage({ draft, properties, rows, controls, necessity }: 
     '',
     ...listed,
     '',
-    `Correct schedules that no property flags: ${silent.length} of ${controls.length} (${silent.map(({ control }) => control).join(', ')}).`,
+    `Correct schedules that no property flags: ${unflagged.length} of ${controls.length} (${unflagged.map(({ control }) => control).join(', ')}).`,
     '',
     '## What each rule is needed for',
     '',

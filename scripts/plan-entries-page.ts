@@ -2,6 +2,8 @@
  * Renders `docs/generated/plan-entries.md`; `npm run generate -- pages` writes it. A fault plan is a list of faults and settings for the simulator, which a
  * test writes down or fast-check draws. The names and fields of the entries come from the tables by which plans are read. Their meanings are here, and the
  * compiler demands one for each name.
+ *
+ * An `EntryKind` lists the `names` of the entries that have the same `fields`. Its `key` is `fault` for a fault, and `with` for a setting.
  */
 import { readFileSync } from 'node:fs';
 import { readCompositeDocument } from '../model/composite/composite-document.ts';

@@ -1,6 +1,6 @@
 /**
- * Writes the example documents, with real digests and real signatures: `npm run generate -- signed-examples`. The output
- * is always the same (Ed25519 is deterministic), and a test compares it with the committed files.
+ * Writes the example documents, each of which describes one composite with its children and their handles, with real digests and real signatures:
+ * `npm run generate -- signed-examples`. The output is always the same (Ed25519 is deterministic), and a test compares it with the committed files.
  */
 import { createHash, createPrivateKey } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
@@ -110,6 +110,7 @@ const MAIL: ExampleChild = {
   },
 };
 
+/** What a document claims to guarantee. `escape_window`, in the claim below, says when only a part of the effects may exist. */
 const STRICT: JsonObject = {
   profile: 'ef-composite-strict',
   provides: ['safety', 'closure'],
@@ -151,6 +152,7 @@ export function exampleFiles(): readonly ExampleFile[] {
 
 function signedDocument(id: string, children: readonly ExampleChild[], claim: JsonObject): string {
   const key = exampleKey();
+  /** The join rule says which children must take effect, which here is all of them. */
   const joinRule = 'ALL_REQUIRED';
   const digest = compositeDigest(
     joinRule,

@@ -1,5 +1,5 @@
 /**
- * Renders `docs/generated/sink-methods.md`; `npm run generate -- pages` writes it. `tableOf` (page-tables.ts) makes each table from the comments and
+ * Renders `docs/generated/sink-methods.md`; `npm run generate -- pages` writes it. `tableFromSources` (page-tables.ts) makes each table from the comments and
  * descriptions of a constant in the sink's contract, which `FILE#NAME` names.
  */
 import { tableOf } from './page-tables.ts';

@@ -1,6 +1,6 @@
 /**
  * Reads test/conformance/hooks/one-verdict/table.json, for its tests and for the table in docs/generated/hooks-checks.md. The same bugs are planted in one
- * wallet whose money lies in different places, such as PostgreSQL or Redis. Each place is a `Route` and a column, and a cell says how the suite for hooks
+ * wallet whose money lies in different places, such as PostgreSQL or Redis. Each place is a `WalletRoute` and a column, and a cell says how the suite for hooks
  * fares on that bug there.
  */
 import { readFileSync } from 'node:fs';
@@ -40,6 +40,7 @@ const cell = z.union([
 export const verdictTableSchema = z.strictObject({
   /** `routes` must have a cell for every route, since zod demands all keys of an enum. */
   bugs: z.record(text, z.strictObject({ ...design, routes: z.record(route, cell) })),
+  /** Correct wallets, which must pass on each of their routes. */
   rightDesigns: z.record(text, z.strictObject({ ...design, form, routes: z.array(route) })),
 });
 

@@ -1,7 +1,6 @@
 /**
- * `npm run stryker -- [--survivors] [PART…]` makes small edits in the files of the core, and lists those that no test
- * notices. With `--survivors`, it repeats only the places at which an edit survived the last run, so the file must not
- * have changed since then.
+ * `npm run stryker -- [--survivors] [PART…]` runs the mutation tester Stryker, which makes small edits in the files that `parts.ts` lists, and lists those that
+ * no test notices. With `--survivors`, it repeats only the places at which an edit survived the last run, so the file must not have changed since then.
  */
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -44,7 +43,7 @@ for (const name of positionals.length > 0 ? positionals : Object.keys(PARTS)) {
   if (mutate.length === 0) continue;
   await new Stryker({
     mutate,
-    /** Most strings in these files are prose, or names without which a chart does not load. */
+    /** Most strings in these files are prose, or names without which a state machine does not load. */
     mutator: { excludedMutations: ['StringLiteral'], plugins: null },
     buildCommand: `node scripts/stryker/bundle.mjs ${BUNDLE} test/setup.ts ${part.tests.join(' ')}`,
     /** The tests end before the optimizing compiler pays off, and it would double their time. */
