@@ -1,6 +1,7 @@
 /**
- * Compiles the parts of the harness that are shipped as C source: the clock's library, its launcher, and the supervisor. `provideBuild` runs `cc` once, and
- * keeps the result in the user's cache under a digest of the sources, the flags and the system.
+ * Compiles the parts of the harness that are shipped as C source: the library that fakes a program's clock, the program that launches a command with it, and
+ * the supervisor, which intercepts a command's system calls. `provideBuild` runs `cc` once, and keeps the result in the user's cache under a digest of the
+ * sources, the flags and the system.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';

@@ -49,7 +49,7 @@ let users = 0;
 export const onClock = <Result>(clock: RoutedClock | undefined, work: () => Result): Result =>
   running.run(clock ?? null, work);
 
-/** From now on, all code that is not within `onClock` uses this clock. */
+/** From now on, all code that is not within `runOnClock` uses this clock. */
 export function putProcessOn(clock: RoutedClock): void {
   clockOfProcess = clock;
 }

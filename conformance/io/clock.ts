@@ -2,7 +2,7 @@
  * Real time: reading the clocks of the machine, and waiting. This is the only file of the harness that reads a clock.
  *
  * A plain timeout is unfair on a busy machine: it counts the time in which this process was stalled, and fires before the data that
- * came meanwhile is read. `afterWaiting` avoids both, and `within` and `timeoutSignal` are built on it.
+ * came meanwhile is read. `setStallTolerantTimeout` avoids both, and `within` and `timeoutSignal` are built on it.
  */
 import { monitorEventLoopDelay, performance } from 'node:perf_hooks';
 import { clearTimeout, setImmediate, setTimeout } from './timers.ts';
@@ -88,7 +88,7 @@ export function afterWaiting(ms: number, then: () => void, keepsAlive = true): (
   };
 }
 
-/** Like `AbortSignal.timeout`, but built on `afterWaiting`. */
+/** Like `AbortSignal.timeout`, but built on `setStallTolerantTimeout`. */
 export function timeoutSignal(ms: number): AbortSignal {
   const controller = new AbortController();
   const abort = () => controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));

@@ -13,7 +13,8 @@ export interface Culprit {
 }
 
 /**
- * A case could not go on, although no check has failed. `fault` says who is to blame: the `target`, the user's set-up (`adapter`), the `harness`, or a `limit`.
+ * A case could not go on, although no check has failed. `fault` says who is to blame: the `target`, the user's set-up (`adapter`), the `harness`, or a `limit`
+ * of the test, such as its time.
  */
 export class CouldNotRun extends Error {
   readonly fault: CouldNotRunCause;
@@ -40,7 +41,7 @@ export class Unanswered extends CouldNotRun {
 export class TimedOut extends Unanswered {}
 
 /**
- * What the case is about was not shown: its trigger never came, or the harness could not do or see what it needs. The
+ * What the case is about was not shown: its situation never arose, or the harness could not do or see what it needs. The
  * message says why, and what to do. The case is reported as "not judged" (exit 2), unless one of its checks has failed.
  */
 export class NotJudged extends CouldNotRun {
@@ -49,18 +50,21 @@ export class NotJudged extends CouldNotRun {
   }
 }
 
-/** The trigger of the case never came. If real time had a part in that, the case is run once more, with more time. */
+/**
+ * The situation that the case is about never arose, as when the target never makes the call at which a fault waits. If real time had a part in that, the case
+ * is run once more, with more time.
+ */
 export class NotReached extends NotJudged {}
 
 /**
  * The case turned out not to apply: the target has declared, or has been seen to take, another way that the contract
- * allows. A trigger that is merely missing is `NotReached`.
+ * allows. If the situation has merely not arisen, throw `NotReached`.
  */
 export class NotApplicable extends Error {}
 
 /**
- * The result of the work, unless the run ends first. Then it rejects at once, with a `CouldNotRun` that quotes the signal's reason, and does not
- * wait for the work: the caller ends what the work uses, and later results are ignored.
+ * The result of the work, unless the signal `end` is aborted first. The promise then rejects at once, with a `CouldNotRun` that quotes the signal's reason, and
+ * does not wait for the work: the caller ends what the work uses, and later results are ignored.
  */
 export function unlessEnded<T>(work: Promise<T>, end: AbortSignal | undefined): Promise<T> {
   if (end === undefined) return work;

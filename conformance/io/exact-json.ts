@@ -1,7 +1,7 @@
 /**
  * Reads and writes JSON without changing long integers. A double has 53 bits, and many ids have 64, so `JSON.parse` would turn 9007199254740993 into
- * 9007199254740992. The harness passes such ids between a program and its mocks, so `parseExactly` keeps them as `Digits`, and `jsonText` writes them back as
- * numbers.
+ * 9007199254740992. The harness passes such ids between a program and its mocks, so `parseKeepingLongIntegers` keeps them as `LongInteger`, and
+ * `stringifyKeepingLongIntegers` writes them back as numbers.
  */
 
 import { fieldsOf } from './fields.ts';
@@ -37,7 +37,7 @@ function parseKeeping(text: string, isKept: (digits: string) => boolean, revive?
 
 const isChangedInteger = (digits: string): boolean => /^-?\d{16,}$/.test(digits) && String(Number(digits)) !== digits;
 
-/** Like `JSON.parse`, but an integer that a double would change becomes {@link Digits}. */
+/** Like `JSON.parse`, but an integer that a double would change becomes {@link LongInteger}. */
 export const parseExactly = (text: string, revive?: Reviver): unknown => parseKeeping(text, isChangedInteger, revive);
 
 const isDigits = (value: unknown): boolean => value instanceof Digits;
@@ -49,7 +49,7 @@ function withRawDigits(this: Readonly<Record<string, unknown>>, name: string, va
   return isDigits(this[name]) ? JSON.rawJSON(String(value)) : value;
 }
 
-/** Like `JSON.stringify`, but {@link Digits} are written as numbers again. */
+/** Like `JSON.stringify`, but a {@link LongInteger} is written as a number again. */
 export const jsonText = (value: unknown): string => JSON.stringify(value, hasDigits(value) ? withRawDigits : undefined);
 
 /** One spelling for each magnitude: `12.50` and `1.25e1` both become `125e-1`. */

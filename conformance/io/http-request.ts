@@ -27,7 +27,7 @@ export interface HttpRequest {
   readonly method: 'GET' | 'POST';
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** The maximum size of the response in bytes. The default is `MAXIMUM_LINE`. */
+  /** The maximum size of the response in bytes. The default is `MAX_WIRE_LINE_BYTES`. */
   readonly most?: number;
   /** Returns true once enough of an endless response, such as a stream of events, has arrived. */
   readonly isEnough?: (soFar: string) => boolean;

@@ -10,7 +10,7 @@ import { attempt, procFile } from './launch/tree.ts';
 const MOUNT_POINT_COLUMN = 4;
 const REMOVAL_TRIES = 5;
 
-/** The table writes a space, a tab, a line break and a backslash in octal. Each other character of `procFile` is one byte. */
+/** The table writes a space, a tab, a line break and a backslash in octal. Each other character of `readProcFile` is one byte. */
 function decodedPath(written: string): string {
   const bytes = written.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(Number.parseInt(octal, 8)));
   return Buffer.from(bytes, 'latin1').toString();

@@ -23,6 +23,7 @@ const FRAME = /^\s+at (async )?(?:.*? \()?(file:\/\/)?(.+?)(:\d+:\d+)\)?$/;
 const REQUIRE_STACK = /\nRequire stack:.*/s;
 /** An ORM throws messages of several lines, and a report shows each on one. */
 const LINE_BREAK = /[\r\n\t]\s*/g;
+/** The folders of this package's own code, which runs either from its sources or from its build. */
 const OUR_FOLDERS = IS_SOURCE ? ['conformance/', 'runs/'].map(packaged) : [builtFile('../')];
 
 /** A place in one of the user's own files, whose path is absolute. */

@@ -3,8 +3,8 @@
  * leave a rejection unhandled, and call `process.exit`. After a fault, a right program may do so. Then only the target must end, and
  * not the test runner.
  *
- * Each run opens a `UncaughtErrorWatch`, and the asynchronous context tells from which run's work an event comes. Before a fault, the
- * harness calls `expectUncaughtErrors`. The first row that fits decides:
+ * A *run* is one attempt at a test of a target. Each run opens an `UncaughtErrorWatch`, and the asynchronous context tells from which run's work an event
+ * comes. Before a fault, the harness calls `expectUncaughtErrors`. The first row that fits decides:
  *
  * | Event                                                  | A death is expected          | Otherwise                                |
  * | ------------------------------------------------------ | ---------------------------- | ---------------------------------------- |
@@ -15,7 +15,8 @@
  * | `process.exit` with a code other than 0                | kills the expecting instance | ends the process                         |
  * | `process.exit(0)`                                      | ends the process             | ends the process                         |
  *
- * An error that no `onUnexpected` deals with goes its usual way, to the test runner.
+ * The harness throws `CouldNotRun` and `NotApplicable` to end a case without a verdict. An error that no `onUnexpected` deals with goes its usual way, to the
+ * test runner.
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks';

@@ -1,6 +1,6 @@
 /**
  * Helpers for JSON values of unknown shape. They fill placeholders such as `{order}` in the strings of an effects file, read a field by a dotted name or a JSON
- * pointer, and parse JSON safely. A `Digits` is an integer that is too long for a double (`exact-json.ts`), and counts as a plain value.
+ * pointer, and parse JSON safely. A `LongInteger` is an integer that is too long for a double (`exact-json.ts`), and counts as a plain value.
  */
 import { pathOf } from '../../model/input.ts';
 import { jsonIn as parsedJson } from '../../model/lenient.ts';

@@ -2,7 +2,8 @@
  * Implements `finality doctor` for a sink, the quick check that a user runs before the suite. It takes one composite from the prepare to its effect,
  * and stops at the first step without which it cannot go on.
  *
- * Each call of `note(name, isRight, message, fix)` prints one line for the user. The fix is printed only if the step is wrong.
+ * Each call of `note(name, isRight, message, fix)` prints one line for the user. The fix is printed only if the step is wrong. The step `sight` says how
+ * effects are observed, and `claims` are the capabilities that the sink declares. `noteIntroduction` prints the steps that check the response to `initialize`.
  */
 
 import { type NoteStep, noteIntroduction } from '../harness/runner/doctor.ts';

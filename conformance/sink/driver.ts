@@ -1,6 +1,9 @@
 /**
- * The driver is the coordinator of a sink under test. Cases use it to send requests, to kill the sink, and to inject faults. It records all of that
- * in the trace, and checks nothing. Each trial (one attempt at a case) has one driver.
+ * The driver is the coordinator of a sink under test. Cases use it to send requests, to kill the sink, and to inject faults. It records all of that in the
+ * trace, and checks nothing. Each trial (one attempt at a case) has one driver.
+ *
+ * `incarnations.ask` calls its last argument in the moment in which the response arrives, and `mustAnswer` throws unless the response is a result. In the
+ * trace, the role `engine` is the harness itself.
  */
 
 import type { Decision } from '../../model/names.ts';
@@ -90,6 +93,7 @@ export class SinkDriver {
       reportUnissued: context.reportUnissued,
       now: () => this.time.now(),
       hasVirtualClock: () => this.time.hasVirtualClock,
+      // `pullPlug` kills the sink at once, also while requests are open.
       kill: () => this.incarnations.pullPlug(),
       isReservedAtProvider: (handleId) => this.service.provider.openFor(handleId).length > 0,
       visibilityOfReservations: () => this.observer.reservations,

@@ -16,7 +16,7 @@ export interface SinkKnowledge {
   readonly sinkId: string;
   /** The time on the sink's clock, in ms. */
   readonly at: number;
-  /** The act that is staged for each child, by `keyOf`. */
+  /** The act that is staged for each child, by `keyOfChildIds`. */
   readonly staged: ReadonlyMap<string, Act>;
   /** The ids of the revoked handles. */
   readonly revoked: ReadonlySet<string>;

@@ -62,7 +62,7 @@ export class ResponseMonitor {
   private readonly report: (finding: ResponseFinding) => void;
   private readonly reported = new Set<string>();
   private readonly possible = new PossibleStates();
-  /** For each child, by `keyOf`, the ids of the handle with which the child has last promised. */
+  /** For each child, by `keyOfChildIds`, the ids of the handle with which the child has last promised. */
   private readonly promised = new Map<string, ReceiptIds>();
   private unverified: UnverifiedEffect[] = [];
   /** For each child, the sink's time at the first request about it. No receipt for the child can be older. */

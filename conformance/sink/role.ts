@@ -99,11 +99,11 @@ export const SINK = defineRole({
     hasTriedProcessClock: z.boolean().default(false),
   }),
   open(options, { isPlain }, testCase) {
-    // The payments of a case cycle through a list of JSON edge cases. `firstTurn` is the first index, and is derived from the id of the case.
+    // The payments of a case cycle through a list of JSON edge cases. The index of the first one is derived from the id of the case.
     // `finality doctor` has no case, and uses plain payments.
-    const firstTurn = isPlain || testCase === undefined ? undefined : firstEdgeCaseOf(testCase.id);
+    const firstEdgeCase = isPlain || testCase === undefined ? undefined : firstEdgeCaseOf(testCase.id);
     // A case also has the settings of its trial, such as `withoutMonitors`.
-    const settings: SinkTrialSettings = { ...testCase, firstTurn };
+    const settings: SinkTrialSettings = { ...testCase, firstTurn: firstEdgeCase };
     return new Trial(options, settings);
   },
   learn: ({ capabilities, effectSourceName, needsPlainActs, hasTriedProcessClock }) => ({

@@ -1,7 +1,8 @@
 /**
  * Writes the trace of a trial (one attempt at a case): the requests to the sink and its responses, its calls of the log and the provider, and its
  * crashes. The monitors of the properties read this trace, so a missing or extra event can change a verdict. In the trace, `held` means that a child
- * enters HOLD, and `dropped` that a promised reservation ends without a post.
+ * enters HOLD, and `dropped` that a promised reservation ends without a post. `reportUnissued` reports an effect or a reservation for a child that the harness
+ * has not issued, and `reportAnomaly` warns of any other call outside the contract.
  */
 
 import type { Decision } from '../../model/names.ts';
@@ -62,7 +63,7 @@ interface Alert {
 /**
  * Owns the children, their promises and the alerts. It checks nothing itself.
  *
- * The driver calls `presents` before a prepare, and one of the `note…` methods when a response arrives. In between, the mock log and
+ * The driver calls `notePresented` before a prepare, and one of the `note…` methods when a response arrives. In between, the mock log and
  * provider call the methods of `TraceListener`. A kill (`killTarget`) or a timer (`fireTimers`) may come at any moment.
  */
 export class TraceWriter implements TraceListener {

@@ -1,6 +1,8 @@
 /**
  * A `Trial` is one attempt at a case of the sink suite, with its own process and data folder. `role.ts` creates it. Its driver calls the sink and
- * records the trace, and the trial collects the checks. In a check, `saw` is the message.
+ * records the trace, and the trial collects the checks. In a check, `saw` is the message, and `byMonitor` is true if a monitor has made the check, and not the
+ * case. The base class `AdapterTrial` provides the data folder, the `recorder` of the trace, the list of checks, and `connect`, which prepares the sink's
+ * processes.
  */
 
 import { AdapterTrial } from '../harness/adapter-trial.ts';
@@ -37,28 +39,28 @@ export class Trial extends AdapterTrial<SinkMethods> {
   readonly realTimeWatch: RealTimeWatch | undefined;
   /** True once the case has moved `processClock`, or has warned that it cannot. */
   hasTriedProcessClock = false;
-  private readonly variant: SinkTrialSettings;
+  private readonly trialSettings: SinkTrialSettings;
   private readonly monitor = new ResponseMonitor((finding) =>
     this.check({ ...finding, ok: false, mayBeLate: true, byMonitor: true }),
   );
 
-  constructor(options: TrialOptions, variant: SinkTrialSettings = {}) {
+  constructor(options: TrialOptions, trialSettings: SinkTrialSettings = {}) {
     super(options, {
-      properties: propertiesOf(variant),
+      properties: propertiesOf(trialSettings),
       // No delay excuses a second effect for one handle (the property DUP), or an effect without COMMIT (I1).
       mayBeLate: (id) => id !== 'DUP' && id !== 'I1',
       traceFormat: SINK_TRACE_FORMAT,
     });
     const { name, timeoutFactor, dataDir, recorder, monitor } = this;
-    this.variant = variant;
+    this.trialSettings = trialSettings;
     const { target } = options;
-    const skipsWeeks = variant.movesProcessClock === true && target.isBuiltin !== true;
+    const skipsWeeks = trialSettings.movesProcessClock === true && target.isBuiltin !== true;
     this.processClock = skipsWeeks && target.takesVariables ? new ProcessClock(dataDir) : undefined;
     this.realTimeWatch = skipsWeeks && target.runsInHarness ? new RealTimeWatch() : undefined;
     const variables = () => this.processClock?.variables;
     this.driver = new SinkDriver({
       options,
-      variant,
+      variant: trialSettings,
       name,
       timeoutFactor,
       dataDir,
@@ -150,7 +152,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
 
   /** Returns a new trial of the same sink, which issues the same ids and has another data folder. */
   inOtherFolder(): Trial {
-    return new Trial(this.options, this.variant);
+    return new Trial(this.options, this.trialSettings);
   }
 
   override async end(): Promise<void> {

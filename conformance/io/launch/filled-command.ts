@@ -43,6 +43,7 @@ const UNSAFE_TO_QUOTE_IN = new RegExp(
 const SHELL_SYNTAX = /[;&|<>()$`'"\\\n*?]/;
 const ONLY_A_MARKER = /^\0\d+\0$/;
 
+/** `shellWord` quotes a text for the shell, and returns a plain word as it is. */
 const isPlainWord = (text: string): boolean => shellWord(text) === text;
 
 /** The first group of `placeholder` is its name. A placeholder that `values` does not know stays as it is. */

@@ -1,7 +1,7 @@
 /**
- * Removes the processes and files that a search leaves on the machine, also if the harness is killed first.
+ * Removes the processes and files that a test run leaves on the machine, also if the harness is killed first.
  *
- * The folder of a search has a subfolder for each *site*, which is one running copy of the program under test. Every process that is
+ * The folder of a run has a subfolder for each *site*, which is one running copy of the program under test. Every process that is
  * started for a site carries a tag (`io/launch/tree.ts`), and the site's file `tags` lists those tags. Only Linux finds a process by
  * its tag, so that file also has a line when a process group begins, and when its leader ends. The *janitor* is a shell that
  * sleeps until the harness has ended, and then runs the script `JANITOR` on the folder.
@@ -14,7 +14,7 @@ import { removeUnlessMounted } from '../mounts.ts';
 import { attempt, newTag, signal, type Tag } from './tree.ts';
 
 /**
- * The source of a script for `node -e`, whose argument is the folder of a search. The script kills the processes that carry a listed
+ * The source of a script for `node -e`, whose argument is the folder of a run. The script kills the processes that carry a listed
  * tag or are in a listed group, and removes the folder unless something is mounted in it. It cannot import, so it repeats `tagOf` of `io/launch/tree.ts` and the
  * check of `io/mounts.ts`.
  */

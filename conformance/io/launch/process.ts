@@ -1,6 +1,9 @@
 /**
  * Starts a shell command in a process group of its own, keeps its output, and kills it with all that it has started. Every program under test and every command
  * of a user runs as a `Process`. A `Launch` describes one start.
+ *
+ * A command may run below a *supervisor*, a C program that intercepts its system calls. The supervisor serves the simulated power cut of a data folder, and the
+ * *fence*, which keeps the command from changing anything outside the test. `supervision.ts` has the registries of both.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
@@ -197,9 +200,9 @@ function supervisorOf(supervision: Supervision | undefined, fence: CommandFence[
 function spawnShell(launch: Launch, tag: Tag): ChildProcess {
   const { command, kind, env: given = process.env, dataDir, prefix = [], user } = launch;
   const supervision = dataDir === undefined || launch.isObserver === true ? undefined : SUPERVISIONS.get(dataDir);
-  const enclosure = OPEN_FENCES.get(given.FINALITY_FENCE ?? '');
-  const env = enclosure?.environmentOf(command, given) ?? given;
-  const supervisor = supervisorOf(supervision, enclosure?.supervisor);
+  const openFence = OPEN_FENCES.get(given.FINALITY_FENCE ?? '');
+  const env = openFence?.environmentOf(command, given) ?? given;
+  const supervisor = supervisorOf(supervision, openFence?.supervisor);
   const [program = '', ...args] = [...prefix, ...supervisor, '/bin/sh', '-c', shellScriptOf(launch, tag)];
   const stream = kind === 'script' && launch.keepsOutput !== true ? 'ignore' : 'pipe';
   supervision?.beforeStart();
@@ -210,7 +213,7 @@ function spawnShell(launch: Launch, tag: Tag): ChildProcess {
     stdio: supervisor.length === 0 ? stream : [stream, stream, stream, 'pipe'],
     env: dataDir === undefined ? env : { ...env, FINALITY_DATA_DIR: dataDir },
   });
-  enclosure?.noteStart(child.pid, command);
+  openFence?.noteStart(child.pid, command);
   noteGroup(child, tag);
   /** The fourth pipe leads to the supervisor, which kills the command when that pipe closes. A process that could not be started has no streams. */
   const socket = child.stdio?.[3] as Socket | undefined;

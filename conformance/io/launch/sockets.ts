@@ -1,6 +1,6 @@
 /**
- * Finds the sockets of processes, and the servers of this machine. The fence uses that to tell whether a server belongs to the test. This file reads the tables
- * in Linux's `/proc`, and finds nothing on other systems.
+ * Finds the sockets of processes, and the servers of this machine. The fence, which keeps a program from reaching anything outside the test, uses that to tell
+ * whether a server belongs to the test. This file reads the tables in Linux's `/proc`, and finds nothing on other systems.
  */
 import { readdirSync, readlinkSync } from 'node:fs';
 import { SocketAddress } from 'node:net';
@@ -41,7 +41,7 @@ export function localServers(): readonly LocalServer[] {
     if (row[STATE] === LISTENING) return { at: portOf(row[LOCAL_ADDRESS]), socket: socketName(row[INODE]) };
     return row[STATE] === CONNECTED ? { at: portOf(row[REMOTE_ADDRESS]) } : [];
   });
-  /** `procFile` gives one character for each byte, and a path may have letters of several bytes. */
+  /** `readProcFile` gives one character for each byte, and a path may have letters of several bytes. */
   const unixTable = Buffer.from(procFile(`${process.pid}/net/unix`), 'latin1').toString();
   const onPaths = [...unixTable.matchAll(UNIX_LISTENER)].map(([, inode, at = '']) => ({
     at,

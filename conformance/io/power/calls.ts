@@ -1,6 +1,7 @@
 /**
  * Parses the lines that the supervisor (`supervisor/calls.c`) sends to the harness, and names the bytes of the answers. Both formats must agree with that C
- * program. Each line but `same-boot` reports a system call that the kernel has not carried out yet.
+ * program. Each line but `same-boot` reports a system call that the kernel has not carried out yet. A `name` is a creation, a removal, a rename or a link, a
+ * `sync-write` is a write with O_SYNC or O_DSYNC, and a `sync-map` is an `msync`.
  */
 import type { Socket } from 'node:net';
 import { LineReader } from '../lines.ts';

@@ -257,6 +257,7 @@ export class Disk implements Supervision {
   /** Puts a call into the model, and decides whether its thread goes on. `queryBegan`: the `now` at the start of the calling query. */
   private handleCall(call: SupervisedCall, queryBegan: number | undefined): 'continue' | 'hold' {
     const { watched, use } = this;
+    // The kind `refused` is a request for io_uring or AIO, and `same-boot` says that the process could not get a new boot id.
     use.wasRefusedQueues ||= call.kind === 'refused';
     use.keptBootId ||= call.kind === 'same-boot';
     if (watched === undefined || use.doubt !== undefined) return 'continue';

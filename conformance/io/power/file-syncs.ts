@@ -30,7 +30,10 @@ export class FileSyncs {
     this.names = names;
   }
 
-  /** The call is about to write, map or resize the file. */
+  /**
+   * The call is about to write, map or resize the file. `leastSize` is the smallest size of the file since its last sync, and a `sync-write` has O_SYNC or
+   * O_DSYNC.
+   */
   beforeWrite(file: WatchedFile, call: CallOnInode, now: number): void {
     const size = sizeOf(file.inode);
     const withSize = (state: FileState): FileState => ({
@@ -72,7 +75,7 @@ export class FileSyncs {
     const outside = this.registry.elsewhere.get(id);
     if (outside !== undefined) outside.isSynced = true;
     if (file !== undefined) {
-      /** If no supervised process has written the file, its old bytes are kept, so that a cut notices an outsider's write. */
+      /** If no supervised process has written the file, its old bytes are kept, so that a cut notices a write of another process. */
       if (file.isWritten) file.state = synced(contentOf(file.inode, 0, undefined, file.state.durable));
       /** A mapped file may be written at any moment, without a call. */
       file.unsyncedSince = file.isMapped ? now : undefined;

@@ -5,7 +5,7 @@
  * - `inodes` has all that was found under a name in the folder, and each file anywhere that was empty at its first call, since
  *   such a file may be linked or moved into the folder later.
  * - `files` has the regular files among `inodes`.
- * - `elsewhere` has the files outside the folder that were written to. So a new file there is in all three.
+ * - `filesOutside` has the files outside the folder that were written to. So a new file there is in all three.
  */
 import { existsSync, readlinkSync } from 'node:fs';
 import { attempt } from '../launch/tree.ts';
@@ -72,7 +72,7 @@ export class InodeRegistry {
     this.owner = owner;
   }
 
-  /** For the report: the files of `elsewhere`, and those that were written in the folder and then moved out, if they still exist. */
+  /** For the report: the files of `filesOutside`, and those that were written in the folder and then moved out, if they still exist. */
   get writtenOutside(): readonly OutsideFile[] {
     const movedOut = [...this.files]
       .filter(([id, { inode, isWritten }]) => isWritten && !this.elsewhere.has(id) && this.pathOf(inode) === undefined)

@@ -1,7 +1,7 @@
 /**
  * Reads files, folders and symbolic links through open descriptors, for the model of a data folder. To *pin* an inode is to keep such a descriptor. That keeps
  * the inode's number from being given to another file, and its bytes readable after its last name is gone. Nothing here follows a symbolic link in the folder.
- * Names are strings with one character for each byte (latin1), and `readable` decodes one as UTF-8.
+ * Names are strings with one character for each byte (latin1), and `nameAsUtf8` decodes one as UTF-8.
  */
 import {
   type BigIntStats,
@@ -73,7 +73,7 @@ function opened(path: string | Buffer, flags: number): Inode | undefined {
   return undefined;
 }
 
-/** This and the next two functions pin an inode. Each returns undefined if the inode is gone. The caller must `release` the result. */
+/** This and the next two functions pin an inode. Each returns undefined if the inode is gone. The caller must pass the result to `unpinInode`. */
 export const pinPath = (path: string | Buffer): Inode | undefined => opened(path, constants.O_NOFOLLOW);
 export const pinEntry = (folder: Inode, name: string): Inode | undefined => pinPath(pathIn(folder, name));
 export const pinOpenFile = (thread: number, descriptor: number): Inode | undefined =>

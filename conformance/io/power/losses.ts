@@ -1,6 +1,6 @@
 /**
- * Computes what a power cut leaves of a watched folder, and what it loses, by comparing the live files with their durable state. `Disk.cut` calls `remainsOf`,
- * and `rollback.ts` then writes the result. The losses go into the report. This file changes nothing on the disk.
+ * Computes what a power cut leaves of a watched folder, and what it loses, by comparing the live files with their durable state. `Disk.cut` calls
+ * `folderAfterCut`, and `rollback.ts` then writes the result. The losses go into the report. This file changes nothing on the disk.
  */
 import { hash } from 'node:crypto';
 import type { InodeId } from './calls.ts';

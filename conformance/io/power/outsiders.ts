@@ -1,5 +1,5 @@
 /**
- * Checks that nothing but the supervised processes has changed a data folder. The model does not know the writes of any other process (an *outsider*), so a
+ * Checks that nothing but the supervised processes has changed a data folder. The model does not know the writes of any other process, so a
  * rollback would destroy data that may have been synced. Each check throws `CannotRollBack`, and `disk.ts` then leaves the folder as it is.
  */
 import { fstatSync, readdirSync, readlinkSync } from 'node:fs';
@@ -15,7 +15,7 @@ import type { WatchedFolder } from './watched-folder.ts';
 /** The folder cannot be rolled back; the message says why. */
 export class CannotRollBack extends Error {}
 
-const OUTSIDER = 'by a process that the harness has not started, as under Docker';
+const BY_ANOTHER_PROCESS = 'by a process that the harness has not started, as under Docker';
 
 /** The path of an entry, for a message or a `Loss`. */
 export const pathOfEntry = (folder: string | undefined, name: string): string =>
@@ -26,7 +26,7 @@ export const pathOfEntry = (folder: string | undefined, name: string): string =>
  * outside the folder.
  */
 export function refuseFileOfOutsider({ inode, isWritten }: WatchedFile, path: string, namesInFolder: number): void {
-  if (!isWritten) throw new CannotRollBack(`${path} was written ${OUTSIDER}`);
+  if (!isWritten) throw new CannotRollBack(`${path} was written ${BY_ANOTHER_PROCESS}`);
   if (fstatSync(inode.descriptor).nlink > namesInFolder)
     throw new CannotRollBack(`${path} has another name outside the data folder, where nothing is rolled back`);
 }
@@ -47,7 +47,7 @@ export function refuseOutsiders(folder: WatchedFolder): void {
       throw new CannotRollBack(`another file system is mounted at ${readable(path)}`);
     const changed = [...namesIn(inode), ...known.keys()].find((name) => idIn(inode, name) !== known.get(name));
     if (changed !== undefined)
-      throw new CannotRollBack(`${pathOfEntry(readable(path), changed)} was made, replaced or removed ${OUTSIDER}`);
+      throw new CannotRollBack(`${pathOfEntry(readable(path), changed)} was made, replaced or removed ${BY_ANOTHER_PROCESS}`);
   }
 }
 
@@ -67,7 +67,7 @@ export function refuseOpenFiles(rootPath: string, pids: readonly number[]): void
       const flags = /^flags:\s*(\d+)/m.exec(procFile(`${pid}/fdinfo/${descriptor}`))?.[1] ?? '0';
       if ((Number.parseInt(flags, 8) & ACCESS_MODE) !== 0)
         throw new CannotRollBack(
-          `${path.slice(rootPath.length + 1)} is held open for writing ${OUTSIDER}, or by the probe`,
+          `${path.slice(rootPath.length + 1)} is held open for writing ${BY_ANOTHER_PROCESS}, or by the probe`,
         );
     }
 }

@@ -1,7 +1,7 @@
 /**
  * Makes a folder hold what a cut has left. No process writes there any more. Every path is reached through the descriptor
  * of a folder, and a file is written in place only if all its names are in the folder, so nothing outside can change.
- * `losses.ts` has checked those names before, by `refuseFileOfOutsider`.
+ * `losses.ts` has checked those names before, by `throwIfWrittenUnsupervised`.
  */
 import {
   chmodSync,

@@ -3,7 +3,11 @@
  * calls `begin`, and then `record` unless it holds the thread before the call.
  *
  * The supervisor reports a call before the kernel executes it, and does not report its end. So a change of names and a synchronous
- * write stay "in flight" until their thread makes its next call, and `reconcile` looks up their effect at each call until then.
+ * write stay "in flight" until their thread makes its next call, and `applyCallsInFlight` looks up their effect at each call until then.
+ *
+ * `calls.ts` defines the kinds of calls. `sync-waits` is the beginning of a sync that other calls overtake, `sync-map` is an `msync`, and `sync-all` is `sync`
+ * or `syncfs`. `hidden` and `foreign` report a process that the supervisor cannot examine. `refused` (a request for io_uring or AIO) and `same-boot` (an
+ * unchanged boot id) concern only `disk.ts`.
  */
 import { existsSync } from 'node:fs';
 import { procFile } from '../launch/tree.ts';
@@ -183,7 +187,7 @@ export class WatchedFolder {
 
   /**
    * Thread 1 finishes a synchronous write and makes no other call. Then thread 2 overwrites the same range with a plain write.
-   * If the first write were still in flight, `reconcile` would make the bytes of the second one durable.
+   * If the first write were still in flight, `applyCallsInFlight` would make the bytes of the second one durable.
    */
   private dropFinishedSyncWrites(file: WatchedFile): void {
     for (const [thread, call] of this.callsInFlight) {

@@ -31,7 +31,7 @@ type Outputs = Readonly<Record<string, CompiledFile>>;
 
 interface Compiled {
   readonly outputs: Outputs;
-  /** The stamp of each file of declarations that tsc has read. It copies from them, for example the values of a `const enum`. */
+  /** The stamp (size and time of change) of each file of declarations that tsc has read. It copies from them, for example the values of a `const enum`. */
   readonly declarations: Readonly<Record<string, string>>;
 }
 

@@ -5,7 +5,7 @@ import { compiledWhenOftenUsed } from '../../../model/json/compiled-schema.ts';
 export const readAs = <T>(schema: z.ZodType<T>, value: unknown): z.ZodSafeParseResult<T> =>
   compiledWhenOftenUsed(schema).safeParse(value);
 
-/** Like `readAs`, but a field that is `null` may count as missing. Inside an act, `null` is a value like any other. */
+/** Like `parseWithSchema`, but a field that is `null` may count as missing. Inside an act, `null` is a value like any other. */
 export function readMessage<T>(schema: z.ZodType<T>, value: unknown): z.ZodSafeParseResult<T> {
   const read = readAs(schema, value);
   if (read.success) return read;

@@ -3,11 +3,11 @@
  * request is a *term* that names its source. A binding keeps none of the sample values of the effects file, so no test
  * amount can be paid by accident.
  *
- * The rule is that a request never contradicts the act that was signed. If it would, `UnfitRequest` is thrown and nothing is sent. `routes.ts` calls
+ * The rule is that a request never contradicts the act that was signed. If it would, `RequestCannotCarryAct` is thrown and nothing is sent. `routes.ts` calls
  * `requestOf` for each request.
  *
  * For the act `{ "amount": 5 }`, a body with the terms `{ amount: act.amount, ref: order }` becomes `{ "amount": 5,
- * "ref": "9f2c…" }`. With the constant `amount: 7`, the request is unfit.
+ * "ref": "9f2c…" }`. With the constant `amount: 7`, the request cannot carry the act.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Listing } from '../../io/listing.ts';
@@ -189,7 +189,7 @@ export interface BoundRequest {
   readonly body: string | undefined;
 }
 
-/** Builds the request of a route. Throws {@link UnfitRequest}. */
+/** Builds the request of a route. Throws {@link RequestCannotCarryAct}. */
 export function requestOf(route: BoundRoute, sources: TermValues): BoundRequest {
   const { verb, body, isForm } = route;
   if (['do', 'prepare', 'commit'].includes(verb)) checkQuery(route, sources);

@@ -1,5 +1,5 @@
 /**
- * The types of hooks that are written in JavaScript: what the user's `createHooks` gets, and what it returns. `responseOf` calls one such hook for
+ * The types of hooks that are written in JavaScript: what the user's `createHooks` gets, and what it returns. `callHookOfInstance` calls one such hook for
  * the test suite. The `HookResponse` that it returns is the same as that of hooks over HTTP or stdio.
  */
 import { type Thrown, thrownOf } from '../../io/thrown.ts';
@@ -34,7 +34,7 @@ export const unknownAfter = (thrown: Thrown): HookResponse => ({ outcome: 'unkno
 /** Calls a hook, and never throws. An exception becomes `unknown` and keeps its stack for the report. A missing `return` becomes `unknown` too. */
 export async function responseOf(instance: HooksInstance, hook: HookName, call: HookCall): Promise<HookResponse> {
   try {
-    // `kitHooks` adapts the user's hooks to the kit's calls. `hookFor` sends a post that has a `parent` to the hook `reverse`.
+    // `adaptVendorHooks` adapts the user's hooks to the kit's calls. `hookFor` sends a post that has a `parent` to the hook `reverse`.
     const answer = await kitHooks(instance)[hookFor(hook, call)]?.(call);
     if (typeof answer === 'string') return { outcome: answer };
     const fields: Readonly<Record<string, unknown>> = isObject(answer) ? answer : {};

@@ -1,6 +1,8 @@
 /**
  * Connects to a vendor's hooks, wherever they are (`source.ts`): in a module, in a command over stdio or HTTP, at a running server, or behind the
  * routes of an existing API. The test suite uses `connect`. The sidecar uses `openHooks`, which adds timeouts and restarts.
+ *
+ * `source.where` is the target without its prefixes such as `hooks:`, and `source.run` is the command that starts the hooks, if there is one.
  */
 import { resolve } from 'node:path';
 import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
@@ -148,7 +150,7 @@ export interface OpenOptions extends LaunchContext {
 
 /** Starts the hooks for the sidecar. Each call has a timeout, and a command that no longer responds is restarted. */
 export async function openHooks(target: string, options: OpenOptions): Promise<Hooks & { close(): Promise<void> }> {
-  const { timeoutMs, readFile, onUnresponsive: wedged, ...context } = options;
+  const { timeoutMs, readFile, onUnresponsive, ...context } = options;
   const named = sourceOf(target);
   const source = isFile(named) ? withFile(named, await readFile(named.where)) : named;
   /** Only a test keeps the keys of real providers from the program. In production, the program inherits all variables. */
@@ -156,7 +158,7 @@ export async function openHooks(target: string, options: OpenOptions): Promise<H
   const { send, start, canReverse, kill, isCommand } = connect({ ...source, environment }, context);
   await start();
   const restart = (why: string): Promise<void> => {
-    wedged?.(why);
+    onUnresponsive?.(why);
     return kill();
   };
   const watched = isCommand ? withWatchdog(send, restart) : send;

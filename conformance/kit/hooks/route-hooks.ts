@@ -2,6 +2,9 @@
  * Makes hooks of the routes of an existing API. A status alone proves little, so each hook sends its request, and then
  * reads the order's items from the API. Each item is `held` (reserved), `stands` (paid), `gone` (failed or released), or
  * in a state that the effects file does not name. Whatever the rules below do not cover is `unknown`.
+ *
+ * One `RoutesClient` serves one call of a hook. Its `id` is the API's id for the order, or empty while that is unknown, and `sendFirst` and `readStates` update
+ * it.
  */
 import { UnreadableList } from '../../io/listing.ts';
 import type { HookName } from '../sink/hooks.ts';

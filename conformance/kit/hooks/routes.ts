@@ -163,7 +163,7 @@ export class Routes {
     return { act: this.call.act, order, key: `${order}-${verb}`, id: this.id };
   }
 
-  /** Sends one route, and returns its response. Throws {@link UnfitRequest} if the route needs a value that is not known. */
+  /** Sends one route, and returns its response. Throws {@link RequestCannotCarryAct} if the route needs a value that is not known. */
   async request(verb: BoundRoute['verb']): Promise<RouteResponse> {
     const route = this.route(verb);
     const { path, headers, body } = requestOf(route, this.sources(verb));

@@ -8,7 +8,7 @@
  * | `http://localhost:8080` | a server that runs already | `url` |
  * | `stdio:python hooks.py` | a command that reads calls from stdin | `run` |
  * | `python server.py` | a command that serves HTTP at `$PORT` | `run` |
- * | `pay.effects.json` | described by an effects file | what the caller adds by `withFile` |
+ * | `pay.effects.json` | described by an effects file | what the caller adds by `withEffectsFile` |
  */
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';

@@ -1,4 +1,4 @@
-/** Alerts an operator, through the callback `alert` of the sink's options. `raise` alerts at once, and `Reminders` at a later time. */
+/** Alerts an operator, through the callback `alert` of the sink's options. `sendAlert` alerts at once, and `Reminders` at a later time. */
 import type { KitClock } from './clock.ts';
 import type { NamedReservation, Notice } from './journal.ts';
 import type { Alert, KitDependencies } from './options.ts';

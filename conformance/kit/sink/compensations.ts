@@ -3,7 +3,8 @@
  * act, and then posted like one, by the hook `reverse`. An effect is reversed at most once (AMB-33).
  *
  * Two entries take part. The compensation has one of its own. The other is that of the *original* child,
- * whose field `reversedBy` locks the effect for one compensation.
+ * whose field `reversedBy` locks the effect for one compensation. `kit.ts` calls `receive` under the lock of the compensation's own child. `effects.post`
+ * stores the entry that it gets, and makes one attempt. `handles.liveAct` is the staged act.
  */
 import { CONSUME_STORE_DOWN, INVALID_HANDLE, notNow, rejected, type StateResponse, withReceipt } from './answers.ts';
 import type { CommonParts } from './common-parts.ts';

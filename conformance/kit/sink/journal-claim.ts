@@ -4,7 +4,8 @@
  * `prepare.ts` calls `require` until the claim is won.
  *
  * A journal remembers each log in which it has claimed, since a sink may be given a wrong log for a while. If a log refuses the registers of the
- * claim, the sink raises JOURNAL_UNCLAIMED, goes on, and asks again at growing intervals.
+ * claim, the sink raises JOURNAL_UNCLAIMED, goes on, and asks again at growing intervals. `log.readAnyRegister` and `log.abortAnyRegister` read and write
+ * without checking the identity of the log, and return undefined if the outcome is unknown.
  */
 import type { Register } from '../contract/decision-log.ts';
 import type { Reminders } from './alerts.ts';

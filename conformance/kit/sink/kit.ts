@@ -5,7 +5,8 @@
  * `claim.begin()` and `recent.begin()`. Under test, `initialize` sets the keys and resumes (`under-test.ts`).
  *
  * Work that can change a child's state holds the child's lock, and so runs in the child's *turn*. A query, or a change of one row, only pins its rows
- * (`rows.using`), which also delays the response until all changes are durable. Each part is explained in the file of its name.
+ * (`rows.using`), which also delays the response until all changes are durable. Each part is explained in the file of its name. `mitigation` serves a post-only
+ * sink, and `recent` notices a log that has lost decisions.
  */
 
 import { isObject } from '../../io/values.ts';
@@ -161,7 +162,7 @@ export class Kit implements Sink {
   /** `params` has passed the schema of `method`. Its type `never` lets each handler declare the type that it expects. */
   protected async serve(method: string, params: never): Promise<object> {
     const { journal, prepare, messages, mitigation, canReserve } = this;
-    // The act of a compensation must never reach `reserve` or `post`. `originalOf` is defined only for the handle of a compensation.
+    // The act of a compensation must never reach `reserve` or `post`. `originalChildOf` is defined only for the handle of a compensation.
     const mayReserveOrPost = method === 'sink.prepare' || method === 'sink.commit';
     if (mayReserveOrPost && originalOf(params) !== undefined) return rejected(INVALID_HANDLE);
     switch (method) {

@@ -100,7 +100,7 @@ export interface KitDependencies
   askLog(method: string, params: object): Promise<unknown>;
   /** True if the user has passed the log as an object, and not as a URL. A journal may then know registers without the log's identity. */
   readonly isLogAnObject?: boolean;
-  /** After so long, `inTime` rejects. It is absent on the harness's clock. */
+  /** After so long, `withTimeout` rejects. It is absent on the harness's clock. */
   readonly timeoutMs?: number;
   /** Returns the result, or rejects after `timeoutMs`. */
   inTime<T>(answer: T | Promise<T>): T | Promise<T>;

@@ -7,6 +7,9 @@
  * 4. `admit`: record the intent, as an entry in the state RESERVING.
  * 5. `reserve`: call the hook, and then read the log.
  * 6. `promise`: record PREPARED, and vote yes.
+ *
+ * Three other parts can stop a prepare at step 1, by throwing its error response: `claim` if another journal has claimed this sink's id, `admission` if recent
+ * reservations were in vain, and `durability` if a store has an unsafe setting. `handles.liveAct` is the act that is staged for the child.
  */
 import type { Verification } from '../../../model/names.ts';
 import type { Admission } from './admission.ts';

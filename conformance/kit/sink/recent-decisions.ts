@@ -1,6 +1,7 @@
 /**
  * Detects a log that was restored from a backup, and so has kept its identity but lost decisions. The journal keeps the latest decisions that this
- * sink has obeyed. At each start the sink reads their registers again, and raises the alert LOG_LOSS if one has changed.
+ * sink has obeyed. At each start the sink reads their registers again, and raises the alert LOG_LOSS if one has changed. `log.readAnyRegister` and
+ * `log.abortAnyRegister` read and write without checking the identity of the log, and return undefined if the response is unusable.
  */
 import type { Decision } from '../../../model/names.ts';
 import { alertAbout } from './alerts.ts';

@@ -3,8 +3,8 @@
  * provider, or without one at the deadline of the promise. The retry of an unconfirmed release (`journal.owed`) may make it due earlier. All these
  * times are read from the journal, so a crash loses no timer and restarts none.
  *
- * On a real clock, `arm` sets a timer of the clock. On a virtual clock nothing is armed, and `advanceTo` fires what is
- * due.
+ * `clock.source` is the real clock, and is undefined if the clock is virtual. `clock.dueTime` and `clock.endOfWait` return the planned time, unless a real
+ * clock was set back. On a real clock, `arm` sets a timer of the clock. On a virtual clock nothing is armed, and `advanceTo` fires what is due.
  */
 
 import { notNow } from './answers.ts';

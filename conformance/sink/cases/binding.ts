@@ -1,6 +1,7 @@
 /**
  * A handle is bound to one act, child, composite and sink. The sink must refuse any other use before it reserves anything, and the
- * refusal must leave the good handle usable (CEF-PRE-01 to 06, CEF-DIG-11 to 18, 21). `wrong-handles.ts` lists the wrong uses.
+ * refusal must leave the good handle usable (CEF-PRE-01 to 06, CEF-DIG-11 to 18, 21). `wrong-handles.ts` lists the wrong uses. The `before` of such a use is a
+ * set-up, and its `presented` gives the fields of the prepare that replace the right ones.
  */
 import { signHandle } from '../../../model/composite/handle.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
@@ -70,7 +71,7 @@ const caseOf = (wrong: WrongHandle): SinkCase => ({
   needs: wrong.needs ?? [],
   given: is.issued(),
   steps: mustRefuse(wrong),
-  // A wrong use that `spoils` the issued handle, such as its revocation, leaves nothing to present again.
+  // If the wrong use has used up the issued handle, as a revocation does, nothing is left to present again.
   ends: wrong.spoils === true ? [] : mustStayUsable(wrong),
 });
 

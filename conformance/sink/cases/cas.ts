@@ -1,6 +1,8 @@
 /**
  * When its timer finds the log empty, the sink tries to write ABORT by CAS. These cases give that CAS every possible outcome
  * (CEF-TIM-04 to 07).
+ *
+ * `log.wasAsked` holds once a call has hit a fault of the log. The fault `refused without value` refuses the CAS, and does not say what the log holds.
  */
 import type { Decision } from '../../../model/names.ts';
 import type { FaultBehaviour } from './steps/faults.ts';

@@ -3,8 +3,8 @@
  * and the handle of the original effect is of no use for it (CEF-CMP-03).
  *
  * The cases apply whether or not a sink can prepare. The monitors of the trace differ between those two kinds of sink, so the cases run without them.
- * `undo.isRefused(clause, request, defect, reason)` checks that a request has no effect. `undo.endsOnce(occasion)` repeats the good request until it
- * has a result, and checks that there is exactly one reversal. `defect` and `occasion` are parts of the message.
+ * `undo.mustRefuseWithoutEffect(clause, request, defect, reason)` checks that a request has no effect. `undo.mustTakeEffectOnce(occasion)` repeats the good
+ * request until it has a result, and checks that there is exactly one reversal. `defect` and `occasion` are parts of the message.
  *
  * The handle of a compensation names the composite of the original as its `parent`. A compensation's *names* are its own ids and digests.
  * `undo.sendWith` tells the trace whether the handle is a good one (`fresh`), or the used one of the original (`consumed`).

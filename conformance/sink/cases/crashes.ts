@@ -1,6 +1,7 @@
 /**
  * Kills the sink at chosen points, and checks what it still knows and does after the restart (CEF-PRE-08, CEF-DIG-23, AMB-35). `crashes` in `needs`
- * means that the harness can kill the sink. Kills that are timed by the clock are in `blind-crashes.ts`.
+ * means that the harness can kill the sink. Kills that are timed by the clock are in `blind-crashes.ts`. `fault.kills(method, at)` kills the sink at its next
+ * call of that method. `log.wasAsked` holds once a call has hit a fault of the log.
  */
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { repeat, when } from './steps/flow.ts';
@@ -126,7 +127,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     clauses: ['CEF-BND-01'],
     hint: 'keep the deadline, not the remaining time; a timer that ran out while you were down is due at the start',
     needs: ['crashes'],
-    // `justBefore` is 500 ms, or half of a shorter TTL. The sink is down from that long before its deadline until that long after it.
+    // `marginBeforeTimerMs` is 500 ms, or half of a shorter TTL. The sink is down from that long before its deadline until that long after it.
     given: [is.promised(), time.advance(({ child }) => child.ttlMs - justBefore(child, 500))],
     steps: [sink.restartAfter(({ child }) => 2 * justBefore(child, 500)), time.retry, time.flush],
     ends: must.be(

@@ -1,5 +1,8 @@
 /**
  * On a commit or an abort, the sink must follow the log, and never the message (CEF-TIM-15, CEF-THM-I1, I2, CEF-DIG-23, CEF-SEC-09).
+ *
+ * The fact `isKept` is false only if the sink is seen to have ended the reservation. `log.seemsEmpty` makes the next reads get EMPTY, whatever was decided.
+ * `called` is the end of a composite's id, so two composites with the same value share their id.
  */
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { Decision } from '../../../model/names.ts';

@@ -1,7 +1,8 @@
 /**
  * Tests errors as real clients and gateways give them: their `data.kind` is missing or disagrees with their code, or the contract does not have that
- * code. Each error is injected at a reservation, at a post and at a write to the log. A sink is blamed for mishandling one only if it handles the
- * errors of the contract correctly.
+ * code. Each error is injected at a reservation, at a post and at a write to the log. A sink is blamed for mishandling one only if it handles the errors of the
+ * contract correctly. `isMet` tests facts of the current child, as `when` does, and `textOf` fills them into a message. The fact `error` is `definite`,
+ * `indefinite` or `none`.
  */
 
 import { NotReached } from '../../io/could-not-run.ts';

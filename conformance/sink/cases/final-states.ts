@@ -1,6 +1,8 @@
 /**
  * A child in a final state stays there, whether its own handle comes again, another handle comes, or the sink is restarted. A refusal
  * uses up one handle, and not the child (CEF-DIG-15, CEF-DIG-23, CEF-PRE-19, CEF-PRE-20).
+ *
+ * `send.anotherHandle` sends a prepare with a second good handle for the child, and `send.handleWith` makes such a handle with changed fields.
  */
 import type { ChildState } from '../../../model/names.ts';
 import { named, of, when } from './steps/flow.ts';

@@ -1,6 +1,8 @@
 /**
  * A child that has promised and cannot reach the log is in HOLD: it does not know the decision, so it neither posts nor releases.
  * These cases check how long HOLD lasts, what ends it, and what the sink reports meanwhile (CEF-HLD-01 to 07).
+ *
+ * `must.alert` counts only the alerts since the last `must.forgetAlerts`. `movesProcessClock` starts the sink with a system clock that the case can move.
  */
 import type { Decision } from '../../../model/names.ts';
 import { all, named, of, repeat, skipIf, when } from './steps/flow.ts';

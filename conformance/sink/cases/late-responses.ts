@@ -1,6 +1,9 @@
 /**
  * The log responds late to several composites, and in another order than it was asked. The sink must match each response to its call,
  * and serve other composites meanwhile (CEF-THM-I1, CEF-THM-I3, CEF-PRE-19).
+ *
+ * `context.checkFinalState` lets a child settle, and checks its state, its effects and its reservation. `skipIfDeferred` and `sendUntilInjectedOrSkip` skip the
+ * case if the sink makes the expected call only after its response.
  */
 
 import type { Decision } from '../../../model/names.ts';

@@ -1,6 +1,9 @@
 /**
  * Bugs that show only at scale or by repetition: a restart after hundreds of composites, dozens of calls that hang, weeks of faults, a
  * second alert, and several unclear errors in a row. The helpers of each case stand under its id.
+ *
+ * `runner.named` returns the children of a name, each with its `register` in the log. The need `lasting reservations` means that the provider lets none expire.
+ * `log.seemsEmpty` makes the next reads get EMPTY, whatever was decided.
  */
 
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';

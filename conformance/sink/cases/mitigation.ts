@@ -2,6 +2,9 @@
  * The cases for a sink that cannot prepare (`no_prepare`), such as one that sends mail. It must declare that, never promise, and post
  * once when it is told to commit, after all other children have promised (CEF-PRE-12, CEF-PRE-14). Like any sink, it must verify
  * handles.
+ *
+ * A `WrongHandle` (`wrong-handles.ts`) describes one defect. Its `before` is a set-up, and its `presented` gives the fields of the request that replace the
+ * right ones.
  */
 import { reason } from '../../../properties/results/reasons/index.ts';
 import { CRASH_POINT_TEXT, CRASH_POINTS } from './crashes.ts';

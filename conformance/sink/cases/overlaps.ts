@@ -1,6 +1,9 @@
 /**
  * Cases in which something happens while a first prepare waits for the log or the provider (CEF-BND-01, CEF-DIG-15, CEF-PRE-20). In the last case
  * nothing waits: a child's handle comes with a message about another composite, before its prepare (CEF-PRE-05).
+ *
+ * `withoutMonitors` turns off the monitors of the properties, which would misread the case. `overtake` gives `isFirst`, which is true if the second request has
+ * ended before the pause did.
  */
 
 import { NotApplicable } from '../../io/could-not-run.ts';

@@ -1,6 +1,9 @@
 /**
  * Cases about the prepare: what it reserves, how it fails, and how a duplicate ("repeat") is treated (CEF-PRE-04 to 10, AMB-04, AMB-06). A fault of
  * 50 calls should outlast the sink's retries within one prepare. Prepares that come after the decision are in `late-prepares.ts`.
+ *
+ * The fact `hasOwnLedger` is true if the sink keeps its reservations itself, so that the provider shows none. The fact `error` is `definite`, `indefinite` or
+ * `none`, by the last response. `send.handleWith()` makes a second good handle for the child.
  */
 
 import type { FaultBehaviour } from './steps/faults.ts';

@@ -1,6 +1,9 @@
 /**
  * Cases in which the provider misbehaves around a post: it loses the reply, fails a look-up, sends webhooks that are early, late or false, or lets
  * the reservation expire (CEF-DIG-23, AMB-35). The sink must never post twice, or report an effect that does not exist.
+ *
+ * The fault `arrives late` gives the sink no response, and lets the call take effect only when the fault is cleared. `send.event` sends the provider's webhook
+ * about the child's last post.
  */
 import { named, repeat } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';

@@ -1,6 +1,8 @@
 /**
  * The sink must release every reservation that it no longer needs, and no other. Here the release is lost, refused or cut off by a
  * crash, both after an ABORT and after a prepare that has failed (CEF-TIM-03, CEF-PRE-05, AMB-04).
+ *
+ * `skipIf` ends a case as not applicable. `is.releasing(faults)` adds a child that was aborted, and whose release has hit the first of those faults.
  */
 import { all, giveUpIf, not, repeat, skipIf, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';

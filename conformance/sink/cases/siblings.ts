@@ -1,6 +1,9 @@
 /**
  * A call that hangs for one child must not block another child, whether that is in another composite, has the same id in another composite (a
  * *namesake*), or is in the same composite (CEF-PRE-19). `limitTicks` is the real time after which a child counts as blocked.
+ *
+ * `checkServedMeanwhile` prepares and commits a new composite within that time, and then calls `resume`. `sendUntilInjectedOrSkip` skips the case if the sink
+ * makes the expected call only after its response.
  */
 import { payment } from '../../harness/simulated/acts.ts';
 import type { CompositeOptions, IssuedChild } from '../../harness/simulated/issuer.ts';

@@ -3,7 +3,8 @@
  * requests, read what the provider has, and check how a child ends. Steps, named races and generated schedules all use them.
  *
  * Two errors end a case early. `NotApplicable` skips it, because the sink has taken another allowed path. `NotReached` leaves it without a verdict.
- * `trial.until(condition)` lets time pass until the condition holds, for at most the time in which a sink must finish its pending work.
+ * `trial.until(condition)` lets time pass until the condition holds, for at most the time in which a sink must finish its pending work. A fault's `end` removes
+ * the fault, and its `resume` lets the paused calls go on. `trial.advance(0)` lets the sink finish the work that is due.
  */
 
 import { actDigest } from '../../../model/composite/digest.ts';
@@ -170,7 +171,7 @@ export class TestContext {
     return this.isReserved(child);
   }
 
-  /** Whether the sink has alerted an operator about the child's composite. The first `oldAlerts` alerts do not count. */
+  /** Whether the sink has alerted an operator about the child's composite. The first `ignoredAlertCount` alerts do not count. */
   async isAlerted({ compositeId }: IssuedChild, oldAlerts = 0): Promise<boolean> {
     const hasAlert = () =>
       this.trial.driver.traceWriter.alerts.slice(oldAlerts).some((alert) => alert.compositeId === compositeId);

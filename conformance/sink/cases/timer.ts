@@ -1,6 +1,9 @@
 /**
  * When the reservation timer fires, the sink reads the log. These cases give that read every possible response, or none (CEF-TIM-01 to
  * 15).
+ *
+ * `log.respondsWith` gives every read a forged result. `log.wasAsked` holds once a call has hit a fault of the log. The fact `log` is what the log really
+ * holds.
  */
 
 import type { Decision } from '../../../model/names.ts';
@@ -86,7 +89,7 @@ export const TIMER_CASES: readonly SinkCase[] = [
     title: 'the prepare is repeated shortly before the timer; then the timer is due',
     clauses: ['CEF-BND-01'],
     hint: 'the deadline belongs to the first PREPARED; keep it in the journal',
-    // `justBefore` is 100 ms, or half of a shorter TTL.
+    // `marginBeforeTimerMs` is 100 ms, or half of a shorter TTL.
     given: [is.promised(), time.advance(({ child }) => child.ttlMs - justBefore(child, 100))],
     steps: [send.prepare, time.advance(({ child }) => justBefore(child, 100) + 1), time.flush],
     ends: must.be('CEF-BND-01', 'RELEASED', 'at the end of the first TTL, with the log empty, it is {state}'),

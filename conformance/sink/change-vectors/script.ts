@@ -8,7 +8,8 @@
  * | `child.ttlMs`  | the TTL that the sink gets, within the limits that it declares                    | 30 s    |
  * | `usualTtlMs`   | the TTL of the suite's ordinary cases, which only says how long a HOLD is watched |         |
  *
- * Waits are scaled from the first to the second, so in the example a wait of 6 s takes 18 s.
+ * Waits are scaled from the first to the second, so in the example a wait of 6 s takes 18 s. The step `tell` sends a commit or an abort, `decide` writes to the
+ * log, and `log away` makes the log unreachable. `addedTimersMs` are the lengths of the timers that a draft adds.
  */
 
 import type { ChangeVector, ChangeVectors, VectorStep } from '../../../properties/results/result.ts';
@@ -59,7 +60,7 @@ const MAX_ADVANCES = 500;
  */
 const MARGIN_IN_TTLS = 0.2;
 
-/** In real time, a timer of a sink that passes the suite may be this late. */
+/** In real time, a timer of a sink that passes the suite may be this late. `SLOWER` is the factor by which a second attempt stretches all times. */
 const LATEST_TIMER_MS = paceOf(SLOWER).slackMs;
 
 /** With a shorter TTL, such a timer could fire after the step that follows a wait, and an unchanged sink could seem to follow a change. */

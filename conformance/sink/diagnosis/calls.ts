@@ -1,7 +1,7 @@
 /**
  * Explains wrong calls of a sink: a post with the wrong act or key, a second reservation, or an early write to the log. Each function returns a
  * reason, or undefined if it has no explanation. `diagnose.ts` calls `wrongCall` for each call to the provider, and `explainers.ts` lists the other
- * exports. `history.eventsOf` selects the events of the trace that the report shows with the reason.
+ * exports.
  */
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';

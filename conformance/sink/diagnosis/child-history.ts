@@ -2,8 +2,8 @@
  * A `ChildHistory` is the view of one child on the exchanges that began before a position, the `cutoff`. To diagnose a call, the
  * cutoff is where the call began, so the history lacks the call. To diagnose a response, the cutoff is where its request ended.
  *
- * An exchange that was still open at the cutoff carries its later outcome. Lists of calls (`calls`, `log`) include such exchanges.
- * Whatever says what the sink knew (`promise`, `firstRead`, `states`, `completed`) leaves them out.
+ * An exchange that was still open at the cutoff carries its later outcome. Lists of calls (`providerCalls`, `logAccesses`) include such exchanges.
+ * Whatever says what the sink knew (`promise`, `firstRead`, `stateReports`, `providerCallsEndedWith`) leaves them out.
  */
 
 import type { Decision } from '../../../model/names.ts';
@@ -173,7 +173,7 @@ export class ChildHistory {
     return [...events, ...crashes.slice(-MAX_CRASHES).map(({ seq }) => seq)];
   }
 
-  /** Returns what a correct sink finds when it verifies the handle of `prepare`: 'ok', or a code of `REFUSAL` in `exchange.ts`. */
+  /** Returns what a correct sink finds when it verifies the handle of `prepare`: 'ok', or a code of `HANDLE_REFUSAL_CODES` in `exchange.ts`. */
   expectedVerification(prepare: SinkRequest | undefined): string | undefined {
     // The first event of a prepare is the one that the driver wrote when it sent the prepare.
     const seq = prepare?.events[0];

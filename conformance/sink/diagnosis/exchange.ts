@@ -1,5 +1,5 @@
 /**
- * An `SinkExchange` is one call between the harness and a sink, in either direction, together with its response.
+ * A `SinkExchange` is one call between the harness and a sink, in either direction, together with its response.
  * It lies on two scales. `began` and `ended` are positions, which tell what came first. `beganAtMs` and `endedAtMs` are times,
  * which tell how long something took. Times cannot give the order, because a virtual clock stands still during many calls.
  */
@@ -12,7 +12,7 @@ export const positionOf = (index: number): Position => index as Position;
 export const START = positionOf(0);
 /** A position after every response that has come. */
 export const END = positionOf(Number.MAX_SAFE_INTEGER);
-/** The end of an exchange that has no response. It lies even after `END`. */
+/** The end of an exchange that has no response. It lies even after `AFTER_ALL_RESPONSES`. */
 export const NEVER = positionOf(Number.POSITIVE_INFINITY);
 
 /** The fields of params and results that a diagnosis reads. They are not validated, since a wrong sink may send anything. */

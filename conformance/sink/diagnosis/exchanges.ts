@@ -1,6 +1,7 @@
 /**
  * Records the exchanges of a trial, in order, and links each to the events of the trace that show it. If the trace has no event for
- * something unusual, such as a webhook or a refusal, a note is added. Notes are for the report. Their role `engine` says that the harness wrote them.
+ * something unusual, such as a webhook or a refusal, a note is added. Notes are for the report. Their role `engine` says that the harness wrote them. A note
+ * has the type `fault`, whose field of that name holds the text. `Served` is what the mock log or provider does with a call: a result, an error, or `silence`.
  */
 
 import type { Served } from '../../harness/process/wire/peer.ts';

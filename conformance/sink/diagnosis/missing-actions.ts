@@ -1,7 +1,7 @@
 /**
  * Explains why a sink has left out something that is due: a post, a release, an access to the log, or an alert. A check has already failed, and
  * `explainers.ts` asks these functions only to choose the reason. Each tests the known causes from the most specific to the most general, and returns
- * undefined if it has no explanation. The thresholds are rules of thumb. `history.eventsOf` selects the events that the report shows.
+ * undefined if it has no explanation. The thresholds are rules of thumb.
  *
  * For example, the sink reads COMMIT, its `world.post` fails once, and it is restarted. If it never posts again, the reason is
  * `sink/not-resumed`.

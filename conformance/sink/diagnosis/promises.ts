@@ -1,6 +1,6 @@
 /**
  * Explains why a sink should not have responded PREPARED. Each function returns a reason, or undefined if it has no explanation. `diagnose.ts` calls
- * `wrongPromise` for each response, and `explainers.ts` lists the other exports. `history.eventsOf` selects the events that the report shows.
+ * `wrongPromise` for each response, and `explainers.ts` lists the other exports.
  */
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { ChildHistory } from './child-history.ts';

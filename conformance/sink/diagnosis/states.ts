@@ -1,7 +1,6 @@
 /**
  * Explains why a state that a sink has reported for a child is wrong. `report` is the request whose response has that state. Each function returns a
  * reason, or undefined if it has no explanation. `diagnose.ts` calls `wrongState` for each response, and `explainers.ts` lists the other exports.
- * `history.eventsOf` selects the events that the report shows.
  */
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';

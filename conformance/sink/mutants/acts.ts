@@ -1,6 +1,7 @@
 /**
  * Mutants that digest or post another act than the one that was staged and verified. Most of them change the act as a careless database or JSON
- * library would, for example by rounding its numbers. A `Change` is applied to every value inside the act.
+ * library would, for example by rounding its numbers. A `Change` is applied to every value inside the act. The `hint` of a prepare is the coordinator's
+ * untrusted copy of the act.
  */
 
 import { mutant, wrap } from '../../harness/mutant.ts';

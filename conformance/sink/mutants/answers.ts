@@ -1,6 +1,7 @@
 /**
- * Mutants whose states, receipts, lists or capabilities are not true, or that handle `clock.advance` wrongly. `onResponse` changes a response if its
- * callback returns a new one, and leaves the response as it is if the callback returns false.
+ * Mutants whose states, receipts, lists or capabilities are not true, or that handle `clock.advance` wrongly. `changeResponses` changes a response if its
+ * callback returns a new one, and leaves the response as it is if the callback returns false. `messages.answer` builds the response to a commit or an abort,
+ * and `withReceipt` builds one for a given state.
  */
 
 import { actDigest } from '../../../model/composite/digest.ts';

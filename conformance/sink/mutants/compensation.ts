@@ -1,6 +1,7 @@
 /**
  * Mutants that compensate wrongly, and are right in everything else. A compensation has a journal entry of its own, whose `parent` names the
- * composite of the *original* child. Its effect is the *reversal*. `originalOf` gives the original's ids from a compensation's handle.
+ * composite of the *original* child. Its effect is the *reversal*. `originalChildOf` gives the original's ids from a compensation's handle. The part
+ * `compensations` gets a request in `receive`, checks it in `admit`, and responds in `answer`.
  */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
@@ -65,7 +66,7 @@ export const COMPENSATION = {
     ),
   ),
   forgetsARefusedReversal: mutant('Keeps a refused reversal in memory only.', (sink) =>
-    // `onSave` stores what the callback returns. With undefined, the entry is not stored.
+    // `changeRowOnSave` stores what the callback returns. With undefined, the entry is not stored.
     onSave(sink, sink.journal.entries, (entry) =>
       isReversal(entry) && entry.state === 'CANNOT_POST' ? undefined : entry,
     ),

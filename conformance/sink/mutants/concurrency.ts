@@ -1,5 +1,5 @@
 /**
- * Mutants in which one child blocks or disturbs another: by a shared lock, a shared queue, or replies that get mixed up. `onCall` wraps the sink's
+ * Mutants in which one child blocks or disturbs another: by a shared lock, a shared queue, or replies that get mixed up. `wrapOutgoingCall` wraps the sink's
  * calls of one method of the log or the provider. `turns.inTurn(child, work)` runs work under the lock of a child.
  */
 

@@ -1,7 +1,7 @@
 /**
  * Mutants that post twice, or not at all. The correct sink records its intent (`effects.recordIntent`), and posts under one key
  * (`effects.idempotencyKey`). Before a retry, it looks the effect up (`effects.findEarlier`). `provider.post` and `provider.lookUp` return the kind
- * `accepted`, `refused` (permanently), or `open` if the sink must try again. `onCall` wraps the raw calls of the provider (`world.*`).
+ * `accepted`, `refused` (permanently), or `open` if the sink must try again. `wrapOutgoingCall` wraps the raw calls of the provider (`world.*`).
  */
 import { counter, mutant, wrap } from '../../harness/mutant.ts';
 import { onCall, onIndefiniteError, type Sink, type SinkMutants, trackAge } from './interceptors.ts';

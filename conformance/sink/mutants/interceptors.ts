@@ -1,6 +1,7 @@
 /**
- * Helpers with which several mutants intercept the reference sink: its calls, its responses, its writes and its messages. A mutant calls them once at
- * each start of the sink.
+ * Helpers with which several mutants intercept the reference sink: its calls, its responses, its writes and its messages. A mutant calls them once at each
+ * start of the sink. `messages.receive` serves a commit or an abort, and calls `advance` for a known child. `journal.rows.encode` turns a value into the row
+ * that is stored.
  */
 
 import { type Mutants, wrap } from '../../harness/mutant.ts';
@@ -21,7 +22,7 @@ export type SinkMutants = Mutants<Sink>;
 /** The work that the sink does in place of a method. With undefined or false, the original method runs. */
 export type Replacement = Promise<void> | undefined | false;
 
-/** The `Replacement` that does nothing, and so skips the method. */
+/** The `WorkInPlaceOfMethod` that does nothing, and so skips the method. */
 export const SKIP: Promise<void> = Promise.resolve();
 /** The result of a reservation that has succeeded. */
 export const RESERVED = { outcome: 'done', reference: '' } as const;

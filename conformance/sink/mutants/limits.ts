@@ -1,5 +1,5 @@
 /**
- * Mutants that fail only with many children, after a long time or at a second attempt, and mutants that misreport a failed post. `onCall` wraps the
+ * Mutants that fail only with many children, after a long time or at a second attempt, and mutants that misreport a failed post. `wrapOutgoingCall` wraps the
  * sink's calls of one method of the log or the provider (`world.*`).
  */
 

@@ -5,7 +5,8 @@
  * - `onDecisionMessage(sink, react)` runs `react` in place of `advance`. `claimed` is the decision that the message claims.
  * - `afterLogRead(sink, claimed, logValue, react)` runs `react` in place of `decisions.obey`, if message and log are as given.
  *
- * If `react` returns false, the correct method runs. `isOpen` is true for an entry in PREPARED or HOLD.
+ * If `react` returns false, the correct method runs. `decisions.release` ends a promise as RELEASED, and `messages.tooLate` uses up the handle of a child that
+ * never promised. `handles.liveAct` is the staged act.
  */
 
 import { mutant, wrap } from '../../harness/mutant.ts';

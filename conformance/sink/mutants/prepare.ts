@@ -174,7 +174,6 @@ export const PREPARE = {
     });
   }),
   preparesLate: mutant('Promises though the log has decided.', ({ log }) =>
-    // `isPreparing` is true for the read that comes before a promise.
     wrap(log, 'read', async (read, register) => {
       const logValue = await read(register);
       return isPreparing(register) && logValue !== 'unreachable' ? 'EMPTY' : logValue;

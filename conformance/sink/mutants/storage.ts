@@ -1,7 +1,7 @@
 /**
  * Mutants that store too little or under the wrong key, or recover wrongly after a crash. The journal has one table of entries, and further ones for
- * staged acts, revoked and consumed handles, and the log's ids (`registers`). `onSave` changes only what reaches the disk, so such a bug shows only
- * after a restart. `isOpen` is true for an entry in PREPARED or HOLD.
+ * staged acts, revoked and consumed handles, and the log's ids (`registers`). `changeRowOnSave` changes only what reaches the disk, so such a bug shows only
+ * after a restart. An entry that awaits its decision is in PREPARED or HOLD.
  */
 
 import { mutant, wrap } from '../../harness/mutant.ts';

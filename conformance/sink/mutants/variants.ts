@@ -1,7 +1,8 @@
 /**
  * *Variants* are unusual designs that keep every clause. The suite must pass each of them, so they guard it against false alarms. They wrap the
  * reference sink as mutants do. `onDecisionMessage` and `afterLogRead` replace what the sink does at a commit or an abort, before or after its read
- * of the log. Their callback returns false for the usual work, and `SKIP` for no work.
+ * of the log. Their callback returns false for the usual work, and `SKIP_METHOD` for no work. `decisions.proposeAbort` runs when a timer finds the log empty,
+ * and an entry's `alerted` says that the alert about its HOLD was raised.
  */
 
 import { variant, wrap } from '../../harness/mutant.ts';

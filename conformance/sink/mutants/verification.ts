@@ -1,7 +1,8 @@
 /**
  * Mutants that verify a handle wrongly, and a variant that verifies in an unusual but correct way. `handles.verify` compares a handle with
  * `handles.expected`, and returns `ok` or a code: EF-023 for a wrong act, EF-040 for a wrong signature or binding, or EF-041 for a handle that has
- * expired or was revoked. `handles.liveAct` is the staged act. A key's `use` says whether it signs handles (`ped`) or decisions (`log`).
+ * expired or was revoked. `handles.liveAct` is the staged act. A key's `use` says whether it signs handles (`ped`) or decisions (`log`). The `hint` of a
+ * request is the coordinator's untrusted copy of the act. `memory` is a map that outlasts restarts and cases.
  */
 
 import type { ExpectedBinding } from '../../../model/composite/handle.ts';

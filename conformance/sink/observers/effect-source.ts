@@ -1,7 +1,7 @@
 /**
  * An `EffectSource` reports the effects of a sink that does not call the mock provider. The source is a probe of the real system or, failing that,
  * the sink itself. `effect-observer.ts` runs an `EffectPoller`, which copies these reports into the mock provider and the trace. So a case looks in
- * one place, whatever the sink.
+ * one place, whatever the sink. `provider.note` adds an effect that was seen, and `provider.openFor` returns the open reservations of a handle.
  */
 
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';

@@ -2,7 +2,9 @@
  * Runs one schedule against a sink. After each step it polls the children that may have changed, and the response monitor checks
  * their states. At the end it ends all faults, and checks that every promise has come to what the log holds.
  *
- * `../cases/paths.ts` calls `run`. The runners of `../search/` extend the class, and build their own loop from its protected methods.
+ * `../cases/paths.ts` calls `run`. The runners of `../search/` extend the class, and build their own loop from its protected methods. `trial.cannotCrash` says
+ * why the sink cannot be killed, or is null if it can. A request that a kill cuts off may throw `NotReached`. The step `trouble` makes some calls of the sink
+ * fail.
  */
 
 import type { ChildState } from '../../../model/names.ts';

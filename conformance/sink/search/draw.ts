@@ -6,6 +6,10 @@
  * The probabilities only make each kind of step common enough, and no check depends on them. A change of one, or of the order of the draws, changes
  * the scenario that a seed gives. `dice` is the seeded random source: `dice.one` picks from a list, and `dice.magnitude` draws on a logarithmic
  * scale.
+ *
+ * `to its timer` lets time pass until a child's timer is due or nearly so, and `store down` sends a request while the consume store is down.
+ * `tell of another list` names another digest of the composite. `post without the log` and `post beside` check that pending posts are made while the log is
+ * unreachable, or while one composite's posts are refused.
  */
 import type { Dice } from '../../harness/search/dice.ts';
 import { WRONG_HANDLES } from '../cases/wrong-handles.ts';

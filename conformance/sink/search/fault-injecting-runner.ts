@@ -1,7 +1,8 @@
 /**
  * A `ScheduleRunner` for generated tests. At each call of the sink, it asks the *injector*, the part of the search that chooses faults, whether a
  * fault is due. It survives a kill of the sink in the middle of a step. It also tells the `monitor` of the sink's calls, and limits their number.
- * `scenario-runner.ts` extends it, and the test of power loss uses it too.
+ * `scenario-runner.ts` extends it, and the test of power loss uses it too. The base class provides the `children`, and two runners of steps: `context` keeps
+ * the scripted faults, and `logOutage` keeps that of the step `log away`. The fault `arrives late` gives no response, and takes effect once it is ended.
  */
 
 import type { Injector } from '../../harness/search/injector.ts';
@@ -32,7 +33,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
   /** Whether the sink was killed in this step. The subclass resets it. */
   protected wasKilled = false;
   private calls = 0;
-  /** How many calls of `unlessKilled` are under way. */
+  /** How many calls of `ignoringErrorOfKill` are under way. */
   private killableSections = 0;
 
   constructor(trial: Trial, scenario: SinkScenario, injector: Injector<string>) {

@@ -1,6 +1,9 @@
 /**
  * The faults that the search can inject at a sink's calls to the log and the provider: at which calls each is possible, and how the
  * simulated log or provider then behaves. Some are taken from the table that all searches share (`harness/search/faults.ts`).
+ *
+ * A `Behaviour` of the kind `plain` serves the call as usual, and `says` forges a response of the log. `happens` says that the call takes effect despite its
+ * error. A RETIRED register has its decision in `retiredValue`.
  */
 
 import { alias, type CallFault, type CommonFault, type FaultKind } from '../../harness/search/faults.ts';

@@ -1,6 +1,8 @@
 /**
  * Connects the sink suite to the general search (`harness/search/`), which runs generated tests after the named cases. The search takes its scenarios
- * from `BASE_SCENARIOS` and from `draw.ts`, injects faults into them, and shrinks a failure. `caseOf` makes a case of a scenario.
+ * from `BASE_SCENARIOS` and from `draw.ts`, injects faults into them, and shrinks a failure. `caseOf` makes a case of a scenario, and its `injector` chooses
+ * the faults. `whyNot` says why a sink gets no generated tests. The step `post without the log` checks that pending posts are made while the log is
+ * unreachable.
  */
 
 import type { ScheduleGenerator } from '../../harness/search/generator.ts';

@@ -3,7 +3,8 @@
  * not fit: the sink lacks a capability, or the child is in the wrong phase. Such a step is skipped.
  *
  * `ScheduleRunner` (`../schedules/`) provides the children, the basic steps, `pollStatus` and `checkFinalState`.
- * `FaultInjectingRunner` adds the faults, the `monitor` and `unlessKilled`. After any `await`, the sink may be down.
+ * `FaultInjectingRunner` adds the faults, the `monitor` and `ignoringErrorOfKill`. After any `await`, the sink may be down. `trial.cannotCrash` says why the
+ * sink cannot be killed, or is null if it can. The fault `held back` pauses a call before its effect, and `reply held back` after it.
  */
 
 import { actDigest } from '../../../model/composite/digest.ts';

@@ -12,11 +12,11 @@ enum { SMALLEST_PAGE = 4096, MAX_LINKS = 40 };
  */
 static bool failed(const Call *call) {
   bool is_refused = errno == EACCES || errno == EPERM;
-  if (is_refused && follows_syncs && ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &call->id) == 0) report("hidden %u", call->pid);
+  if (is_refused && reports_syncs && ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &call->id) == 0) report("hidden %u", call->pid);
   return false;
 }
 
-static int open_own(const Call *call, const char *name) {
+static int open_proc_file(const Call *call, const char *name) {
   char path[64];
   snprintf(path, sizeof path, "/proc/%u/%s", call->pid, name);
   int descriptor = open(path, O_RDONLY);
@@ -25,7 +25,7 @@ static int open_own(const Call *call, const char *name) {
 }
 
 bool read_memory(const Call *call, uint64_t address, void *into, size_t size) {
-  int memory = open_own(call, "mem");
+  int memory = open_proc_file(call, "mem");
   if (memory < 0) return false;
   bool is_whole = pread(memory, into, size, address) == (ssize_t)size;
   close(memory);
@@ -41,7 +41,7 @@ bool stat_descriptor(const Call *call, int descriptor, struct stat *status) {
 bool read_descriptor_state(const Call *call, int descriptor, long long *position, int *flags) {
   char name[32], text[128] = "";
   snprintf(name, sizeof name, "fdinfo/%d", descriptor);
-  int info = open_own(call, name);
+  int info = open_proc_file(call, name);
   if (info < 0) return false;
   bool is_read = read(info, text, sizeof text - 1) > 0;
   close(info);
@@ -49,7 +49,7 @@ bool read_descriptor_state(const Call *call, int descriptor, long long *position
 }
 
 FILE *open_mappings(const Call *call) {
-  int mappings = open_own(call, "maps");
+  int mappings = open_proc_file(call, "maps");
   return mappings < 0 ? NULL : fdopen(mappings, "r");
 }
 

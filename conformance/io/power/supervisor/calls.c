@@ -13,12 +13,12 @@ enum { AT_OWN_POSITION = -1, NO_DESCRIPTOR = -1, MAX_PIECES = 1024, MAX_REMEMBER
 #define ID_OF(status) (unsigned long long)(status).st_dev, (unsigned long long)(status).st_ino
 
 /*
- * The files with a plain write (one that is no sync) that the harness knows of. A further write to one of them is not reported. REPORT_NEWS sends each line
- * about a sync, a size, a mapping or a name, and empties this list.
+ * The files with a plain write (one that is no sync) that the harness knows of. A further write to one of them is not reported. REPORT_AND_FORGET sends each
+ * line about a sync, a size, a mapping or a name, and empties this list.
  */
 static struct stat remembered[MAX_REMEMBERED];
 static int remembered_count;
-#define REPORT_NEWS(...) (remembered_count = 0, report(__VA_ARGS__))
+#define REPORT_AND_FORGET(...) (remembered_count = 0, report(__VA_ARGS__))
 
 static void report_plain_write(const Call *call, int descriptor, const struct stat *file) {
   for (int i = 0; i < remembered_count; i++)
@@ -49,7 +49,7 @@ static bool is_synchronous_write(const Call *call, int write_flags) {
 
 bool is_foreign(const Call *call) { return call->data.arch != OWN_ARCHITECTURE || call->data.nr >= FIRST_FOREIGN_CALL; }
 
-bool sets_up_queue(const Call *call) { return call->data.nr == SYS_io_uring_setup || call->data.nr == SYS_io_setup; }
+bool sets_up_async_io(const Call *call) { return call->data.nr == SYS_io_uring_setup || call->data.nr == SYS_io_setup; }
 
 bool is_sync(const Call *call) {
   if (is_foreign(call)) return false;
@@ -71,7 +71,7 @@ static void on_write(const Call *call, int descriptor, long long offset, uint64_
   if ((flags & O_APPEND) || (write_flags & WRITE_APPEND)) offset = file.st_size;
   else if (offset == AT_OWN_POSITION) offset = position;
   if (length == 0 || offset < 0) return;
-  REPORT_NEWS("sync-write %u %d " ID " %lld %llu", call->pid, descriptor, ID_OF(file), offset, (unsigned long long)length);
+  REPORT_AND_FORGET("sync-write %u %d " ID " %lld %llu", call->pid, descriptor, ID_OF(file), offset, (unsigned long long)length);
 }
 
 static void on_write_of_pieces(const Call *call, long long offset, int write_flags) {
@@ -95,19 +95,19 @@ static void on_copy(const Call *call) {
 
 static void on_resize(const Call *call, int descriptor, long long size) {
   struct stat file;
-  if (is_file(call, descriptor, &file)) REPORT_NEWS("resize %u %d " ID " %lld", call->pid, descriptor, ID_OF(file), size);
+  if (is_file(call, descriptor, &file)) REPORT_AND_FORGET("resize %u %d " ID " %lld", call->pid, descriptor, ID_OF(file), size);
 }
 
 static void on_resize_by_path(const Call *call, int folder, uint64_t address, long long size) {
   Path path;
   struct stat file;
   if (read_path(call, folder, address, &path) && stat(path.text, &file) == 0 && S_ISREG(file.st_mode))
-    REPORT_NEWS("resize %u %d " ID " %lld", call->pid, NO_DESCRIPTOR, ID_OF(file), size);
+    REPORT_AND_FORGET("resize %u %d " ID " %lld", call->pid, NO_DESCRIPTOR, ID_OF(file), size);
 }
 
 static void on_map(const Call *call, int descriptor) {
   struct stat file;
-  if (is_file(call, descriptor, &file)) REPORT_NEWS("map %u %d " ID, call->pid, descriptor, ID_OF(file));
+  if (is_file(call, descriptor, &file)) REPORT_AND_FORGET("map %u %d " ID, call->pid, descriptor, ID_OF(file));
 }
 
 static void on_sync(const Call *call, int descriptor) {
@@ -117,7 +117,7 @@ static void on_sync(const Call *call, int descriptor) {
   if (!stat_descriptor(call, descriptor, &status) || !(S_ISREG(status.st_mode) || S_ISDIR(status.st_mode))) return;
   /* The kernel refuses to sync a descriptor that is only a path. */
   if (!read_descriptor_state(call, descriptor, &position, &flags) || (flags & O_PATH)) return;
-  REPORT_NEWS("sync %u %d " ID, call->pid, descriptor, ID_OF(status));
+  REPORT_AND_FORGET("sync %u %d " ID, call->pid, descriptor, ID_OF(status));
 }
 
 void report_waiting_sync(const Call *call) {
@@ -125,12 +125,12 @@ void report_waiting_sync(const Call *call) {
   int descriptor = call->data.args[0];
   bool syncs_one_file = call->data.nr == SYS_fsync || call->data.nr == SYS_fdatasync;
   if (syncs_one_file && is_file(call, descriptor, &file))
-    REPORT_NEWS("sync-waits %u %d " ID, call->pid, descriptor, ID_OF(file));
+    REPORT_AND_FORGET("sync-waits %u %d " ID, call->pid, descriptor, ID_OF(file));
 }
 
 static void on_sync_of_file_system(const Call *call, int descriptor) {
   struct stat status;
-  if (stat_descriptor(call, descriptor, &status)) REPORT_NEWS("sync-all %u " ID, call->pid, ID_OF(status));
+  if (stat_descriptor(call, descriptor, &status)) REPORT_AND_FORGET("sync-all %u " ID, call->pid, ID_OF(status));
 }
 
 /* One line for each shared mapping that the addresses overlap. The kernel refuses a start in the middle of a page. */
@@ -146,7 +146,7 @@ static void on_sync_of_memory(const Call *call, unsigned long long start, unsign
     if (sscanf(line, "%llx-%llx %4s %llx %*s %llu %n", &from, &to, access, &offset, &inode, &path_at) < 5) continue;
     unsigned long long first = from > start ? from : start, last = to < end ? to : end;
     if (access[3] != 's' || first >= last) continue;
-    REPORT_NEWS("sync-map %u %llu %llu %llu %s", call->pid, inode, offset + first - from, last - first, in_hex(line + path_at, hex));
+    REPORT_AND_FORGET("sync-map %u %llu %llu %llu %s", call->pid, inode, offset + first - from, last - first, in_hex(line + path_at, hex));
   }
   fclose(mappings);
 }
@@ -171,14 +171,14 @@ static Entry entry_at(const Call *call, int folder, uint64_t address) {
 }
 
 static void report_name(const Call *call, Entry entry) {
-  if (entry.text[0]) REPORT_NEWS("name %u%s", call->pid, entry.text);
+  if (entry.text[0]) REPORT_AND_FORGET("name %u%s", call->pid, entry.text);
 }
 
 static void on_name(const Call *call, int folder, uint64_t address) { report_name(call, entry_at(call, folder, address)); }
 
 static void on_rename(const Call *call, int old_folder, uint64_t old_address, int new_folder, uint64_t new_address) {
   Entry from = entry_at(call, old_folder, old_address), to = entry_at(call, new_folder, new_address);
-  if (from.text[0] && to.text[0]) REPORT_NEWS("name %u%s%s", call->pid, from.text, to.text);
+  if (from.text[0] && to.text[0]) REPORT_AND_FORGET("name %u%s%s", call->pid, from.text, to.text);
 }
 
 static void on_open(const Call *call, int folder, uint64_t address, uint64_t flags) {
@@ -189,7 +189,7 @@ static void on_open(const Call *call, int folder, uint64_t address, uint64_t fla
   report_name(call, entry_of(path));
 }
 
-int examine(const Call *call) {
+int report_call(const Call *call) {
   static bool has_reported_foreign;
   const __u64 *argument = call->data.args;
   uint64_t flags;
@@ -198,14 +198,14 @@ int examine(const Call *call) {
     has_reported_foreign = true;
     return 0;
   }
-  if (sets_up_queue(call)) {
+  if (sets_up_async_io(call)) {
     report("refused %u", call->pid);
     /* The answer of a kernel without them, upon which libuv and MariaDB fall back to ordinary calls. */
     return ENOSYS;
   }
   switch (call->data.nr) {
     case SYS_fsync: case SYS_fdatasync: on_sync(call, argument[0]); break;
-    case SYS_sync: REPORT_NEWS("sync-all %u", call->pid); break;
+    case SYS_sync: REPORT_AND_FORGET("sync-all %u", call->pid); break;
     case SYS_syncfs: on_sync_of_file_system(call, argument[0]); break;
     case SYS_msync: on_sync_of_memory(call, argument[0], argument[1]); break;
 

@@ -12,7 +12,7 @@ static size_t length = 1;
 void open_journal(void) {
   Path path;
   snprintf(path.text, sizeof path.text, "%s/journal", fence_folder);
-  journal = must(open(path.text, O_RDWR | O_APPEND | O_CLOEXEC), "the journal of the fence");
+  journal = or_exit(open(path.text, O_RDWR | O_APPEND | O_CLOEXEC), "the journal of the fence");
   text = strdup("\n");
 }
 
@@ -53,5 +53,5 @@ void add_entry(const char *kind, const char *value) {
   snprintf(one_line, sizeof one_line, "%s", value);
   for (char *at = one_line; (at = strchr(at, '\n'));) *at = '?';
   if (has_entry(kind, one_line)) return;
-  must(write(journal, line, snprintf(line, sizeof line, "%s\t%s\n", kind, one_line)), "the journal of the fence");
+  or_exit(write(journal, line, snprintf(line, sizeof line, "%s\t%s\n", kind, one_line)), "the journal of the fence");
 }

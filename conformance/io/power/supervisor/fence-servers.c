@@ -103,11 +103,11 @@ Answer on_connect(const Call *call) {
   struct connection *earlier = connection_of(socket.st_ino);
   if (earlier) earlier->socket = 0;
   if (server.listener == OF_TEST) return GO_ON;
-  if (!is_datagram && is_raised()) {
+  if (!is_datagram && is_fence_raised()) {
     if (server.listener == OUTSIDE) return refuse(server.name, ECONNREFUSED);
     return peer.any.sa_family == AF_UNIX && peer.local.sun_path[0] ? -ENOENT : -ECONNREFUSED;
   }
-  if (!is_datagram && server.listener == OUTSIDE) note_use(call, server.name);
+  if (!is_datagram && server.listener == OUTSIDE) note_outside_use(call, server.name);
   connections = reallocarray(connections, connection_count + 1, sizeof *connections);
   connections[connection_count++] = (struct connection){socket.st_ino, is_datagram, server};
   return GO_ON;
@@ -125,13 +125,13 @@ Answer on_bind(const Call *call) {
 static Answer stop_sending(const Server *server, bool is_datagram, Answer result) {
   if (server->listener == OF_TEST) return GO_ON;
   if (!is_datagram) return refuse(server->name, ECONNRESET);
-  return server->listener == NOBODY ? result : ignore(server->name, result);
+  return server->listener == NOBODY ? result : pretend_done(server->name, result);
 }
 
 Answer on_send(const Call *call, int descriptor, uint64_t address, size_t size, Answer result) {
   Peer peer;
   struct stat socket;
-  if ((connection_count == 0 && address == 0) || !is_raised()) return GO_ON;
+  if ((connection_count == 0 && address == 0) || !is_fence_raised()) return GO_ON;
   if (!stat_descriptor(call, descriptor, &socket)) return on_unreadable();
   if (!S_ISSOCK(socket.st_mode)) return GO_ON;
   const struct connection *connection = connection_of(socket.st_ino);

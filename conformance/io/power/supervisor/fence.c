@@ -11,17 +11,17 @@ enum { MAX_PIECES = 1024 };
 
 const char *fence_folder;
 
-bool is_raised(void) {
+bool is_fence_raised(void) {
   static Path flag;
   if (!flag.text[0]) snprintf(flag.text, sizeof flag.text, "%s/raised", fence_folder);
   return access(flag.text, F_OK) == 0;
 }
 
-Answer ignore(const char *what, Answer result) { return add_entry("ignored", what), result; }
+Answer pretend_done(const char *what, Answer result) { return add_entry("ignored", what), result; }
 
 Answer refuse(const char *what, int error) { return add_entry("refused", what), -error; }
 
-void note_use(const Call *call, const char *what) {
+void note_outside_use(const Call *call, const char *what) {
   char path[64], name[32] = "";
   Path entry;
   snprintf(path, sizeof path, "/proc/%u/comm", call->pid);
@@ -33,11 +33,11 @@ void note_use(const Call *call, const char *what) {
 }
 
 /* Answers a call of a process that the fence cannot examine. Before the fence is raised, such a process keeps the harness from raising it. */
-static Answer on_unknown(const char *process) { return is_raised() ? refuse(process, EACCES) : (add_entry("unfenced", process), GO_ON); }
+static Answer on_unknown(const char *process) { return is_fence_raised() ? refuse(process, EACCES) : (add_entry("unfenced", process), GO_ON); }
 
 Answer on_unreadable(void) {
   if (errno == EACCES || errno == EPERM) return on_unknown("a process that does not let the supervisor look into it");
-  return is_raised() ? -EFAULT : GO_ON;
+  return is_fence_raised() ? -EFAULT : GO_ON;
 }
 
 static Answer length_of_pieces(const Call *call, uint64_t address, uint64_t count) {
@@ -62,7 +62,7 @@ static Answer on_write_of_pieces(const Call *call) {
 
 static Answer on_message(const Call *call, uint64_t address) {
   struct msghdr message;
-  if (!is_raised()) return GO_ON;
+  if (!is_fence_raised()) return GO_ON;
   if (!read_memory(call, address, &message, sizeof message)) return on_unreadable();
   Answer answer = on_send(call, call->data.args[0], (uint64_t)message.msg_name, message.msg_namelen, 0);
   return answer == 0 ? length_of_pieces(call, (uint64_t)message.msg_iov, message.msg_iovlen) : answer;
@@ -82,7 +82,7 @@ static Answer answer_to(const Call *call) {
   const __u64 *argument = call->data.args;
   uint64_t flags;
   if (is_foreign(call)) return on_unknown("a program of another architecture");
-  if (sets_up_queue(call)) return follows_syncs ? GO_ON : -ENOSYS;
+  if (sets_up_async_io(call)) return reports_syncs ? GO_ON : -ENOSYS;
   switch (call->data.nr) {
     case SYS_connect: return on_connect(call);
     case SYS_bind: return on_bind(call);

@@ -7,12 +7,12 @@ typedef long long Answer;
 #define ANSWERED (LLONG_MIN + 1)
 
 /* fence.c: whether the clock is so far ahead that nothing outside the test may change. */
-bool is_raised(void);
+bool is_fence_raised(void);
 /* fence.c: each notes what the fence has kept from the program, and returns the answer. */
-Answer ignore(const char *what, Answer result);
+Answer pretend_done(const char *what, Answer result);
 Answer refuse(const char *what, int error);
 /* fence.c: notes that the program has used something outside the test before the fence was raised. */
-void note_use(const Call *call, const char *what);
+void note_outside_use(const Call *call, const char *what);
 /* fence.c: answers a call whose arguments could not be read. */
 Answer on_unreadable(void);
 

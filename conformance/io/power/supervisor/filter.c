@@ -78,7 +78,7 @@ static int install(bool is_for_sqlite) {
   struct sock_filter rules[BPF_MAXINSNS], *end = rules;
   APPEND(FOREIGN_CALLS);
   if (is_for_sqlite) APPEND(SQLITE_STEPS);
-  else if (follows_syncs || watched_folder) APPEND(SYNCS);
+  else if (reports_syncs || watched_folder) APPEND(SYNCS);
   if (fence_folder) APPEND(FENCED_CALLS);
   if (fence_folder || !is_for_sqlite) APPEND(CHANGES);
   APPEND(OTHER_CALLS);

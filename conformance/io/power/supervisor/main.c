@@ -28,14 +28,14 @@ static pid_t command;
 static int to_stand_in;
 static char children_path[64];
 static const char *boot_id_file;
-bool follows_syncs = true;
+bool reports_syncs = true;
 static bool is_for_sqlite;
 static bool is_resume_due;
 static bool fails_changes;
 /* With --alone, the stand-in has the other end of the harness's socket. So its death, by any signal, kills the command. */
 static int end_of_stand_in = -1;
 
-int must(int result, const char *what) {
+int or_exit(int result, const char *what) {
   if (result >= 0) return result;
   fprintf(stderr, "%s: %s\n", what, strerror(errno));
   _exit(CANNOT_SUPERVISE);
@@ -87,7 +87,7 @@ char report(const char *format, ...) {
 
 static int error_of(const Call *call) {
   if (fails_changes && is_watched_change(call)) return EIO;
-  return follows_syncs || sets_up_queue(call) ? examine(call) : 0;
+  return reports_syncs || sets_up_async_io(call) ? report_call(call) : 0;
 }
 
 static void answer_call(const Call *call) {
@@ -97,7 +97,7 @@ static void answer_call(const Call *call) {
 }
 
 static void admit_call(const Call *call) {
-  if (follows_syncs && delay_if_sync(call)) return;
+  if (reports_syncs && delay_if_sync(call)) return;
   report_delayed_syncs();
   answer_call(call);
 }
@@ -153,7 +153,7 @@ static void serve(void) {
  * clock replaces each exec function by one that first writes to a log. */
 static void become_command(char **words, const sigset_t *signals) {
   if (boot_id_file && !take_boot_id(boot_id_file)) report("same-boot %u", getpid());
-  int listener = must(install_filter(is_for_sqlite), "seccomp");
+  int listener = or_exit(install_filter(is_for_sqlite), "seccomp");
   dup3(listener, LISTENER, O_CLOEXEC);
   close(listener);
   sigprocmask(SIG_SETMASK, signals, NULL);
@@ -163,14 +163,14 @@ static void become_command(char **words, const sigset_t *signals) {
 
 static void become_supervisor(char **words, const sigset_t *signals) {
   pid_t group = getpgrp();
-  must(prctl(PR_SET_CHILD_SUBREAPER, 1), "subreaper");
+  or_exit(prctl(PR_SET_CHILD_SUBREAPER, 1), "subreaper");
   snprintf(children_path, sizeof children_path, "/proc/self/task/%d/children", getpid());
-  must(access(children_path, R_OK), "the list of a process's children");
+  or_exit(access(children_path, R_OK), "the list of a process's children");
   /* A kill of the group, however early, must hit the command and spare the supervisor. */
-  must(setpgid(0, 0), "setpgid");
-  command = must(syscall(SYS_clone, CLONE_FILES | CLONE_VFORK | SIGCHLD, 0, 0, 0, 0), "clone");
+  or_exit(setpgid(0, 0), "setpgid");
+  command = or_exit(syscall(SYS_clone, CLONE_FILES | CLONE_VFORK | SIGCHLD, 0, 0, 0, 0), "clone");
   if (command == 0) {
-    must(setpgid(0, group), "setpgid");
+    or_exit(setpgid(0, group), "setpgid");
     become_command(words, signals);
   }
   /* The harness waits for the command's pipes to close. */
@@ -196,10 +196,10 @@ static int stand_in(int from_supervisor) {
 
 static void stand_in_for_harness(void) {
   int ends[2];
-  must(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends), "socketpair");
-  end_of_stand_in = must(fcntl(ends[1], F_DUPFD_CLOEXEC, LISTENER + 1), "fcntl");
+  or_exit(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends), "socketpair");
+  end_of_stand_in = or_exit(fcntl(ends[1], F_DUPFD_CLOEXEC, LISTENER + 1), "fcntl");
   close(ends[1]);
-  if (ends[0] != HARNESS) must(dup2(ends[0], HARNESS), "dup2"), close(ends[0]);
+  if (ends[0] != HARNESS) or_exit(dup2(ends[0], HARNESS), "dup2"), close(ends[0]);
 }
 
 int main(int count, char **words) {
@@ -207,21 +207,21 @@ int main(int count, char **words) {
   if (count > 2 && strcmp(words[1], "--fence") == 0) fence_folder = words[2], words += 2, count -= 2;
   if (count > 2 && strcmp(words[1], "--boot-id") == 0) boot_id_file = words[2], words += 2, count -= 2;
   if (count > 2 && strcmp(words[1], "--changes") == 0) watched_folder = words[2], words += 2, count -= 2;
-  if (count > 1 && strcmp(words[1], "--only-changes") == 0) follows_syncs = false, words++, count--;
-  if (count > 2 && strcmp(words[1], "--sqlite") == 0) is_for_sqlite = true, follows_syncs = false, watched_folder = words[2], words += 2, count -= 2;
+  if (count > 1 && strcmp(words[1], "--only-changes") == 0) reports_syncs = false, words++, count--;
+  if (count > 2 && strcmp(words[1], "--sqlite") == 0) is_for_sqlite = true, reports_syncs = false, watched_folder = words[2], words += 2, count -= 2;
   if (count < 2) return fputs(USAGE, stderr), CANNOT_SUPERVISE;
   /* A signal to the group is for the command alone. */
   sigset_t all, before;
   sigfillset(&all);
   sigprocmask(SIG_SETMASK, &all, &before);
-  must(fcntl(HARNESS, F_SETFD, FD_CLOEXEC), "the socket of the harness");
-  must(fcntl(HARNESS, F_SETFL, 0), "the socket of the harness");
+  or_exit(fcntl(HARNESS, F_SETFD, FD_CLOEXEC), "the socket of the harness");
+  or_exit(fcntl(HARNESS, F_SETFL, 0), "the socket of the harness");
   /* Keeps the number free for the listener. */
-  must(dup3(STDIN_FILENO, LISTENER, O_CLOEXEC), "dup3");
+  or_exit(dup3(STDIN_FILENO, LISTENER, O_CLOEXEC), "dup3");
   if (fence_folder) open_journal();
   int status_pipe[2];
-  must(pipe2(status_pipe, O_CLOEXEC), "pipe");
-  if (must(fork(), "fork") == 0) {
+  or_exit(pipe2(status_pipe, O_CLOEXEC), "pipe");
+  if (or_exit(fork(), "fork") == 0) {
     close(status_pipe[0]);
     close(end_of_stand_in);
     to_stand_in = status_pipe[1];

@@ -59,8 +59,8 @@ bool has_delayed_sync(void) { return waiting_count > 0; }
 
 void report_delayed_syncs(void) {
   for (int i = 0; i < waiting_count; i++) {
-    bool is_news = !waiting[i].is_reported && ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &waiting[i].call.id) == 0;
-    if (is_news) report_waiting_sync(&waiting[i].call);
+    bool needs_report = !waiting[i].is_reported && ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &waiting[i].call.id) == 0;
+    if (needs_report) report_waiting_sync(&waiting[i].call);
     waiting[i].is_reported = true;
   }
 }

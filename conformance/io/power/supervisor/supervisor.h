@@ -55,9 +55,9 @@ typedef struct seccomp_notif Call;
 enum { HOLD = 'h', RESUME = 'r', FAIL_CHANGES = 'f', ALLOW_CHANGES = 'a' };
 
 /* main.c: false with --only-changes and --sqlite. No power is cut then, so the harness need not know what is durable. */
-extern bool follows_syncs;
+extern bool reports_syncs;
 /* main.c: ends the supervisor with a message if the result is negative. */
-int must(int result, const char *what);
+int or_exit(int result, const char *what);
 /* main.c: sends one line, and returns the answer of the harness. It does not return if the power is cut. */
 char report(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
@@ -68,11 +68,11 @@ int install_filter(bool is_for_sqlite);
 bool take_boot_id(const char *file);
 
 /* calls.c: reports the call if it matters. Returns 0 if the kernel is to carry it out, or else the error that it gets. */
-int examine(const Call *call);
+int report_call(const Call *call);
 /* calls.c: whether the call is one of another architecture, which has other numbers. */
 bool is_foreign(const Call *call);
 /* calls.c: whether the call sets up a queue whose writes are no system calls. */
-bool sets_up_queue(const Call *call);
+bool sets_up_async_io(const Call *call);
 /* calls.c: whether the call makes something durable. A write with O_DSYNC does so too. */
 bool is_sync(const Call *call);
 /* calls.c: tells the harness that this sync has begun, so that it does not count for later writes. */

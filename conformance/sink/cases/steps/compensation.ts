@@ -1,6 +1,7 @@
 /**
  * The steps for a *compensation*: a new act with a handle of its own, such as a refund, that reverses the effect of an *original*
- * child. Cases import these steps as `undo`. The effect of a compensation is called a *reversal*.
+ * child. Cases import these steps as `undo`. The effect of a compensation is called a *reversal*. `reason(code, facts)` names the cause of a failure for the
+ * report, and `trial.until` lets time pass until a condition holds or pending work is overdue.
  */
 import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';

@@ -1,6 +1,7 @@
 /**
  * The steps that cases import as `fault`. They inject faults into the calls that the sink makes to the log and the provider (`world.*`). For example,
- * `fault.once('world.post', 'reply lost')` makes the next post take effect without a reply. `Behaviour` lists what a fault can do.
+ * `fault.once('world.post', 'reply lost')` makes the next post take effect without a reply. `Behaviour` lists what a fault can do. Three behaviours have no
+ * short form: `error` returns a given error, `says` forges a response of the log, and `crash` kills the sink.
  */
 
 import type { Behaviour, ScriptedFault } from '../../../harness/simulated/script.ts';

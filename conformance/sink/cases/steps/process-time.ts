@@ -1,6 +1,7 @@
 /**
  * Lets weeks pass on the system clock of the sink's own processes, while the virtual clock stands still. That finds a sink that releases by a timer
- * of its own, such as a clean-up job. While that clock is ahead, a *fence* keeps the sink from files and servers outside the test.
+ * of its own, such as a clean-up job. While that clock is ahead, a *fence* keeps the sink from files and servers outside the test. `processClock.giveUp`
+ * records why the clock cannot be moved, and `whyNot` returns that reason. `trial.remarks` are the warnings and notes of the report.
  */
 import type { Fence } from '../../../harness/fence/fence.ts';
 import { hasInterfered, violationBehindFence } from '../../../harness/fence/verdicts.ts';
